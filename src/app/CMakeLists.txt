@@ -57,7 +57,6 @@ add_room(app
     scan/scan_gauges.cpp
     scan/scan_setup.cpp
     scan/service_annotator.cpp
-    scan/unsent_rules.cpp
     schema/json_schema.cpp
     serve/api_writes.cpp
     serve/config_map_client.cpp
@@ -83,6 +82,7 @@ add_room(app
     tenants/limit_table.cpp
     tenants/tenants_command.cpp
     terminal_text.cpp
+    unsent_rules.cpp
     usage.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp

@@ -1,6 +1,7 @@
 #include "app/chosen_policy.hpp"
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -9,9 +10,11 @@
 #include "app/installed_webhook.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
+#include "app/unsent_rules.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
@@ -19,7 +22,6 @@ namespace {
 
 constexpr std::chrono::seconds time_for_installed_policy{30};
 
-// The webhook's mode is no ceiling here, because an audit must not weaken `check` or `provision`.
 Result<ChosenPolicy> read_installed(const std::string& registration, const PolicyChoice& choice,
                                     client::ClusterAccess cluster) {
   const auto kubectl = prepare_access(cluster, CurrentContext::used, time_for_installed_policy);
@@ -29,10 +31,11 @@ Result<ChosenPolicy> read_installed(const std::string& registration, const Polic
   auto installed = require_installed_policy(
       *api, registration, choice, client::Deadline::clock::now() + time_for_installed_policy);
   if (!installed) return tl::unexpected(installed.error());
-  if (const auto mode = installed->webhook.mode; mode && mode != policy::Mode::enforce)
-    print_notes({"the webhook " + installed->deployment + " runs in the mode " +
-                 std::string(to_string(*mode)) + ", so it patches and refuses nothing yet"});
-  return ChosenPolicy{std::move(installed->text), std::move(installed->choice)};
+  WebhookState state{
+      installed->deployment, installed->webhook.mode.value_or(policy::Mode::enforce),
+      installed->called,
+      unsent_rules(*api, *installed, client::Deadline::clock::now() + time_for_installed_policy)};
+  return ChosenPolicy{std::move(installed->text), std::move(installed->choice), std::move(state)};
 }
 
 }  // namespace
@@ -49,7 +52,21 @@ Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
                                               client::ClusterAccess cluster) {
   const auto chosen = read_chosen_policy(choice, std::move(cluster));
   if (!chosen) return tl::unexpected(Lines{chosen.error().message});
+  // The webhook's mode is no ceiling here, because an audit must not weaken `check` or `provision`.
+  if (const auto& webhook = chosen->installed; webhook && webhook->mode != policy::Mode::enforce)
+    print_notes({"the webhook " + webhook->deployment + " runs in the mode " +
+                 std::string(to_string(webhook->mode)) +
+                 ", so it patches and refuses nothing yet"});
   return compile_policy(chosen->text, chosen->choice);
+}
+
+std::optional<policy::Mode> webhook_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
+  if (chosen.installed) return chosen.installed->mode;
+  return ready.chart ? ready.chart->mode : std::nullopt;
+}
+
+policy::Policy as_in_webhook(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
+  return capped_at(webhook_mode(chosen, ready).value_or(policy::Mode::enforce), ready.policy);
 }
 
 }  // namespace tempo_admission::app

@@ -1,16 +1,30 @@
 // Finds the policy that a command's --policy names: a file, a preset, or the installed webhook's.
 #pragma once
 
+#include <optional>
+#include <string>
 #include "app/command.hpp"
+#include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
+#include "app/unsent_rules.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
+
+// How the installed webhook runs.
+struct WebhookState {
+  std::string deployment;
+  policy::Mode mode = policy::Mode::enforce;
+  CalledWebhooks called;
+  UnsentRules unsent;
+};
 
 struct ChosenPolicy {
   PolicyText text;
   PolicyChoice choice;  // with what the installed webhook's flags say, if the policy is its own
+  std::optional<WebhookState> installed = {};
 };
 
 // Only "installed" asks the cluster. Without flags for one, that is kubectl's current context.
@@ -19,5 +33,13 @@ struct ChosenPolicy {
 
 [[nodiscard]] Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
                                                             client::ClusterAccess cluster = {});
+
+// The mode that caps the policy in the webhook: that of the installed one, or of the chart's
+// values. nullopt if neither says it.
+[[nodiscard]] std::optional<policy::Mode> webhook_mode(const ChosenPolicy& chosen,
+                                                       const ReadyPolicy& ready);
+
+// The policy under that mode. `ready` is the same without it.
+[[nodiscard]] policy::Policy as_in_webhook(const ChosenPolicy& chosen, const ReadyPolicy& ready);
 
 }  // namespace tempo_admission::app

@@ -428,9 +428,13 @@ void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
 void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
   sub.require_subcommand(1);
   const auto add = [&](auto name, auto help) -> auto& { return *sub.add_subcommand(name, help); };
-  CLI::App& checking = add("validate", "Report everything that is wrong with a policy file");
+  CLI::App& checking = add("validate", "Report what is wrong with a policy, and what it enforces");
   auto& validate = command_of<PolicyValidateCommand>(checking, chosen);
-  checking.add_option("FILE", validate.policy.source, "The policy file")->required()->type_name("");
+  checking
+      .add_option("FILE", validate.policy.source,
+                  "A policy file, chart values, preset:NAME, or installed for the webhook's")
+      ->required()
+      ->type_name("");
   add_text(checking, "--values-dir", validate.policy.values_dir,
            "Directory of the files that fromFile names in the policy")
       ->type_name("DIR");

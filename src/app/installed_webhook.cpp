@@ -51,6 +51,24 @@ kube::LabelSelector common_selector(const kube::Object& configuration, const cha
   return common.value_or(kube::LabelSelector());
 }
 
+// Without a failurePolicy, a webhook fails closed.
+CalledWebhooks called_webhooks(const kube::Object& configuration) {
+  CalledWebhooks called;
+  for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
+    std::vector<std::string_view> resources;
+    for (const auto& [j, rule] : webhook["rules"])
+      for (const auto& [k, resource] : rule["resources"])
+        resources.push_back(resource.string_or_empty());
+    if (resources.empty()) continue;
+    const std::string_view name = webhook["name"].string_or_empty();
+    called.names.emplace(name);
+    if (webhook["failurePolicy"].string() != "Ignore")
+      called.failing_closed[joined(resources)].emplace_back(
+          name.substr(0, name.rfind(".tempo-admission.io")));
+  }
+  return called;
+}
+
 // The policy leaves these out itself, so the scan need not list namespaces for them.
 void drop_exempt_namespaces(const std::vector<std::string>& exempt, kube::LabelSelector& selector) {
   std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& one) {
@@ -269,6 +287,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
       *std::move(ready),
       std::move(choice),
       std::move(webhook),
+      called_webhooks(*registration),
       container.path_of_values_secret()};
 }
 

@@ -3,9 +3,12 @@
 // counts.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/command.hpp"
 #include "app/policy_source.hpp"
@@ -16,6 +19,13 @@
 
 namespace tempo_admission::app {
 
+// The validating webhooks that the API server calls.
+struct CalledWebhooks {
+  std::set<std::string> names;
+  // The names of those that fail closed, by their resources: "deployments, statefulsets".
+  std::map<std::string, std::vector<std::string>> failing_closed;
+};
+
 struct InstalledPolicy {
   std::string deployment;    // "NAMESPACE/NAME"
   std::string registration;  // the name of its webhook configurations
@@ -23,8 +33,9 @@ struct InstalledPolicy {
   ReadyPolicy ready;  // without the webhook's --mode, as it will be enforced
   PolicyChoice choice;
   check::InstalledWebhook webhook;
-  std::string
-      values_secret;  // the path in the API of the Secret with its --values-dir; may be empty
+  CalledWebhooks called;
+  // The path in the API of the Secret with its --values-dir; it may be empty.
+  std::string values_secret;
 };
 
 // `name` is that of the ValidatingWebhookConfiguration; it may be empty if there is one. `given`

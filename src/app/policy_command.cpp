@@ -49,15 +49,43 @@ int print_merged(const Result<ReadyPolicy, Lines>& compiled) {
   return exit_ok;
 }
 
-void print_effects(const ReadyPolicy& ready) {
+void print_effects(const policy::Policy& policy, const ReadyPolicy& ready) {
   Table rows{{"", "rule: mode", "namespaces", "effect"}};
-  for (const auto& [name, mode, namespaces, action, limit] :
-       effects_of(ready.policy, now_in_seconds()))
+  for (const auto& [name, mode, namespaces, action, limit] : effects_of(policy, now_in_seconds()))
     rows.push_back({"", name + ": " + std::string(to_string(mode)), namespaces, action});
   print_document(table_as_text(std::move(rows)));
   if (!ready.exempt_namespaces.empty())
     print_line("Exempt namespaces: " + joined(ready.exempt_namespaces));
-  print_line("The webhook's --mode, which is the chart's value mode, caps every row.");
+}
+
+std::string origin_of_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
+  const auto mode = webhook_mode(chosen, ready);
+  if (!mode)
+    return ready.chart
+               ? "These values set no mode. The chart's default is audit, which caps every row."
+               : "The webhook's --mode, which is the chart's value mode, caps every row.";
+  return (chosen.installed ? "The webhook " + chosen.installed->deployment + " runs in the mode "
+                           : "These values set the mode ") +
+         std::string(to_string(*mode)) +
+         (mode == policy::Mode::enforce ? "." : ", so nothing is patched or refused.");
+}
+
+void print_registration(const policy::Policy& policy, const WebhookState& webhook) {
+  constexpr std::size_t max_named = 6;
+  if (webhook.called.failing_closed.empty())
+    print_line("An outage of the webhook refuses nothing: all writes then pass unchecked.");
+  for (const auto& [resources, names] : webhook.called.failing_closed)
+    print_line("An outage of the webhook refuses the " + resources + " that are sent to " +
+               first_few(names, max_named) + '.');
+  for (const std::string& line : webhook.unsent.lines)
+    print_line("Not everything is sent to " + line);
+  if (!webhook.unsent.is_complete)
+    print_line(
+        "It is not known whether every rule is sent its objects: a webhook configuration cannot be "
+        "listed.");
+  else if (webhook.unsent.lines.empty())
+    print_line("Every rule is sent its objects" +
+               without_rollouts(policy, {{}, {}, webhook.called.names}) + '.');
 }
 
 void print_namespace_modes(const policy::Policy& policy) {
@@ -72,12 +100,20 @@ void print_namespace_modes(const policy::Policy& policy) {
   print_mode("all unlisted namespaces", ceiling_of_unlisted(policy));
 }
 
+void print_what_takes_effect(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
+  const policy::Policy capped = as_in_webhook(chosen, ready);
+  print_effects(capped, ready);
+  print_line(origin_of_mode(chosen, ready));
+  print_namespace_modes(capped);
+  if (chosen.installed) print_registration(ready.policy, *chosen.installed);
+}
+
 }  // namespace
 
 int run(const PolicyValidateCommand& command) {
   auto chosen = read_chosen_policy(command.policy);
   if (!chosen) return report_failure(chosen.error());
-  auto& [text, choice] = *chosen;
+  auto& [text, choice, installed] = *chosen;
   RegisteredConfigurations registered;
   if (!command.webhooks.empty()) {
     auto read = read_registered_webhooks(command.webhooks);
@@ -100,8 +136,7 @@ int run(const PolicyValidateCommand& command) {
     print_line("warning: " + *warning);
   for (const std::string& note : compiled->notes) print_line("note: " + note);
   print_line(text.name + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
-  print_effects(*compiled);
-  print_namespace_modes(compiled->policy);
+  print_what_takes_effect(*chosen, *compiled);
   if (command.webhooks.empty()) return exit_ok;
   return print_unsent(compiled->policy, command.webhooks, registered);
 }

@@ -110,7 +110,7 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
   return ReadyPolicy{std::move(loaded->policy), std::move(warnings),
                      std::move(file_of_value),  std::move(loaded->extends),
                      std::move(loaded->merged), std::move(loaded->exempt_namespaces),
-                     std::move(notes)};
+                     std::move(notes),          loaded->chart};
 }
 
 }  // namespace tempo_admission::app

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,7 +38,8 @@ struct ReadyPolicy {
   std::string extends = {};  // these three as in policy::LoadedPolicy
   std::string merged = {};   // never empty
   std::vector<std::string> exempt_namespaces = {};
-  std::vector<std::string> notes = {};  // Only `policy validate` prints these.
+  std::vector<std::string> notes = {};          // Only `policy validate` prints these.
+  std::optional<policy::ChartMode> chart = {};  // nullopt unless it comes from the chart's values
 };
 
 using Lines = std::vector<std::string>;

@@ -28,12 +28,19 @@ struct LoadOptions {
   std::vector<std::string> exempt_namespaces = {};
 };
 
+// The chart's value `mode`, which caps the policy in the webhook. Loading does not apply it.
+struct ChartMode {
+  std::optional<Mode> mode = {};  // nullopt: the values set none, or an invalid one
+  bool is_invalid = false;
+};
+
 struct LoadedPolicy {
   Policy policy;
   Diagnostics warnings;      // e.g. two rules that may both match set one key to different values
   std::string extends = {};  // the name of the preset; empty if the file stands alone
   std::string merged = {};   // with `extends` or values: the same as a file that stands alone
   std::vector<std::string> exempt_namespaces = {};
+  std::optional<ChartMode> chart = {};  // nullopt for a policy file
 };
 
 // `yaml` is a policy file, or has values of the chart tempo-admission.

@@ -31,6 +31,9 @@ struct NamespaceMode {
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, const Question& question);
 [[nodiscard]] const Policy& without_namespace_modes(const Policy& policy);
 
+// The policy as a webhook with this --mode applies it.
+[[nodiscard]] Policy capped_at(Mode ceiling, const Policy& policy);
+
 // Of all that can refuse or patch, where no entry lowers it.
 [[nodiscard]] Mode strictest_mode(const Policy& policy);
 

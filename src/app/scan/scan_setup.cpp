@@ -9,7 +9,7 @@
 #include "app/input_file.hpp"
 #include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
-#include "app/scan/unsent_rules.hpp"
+#include "app/unsent_rules.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -35,7 +35,7 @@ Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& na
   command.policy = std::move(installed.choice);
   command.policy.source = installed.deployment;
   return ScanSetup{std::move(command), std::move(installed.ready), std::move(api), true,
-                   std::move(unsent)};
+                   std::move(unsent.lines)};
 }
 
 bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed) {
@@ -60,7 +60,8 @@ void compare_with_installed(ScanSetup& setup, check::StoredReport& scan) {
   if (!*found) return;
   scan.policy.installed = is_like_installed(setup, **found) ? same : differs;
   scan.policy.unsent =
-      unsent_rules(setup.api, **found, client::Deadline::clock::now() + setup.command.timeout);
+      unsent_rules(setup.api, **found, client::Deadline::clock::now() + setup.command.timeout)
+          .lines;
   for (auto& [name, row] : scan.namespaces) {
     row.has_other_policy =
         scan.policy.installed == differs || (name == (*found)->choice.own_namespace &&

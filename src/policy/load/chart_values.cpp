@@ -12,6 +12,7 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/kinds.hpp"
 #include "tempo_admission/yaml/limits.hpp"
@@ -79,6 +80,22 @@ Diagnostics keys_beside_policy(const yaml::Value& values) {
                                   "indent it below policy, or Helm refuses these values", key));
   }
   return warnings;
+}
+
+// Helm reads an unquoted `off` as false, which the chart takes for that mode.
+void read_chart_mode(const yaml::Value& values, PolicyOfValues& made) {
+  const yaml::Value* written = find_member(values, "mode");
+  if (written == nullptr) return;
+  const bool* flag = std::get_if<bool>(&written->scalar);
+  const std::string_view word = flag != nullptr && !*flag ? "off" : written->source.text();
+  for (const Mode mode : {Mode::off, Mode::audit, Mode::warn, Mode::enforce})
+    if (word == to_string(mode)) made.chart.mode = mode;
+  made.chart.is_invalid = !made.chart.mode;
+  if (made.chart.is_invalid)
+    made.warnings.push_back(
+        diagnostic(code::policy_no_effect, written->source.position(),
+                   in_quotes(word) + " is not a mode, so Helm refuses these values",
+                   "write enforce, warn, audit or off", "mode"));
 }
 
 tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::string& why) {
@@ -167,7 +184,9 @@ std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::N
   auto made = has_content(tree.find("inline"))
                   ? with_file(as_helm_reads(policy, {}, PolicyTree::From::preset), limits)
                   : without_file(tree, limits);
-  if (made) made->warnings = keys_beside_policy(*values);
+  if (!made) return made;
+  made->warnings = keys_beside_policy(*values);
+  read_chart_mode(*values, *made);
   return made;
 }
 

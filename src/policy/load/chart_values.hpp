@@ -8,6 +8,7 @@
 #include "policy/load/policy_tree.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
@@ -17,6 +18,7 @@ struct PolicyOfValues {
   FlatPolicy flat;
   std::uint32_t lines_before = 0;  // the text of policy.inline
   Diagnostics warnings = {};       // with their positions in the values
+  ChartMode chart = {};
 };
 
 // Takes a values file, a HelmRelease or an Application. nullopt if `root` has no value `policy`.

@@ -371,6 +371,7 @@ Result<LoadedPolicy, Diagnostics> load_values(const PolicyOfValues& values,
   }
   if (!loaded) return loaded;
   loaded->warnings = in_file_order(values.warnings, loaded->warnings);
+  loaded->chart = values.chart;
   if (loaded->merged.empty()) loaded->merged = values.flat.text();
   return loaded;
 }

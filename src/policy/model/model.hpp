@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -94,6 +95,9 @@ struct Model {
 
 // Copies the model for each ceiling, so the rest of it must be complete.
 void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model);
+
+// A copy of the policy with this change, in every namespace.
+[[nodiscard]] Policy edited(const Policy& policy, const std::function<void(Model&)>& edit);
 
 // Of a tenant that requests can have. A longer name matches no glob, which bounds the work.
 inline constexpr std::size_t max_tenant_bytes = 150;

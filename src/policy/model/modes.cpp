@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -16,7 +17,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-Policy lowered_to(Mode ceiling, Model model) {
+void lower_to(Mode ceiling, Model& model) {
   const auto lower_each = [ceiling](auto& all) {
     for (auto& one : all) one.mode = under_ceiling(one.mode, ceiling);
   };
@@ -26,6 +27,10 @@ Policy lowered_to(Mode ceiling, Model model) {
   lower_each(model.retention);
   lower_each(model.rule_names);
   model.loss_mode = under_ceiling(model.loss_mode, ceiling);
+}
+
+Policy lowered_to(Mode ceiling, Model model) {
+  lower_to(ceiling, model);
   return Policy(std::make_shared<const Model>(std::move(model)));
 }
 
@@ -36,6 +41,17 @@ void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model) {
   model.by_ceiling = {lowered_to(Mode::off, model), lowered_to(Mode::audit, model),
                       lowered_to(Mode::warn, model), lowered_to(Mode::enforce, model)};
   model.namespace_modes = std::move(entries);
+}
+
+Policy edited(const Policy& policy, const std::function<void(Model&)>& edit) {
+  Model model = without_namespace_modes(policy).model();
+  edit(model);
+  set_namespace_modes(namespace_modes(policy), model);
+  return Policy(std::make_shared<const Model>(std::move(model)));
+}
+
+Policy capped_at(Mode ceiling, const Policy& policy) {
+  return edited(policy, [ceiling](Model& model) { lower_to(ceiling, model); });
 }
 
 const std::vector<NamespaceMode>& namespace_modes(const Policy& policy) {

@@ -1,10 +1,11 @@
-#include "app/scan/unsent_rules.hpp"
+#include "app/unsent_rules.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/cluster_access.hpp"
@@ -52,8 +53,8 @@ std::optional<std::vector<policy::Webhook>> registered_as(std::string_view resou
 
 }  // namespace
 
-std::vector<std::string> unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
-                                      client::Deadline deadline) {
+UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
+                         client::Deadline deadline) {
   const auto mutating = registered_as("mutatingwebhookconfigurations", api, installed, deadline);
   const auto validating =
       registered_as("validatingwebhookconfigurations", api, installed, deadline);
@@ -65,7 +66,7 @@ std::vector<std::string> unsent_rules(client::ApiServer& api, const InstalledPol
     const bool is_known = (one.phase == kube::Phase::mutate ? mutating : validating).has_value();
     if (is_known && named.insert(one.rule).second) lines.push_back(describe(one));
   }
-  return lines;
+  return {std::move(lines), mutating && validating};
 }
 
 }  // namespace tempo_admission::app
