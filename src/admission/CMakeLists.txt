@@ -9,6 +9,7 @@ add_room(admission
     pod_template.cpp
     reading_cost.cpp
     rollout.cpp
+    test_run.cpp
     unstored_config.cpp
     workload.cpp
     workload_losses.cpp

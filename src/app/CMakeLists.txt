@@ -29,6 +29,7 @@ add_room(app
     manual/man_page.cpp
     output.cpp
     policy_command.cpp
+    policy_flags.cpp
     policy_source.cpp
     provision/problem_events.cpp
     provision/provision_command.cpp
@@ -82,6 +83,9 @@ add_room(app
     tenants/limit_table.cpp
     tenants/tenants_command.cpp
     terminal_text.cpp
+    testing/expectations.cpp
+    testing/test_command.cpp
+    testing/test_files.cpp
     unsent_rules.cpp
     usage.cpp
     webhooks/configuration_json.cpp

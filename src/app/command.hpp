@@ -131,6 +131,15 @@ struct PolicyValidateCommand {
   std::string webhooks;  // a file with webhook configurations; empty: not compared
   bool prints = false;   // the policy, merged with the preset that it extends
 };
+struct PolicyTestCommand {
+  PolicyChoice policy;
+  std::vector<std::string> files;
+  GivenTime now;
+  bool requires_coverage = false;
+};
+
+struct TestsSchemaCommand {};
+
 struct PolicyPrintCommand {
   std::string preset = "default";
 };
@@ -202,10 +211,11 @@ struct ServeCommand {
   std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range
 };
 
-using Command = std::variant<ServeCommand, CheckCommand, ScanCommand, TenantsCommand,
-                             ProvisionCommand, ReviewCommand, PolicyValidateCommand,
-                             PolicyPrintCommand, PolicySchemaCommand, PolicyWebhooksCommand,
-                             SchemaCommand, SettingsSchemaCommand, VersionCommand, HealthCommand>;
+using Command =
+    std::variant<ServeCommand, CheckCommand, ScanCommand, TenantsCommand, ProvisionCommand,
+                 ReviewCommand, PolicyValidateCommand, PolicyTestCommand, TestsSchemaCommand,
+                 PolicyPrintCommand, PolicySchemaCommand, PolicyWebhooksCommand, SchemaCommand,
+                 SettingsSchemaCommand, VersionCommand, HealthCommand>;
 
 // Nothing to run: the command line asks about itself (exit 0), or is invalid (exit 2).
 struct CommandLineEnd {

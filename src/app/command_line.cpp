@@ -12,6 +12,7 @@
 
 #include "app/flag_values.hpp"
 #include "app/output.hpp"
+#include "app/policy_flags.hpp"
 #include "app/provision/provision_flags.hpp"
 #include "app/usage.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -33,7 +34,7 @@ constexpr const char* about =
 
 constexpr const char* footnote =
     "A flag can also be set by the environment variable beside it (TEMPO_ADMISSION_POLICY); the\n"
-    "flag takes precedence. Exit codes: 0 success, 1 findings (check, scan, policy validate),\n"
+    "flag takes precedence. Exit codes: 0 success, 1 findings (check, scan, policy),\n"
     "not all provisioned (provision) or not ready (health), 2 could not run.";
 
 constexpr const char* check_examples =
@@ -45,36 +46,11 @@ constexpr const char* check_examples =
     "  tempo-admission check . --upgrade 3.0               # what an upgrade breaks\n"
     "  tempo-admission check . --fix --diff                # what --fix would change\n\n";
 
-// The command lives as long as `sub`.
-template <class T>
-T& command_of(
-    CLI::App& sub, std::optional<Command>& chosen,
-    const std::function<void(T&)>& finish = [](T&) {}) {
-  const auto command = std::make_shared<T>();
-  when_parsed(sub, [command, &chosen, finish] {
-    finish(*command);
-    chosen = *command;
-  });
-  return *command;
-}
-
 // A flag that may be repeated, or have commas. Its long name comes last in `flag`.
 CLI::Option* add_list(CLI::App& app, const std::string& flag, std::vector<std::string>& values,
                       const std::string& help) {
   auto* list = app.add_option(flag, values, help)->allow_extra_args(false)->delimiter(',');
   return list->envname(environment_twin(flag.substr(flag.find("--"))))->type_name("NAME");
-}
-
-// A flag without a value, which gives `target` this one.
-template <class T>
-CLI::Option* add_setter(CLI::App& app, const char* flag, T& target, T value, const char* help) {
-  return add_switch(app, flag, [&target, value] { target = value; }, help);
-}
-
-// A flag whose default is what `text` has now.
-void add_optional(CLI::App& app, const char* flag, const char* type, std::string& text,
-                  const char* help) {
-  add_text(app, flag, text, help)->capture_default_str()->type_name(type);
 }
 
 void add_input_kinds(CLI::App& sub, CheckCommand& check) {
@@ -403,58 +379,6 @@ void add_review(CLI::App& sub, std::optional<Command>& chosen) {
   add_policy_flags(sub, review.policy);
 }
 
-void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
-  CLI::App& sub =
-      *policy.add_subcommand("webhooks", "Print the webhook configurations for a policy");
-  auto& webhooks = command_of<PolicyWebhooksCommand>(sub, chosen);
-  add_optional(sub, "--policy", "FILE", webhooks.policy.source, "A file, or preset:NAME");
-  add_optional(sub, "--namespace", "NAME", webhooks.namespace_name,
-               "Namespace in which the webhook runs; its objects are exempt");
-  add_optional(sub, "--service", "NAME", webhooks.service, "Service that the API server calls");
-  add_text(sub, "--ca-bundle", webhooks.ca_bundle, "CA certificates of the webhook, PEM")
-      ->type_name("FILE");
-  const auto open = add_setter(sub, "--fail-open", webhooks.no_answer, NoAnswer::fail_open,
-                               "Allow objects if the webhook does not answer (the default)");
-  const auto closed =
-      add_setter(sub, "--fail-closed", webhooks.no_answer, NoAnswer::fail_closed,
-                 "Refuse tenant ConfigMaps if the webhook does not answer; Services always pass");
-  open->excludes(closed);
-  add_switch(
-      sub, "--events", [&webhooks] { webhooks.records_events = true; },
-      "Declare the side effect of serve --events");
-  add_webhook_output(sub, webhooks.output);
-}
-
-void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
-  sub.require_subcommand(1);
-  const auto add = [&](auto name, auto help) -> auto& { return *sub.add_subcommand(name, help); };
-  CLI::App& checking = add("validate", "Report what is wrong with a policy, and what it enforces");
-  auto& validate = command_of<PolicyValidateCommand>(checking, chosen);
-  checking
-      .add_option("FILE", validate.policy.source,
-                  "A policy file, chart values, preset:NAME, or installed for the webhook's")
-      ->required()
-      ->type_name("");
-  add_text(checking, "--values-dir", validate.policy.values_dir,
-           "Directory of the files that fromFile names in the policy")
-      ->type_name("DIR");
-  add_text(checking, "--webhooks", validate.webhooks,
-           "Your webhook configurations; also report what the policy covers and they miss")
-      ->type_name("FILE");
-  checking.add_flag("--print", validate.prints, "Print the policy, merged with what it extends")
-      ->envname(environment_twin("--print"))
-      ->excludes("--webhooks");
-
-  add_policy_webhooks(sub, chosen);
-  command_of<PolicyPrintCommand>(add("default", "Print the built-in default policy"), chosen);
-  CLI::App& printing = add("preset", "Print a built-in policy");
-  auto& preset = command_of<PolicyPrintCommand>(printing, chosen).preset;
-  printing.add_option("NAME", preset, "Its name: default, recommended, scrape-gossip-ring")
-      ->required()
-      ->type_name("");
-  command_of<PolicySchemaCommand>(add("schema", "Print the JSON Schema of policy files"), chosen);
-}
-
 // One command for each file, so that --help lists them.
 void add_schema(CLI::App& sub, std::optional<Command>& chosen) {
   const auto add = [&](const char* name, SchemaOf file, const std::string& what) {
@@ -473,6 +397,8 @@ void add_schema(CLI::App& sub, std::optional<Command>& chosen) {
   add("overrides", SchemaOf::overrides, "per-tenant overrides");
   add("config", SchemaOf::config, "tempo.yaml");
   add("values", SchemaOf::values, "the Helm values of Tempo's charts");
+  command_of<TestsSchemaCommand>(
+      *sub.add_subcommand("tests", "Print the schema of the files for policy test"), chosen);
   command_of<SettingsSchemaCommand>(
       *sub.add_subcommand("settings", "Print the schema of .tempo-admission.yaml"), chosen);
 }
@@ -525,7 +451,7 @@ constexpr std::array command_rows = {
     CommandRow{"tenants", "Print the limits that each tenant gets", add_tenants},
     CommandRow{"review", "Answer one AdmissionReview exactly as the server would", add_review},
     CommandRow{"provision", "Create declared tenants, access policies and tokens", add_provision},
-    CommandRow{"policy", "Validate and print policies", add_policy},
+    CommandRow{"policy", "Validate, test and print policies", add_policy},
     CommandRow{"schema", "Print a JSON Schema for editors", add_schema},
     CommandRow{"health", "Ask a running server whether it is ready", add_health},
     CommandRow{"completion", "Print a script that completes commands and flags", add_completion},

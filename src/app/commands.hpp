@@ -19,6 +19,10 @@ namespace tempo_admission::app {
 [[nodiscard]] int run(const PolicyValidateCommand& command);
 [[nodiscard]] int run(const PolicyPrintCommand& command);
 [[nodiscard]] int run(const PolicySchemaCommand& command);
+// Holds a policy to files of tests, and prints the JSON Schema of those.
+[[nodiscard]] int run(const PolicyTestCommand& command);
+[[nodiscard]] int run(const TestsSchemaCommand& command);
+
 // Prints the JSON Schema of a file that Tempo or its charts read.
 [[nodiscard]] int run(const SchemaCommand& command);
 // Prints the JSON Schema of .tempo-admission.yaml.

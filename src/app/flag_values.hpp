@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -35,6 +36,31 @@ CLI::Option* add_text(CLI::App& app, const std::string& flag, std::string& value
 // A flag without a value.
 CLI::Option* add_switch(CLI::App& app, const std::string& flag, std::function<void()> turn_on,
                         const std::string& help);
+// The command lives as long as `sub`.
+template <class T>
+T& command_of(
+    CLI::App& sub, std::optional<Command>& chosen,
+    const std::function<void(T&)>& finish = [](T&) {}) {
+  const auto command = std::make_shared<T>();
+  when_parsed(sub, [command, &chosen, finish] {
+    finish(*command);
+    chosen = *command;
+  });
+  return *command;
+}
+
+// A flag without a value, which gives `target` this one.
+template <class T>
+CLI::Option* add_setter(CLI::App& app, const char* flag, T& target, T value, const char* help) {
+  return add_switch(app, flag, [&target, value] { target = value; }, help);
+}
+
+// A flag whose default is what `text` has now.
+inline void add_optional(CLI::App& app, const char* flag, const char* type, std::string& text,
+                         const char* help) {
+  add_text(app, flag, text, help)->capture_default_str()->type_name(type);
+}
+
 // A flag whose value `parse` reads and stores; it throws CLI::ValidationError.
 CLI::Option* add_parsed(CLI::App& app, const std::string& flag, const std::string& type_name,
                         const std::function<void(const std::string&)>& parse,

@@ -2,7 +2,7 @@ embed_texts(
   OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
   NAMESPACE tempo_admission::policy
   FILES presets/default.yaml presets/recommended.yaml presets/scrape-gossip-ring.yaml policy.schema.json
-        lint/known_annotations.yaml)
+        lint/known_annotations.yaml testing/tests.schema.json)
 
 add_room(policy
   SOURCES
@@ -121,6 +121,8 @@ add_room(policy
     tenants/tenant_changes.cpp
     tenants/tenant_fields.cpp
     tenants/tenant_names.cpp
+    testing/policy_parts.cpp
+    testing/test_file.cpp
     unknown_values.cpp
     verdict/either_reading.cpp
     verdict/finding_collector.cpp

@@ -94,8 +94,9 @@ struct TenantChange {
 struct RuleHit {
   std::size_t rule = 0;  // index into Policy::rules()
   Mode mode = Mode::off;
-  bool would_patch = false;  // it had annotations to add (added when mode is enforce)
-  bool would_deny = false;   // one of its findings denies, or would if it were enforced
+  bool would_patch = false;    // it had annotations to add (added when mode is enforce)
+  bool would_deny = false;     // one of its findings denies, or would if it were enforced
+  bool is_unlabelled = false;  // the object lacks its labels, so the rule only warns
 };
 
 // A finding that the policy has turned off.

@@ -113,6 +113,7 @@ void apply_rules_to_unlabelled(const Review& review, ReviewReadings& readings,
                                  .is_unlabelled = true},
                                 by_rule);
     part.changes.clear();  // nothing was compared with the stored object
+    part.rules.front().is_unlabelled = true;
     const Mode mode = part.rules.front().mode =
         review.collector().mode_of(rule.mode, {Evidence::unlabelled});
     for (auto& suppressed : part.suppressed) suppressed.finding.mode = mode;

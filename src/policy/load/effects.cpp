@@ -42,14 +42,6 @@ constexpr Verbs adding{"does not add", "records that it would add", "warns that 
 
 const std::vector<kube::Operation> writes{kube::Operation::create, kube::Operation::update};
 
-std::string scope_of(const Limit& limit) {
-  std::string text;
-  if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
-  if (!limit.except.empty()) text += ", except for " + first_few(limit.except, shown_names);
-  if (limit.until) return text + ", until " + text_of_day(*limit.until);
-  return limit.is_exception ? text + ", as an exception" : text;
-}
-
 // "ingestion.rate_limit_bytes max 50MB, for shop"
 std::string bounds_of(const Limit& limit) {
   if (!limit.allowed_fields.empty())

@@ -169,6 +169,7 @@ Limit read_limit(const Location& location, const LimitedFields& fields) {
   keys.insert(keys.begin() + 1, demands.begin(), demands.end());
   const Section section(location, keys);
   Limit limit;
+  limit.written_at = location.node.written_at();
   if (const auto path = section.require("path"))
     limit.path = read_path(*path, fields, PathOf::field_or_section);
   limit.is_section = fields.is_section(limit.path);
@@ -199,6 +200,7 @@ Limit read_retention_limit(const Location& location, const InheritedMode& inheri
   const Section section(location, {"min", "max", "tenants", "except", "namespaces", "mode",
                                    "placeholders", "reason", "exception", "until"});
   Limit one;
+  one.written_at = location.node.written_at();
   one.mode = inherited.mode;
   one.path = retention_path;
   section.read("min", one.min, read_retention_bound);

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "tempo_admission/policy/load_policy.hpp"
+#include "tempo_admission/policy/policy_tests.hpp"
 
 namespace tempo_admission::policy {
 
@@ -27,6 +28,10 @@ std::vector<std::string_view> preset_names() {
 
 std::string_view policy_schema() {
   return embedded_text("policy.schema.json");
+}
+
+std::string_view policy_tests_schema() {
+  return embedded_text("tests.schema.json");
 }
 
 }  // namespace tempo_admission::policy

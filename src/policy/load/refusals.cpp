@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/model/text_rule.hpp"
@@ -34,6 +35,14 @@ std::string changers_of(const Users& users) {
 }
 
 }  // namespace
+
+std::string scope_of(const Limit& limit) {
+  std::string text;
+  if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
+  if (!limit.except.empty()) text += ", except for " + first_few(limit.except, shown_names);
+  if (limit.until) return text + ", until " + text_of_day(*limit.until);
+  return limit.is_exception ? text + ", as an exception" : text;
+}
 
 std::vector<Refusal> refusals_of(const Limit& limit) {
   std::vector<Refusal> all;

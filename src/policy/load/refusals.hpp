@@ -23,6 +23,9 @@ struct Refusal {
   bool is_implied = false;
 };
 
+// ", for shop, until 2027-01-31"; empty for a plain limit on all tenants.
+[[nodiscard]] std::string scope_of(const Limit& limit);
+
 [[nodiscard]] std::vector<Refusal> refusals_of(const Limit& limit);
 // For `exact` and `required`.
 [[nodiscard]] std::vector<Refusal> refusals_of(const ServiceRule& rule);

@@ -18,6 +18,7 @@
 
 #include "policy/model/object_filter.hpp"
 #include "policy/model/value_template.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -58,6 +59,8 @@ struct Limit {
   bool is_exception = false;                          // its min and max replace those of others
   std::optional<std::chrono::sys_days> until = {};    // the last day of an exception, in UTC
   std::vector<EndedException> ended_exceptions = {};  // that replaced this limit; see limits_at()
+  Position written_at =
+      {};  // in the merged policy; equal for the places of a setting that has moved
   // Those that have the field. A limit on a setting that has moved is one of these for each of its
   // places.
   tempo::VersionSet versions = tempo::VersionSet::all();

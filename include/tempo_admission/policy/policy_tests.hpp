@@ -1,0 +1,69 @@
+// A file of tests for a policy, and the parts of a policy that tests can exercise. Knows nothing of
+// how a test is run.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/yaml/document.hpp"
+
+namespace tempo_admission::policy {
+
+struct ExpectedError {
+  std::string code;
+  std::optional<std::string> path = {};  // nullopt: any
+};
+
+// One write and its expected result. Objects are JSON.
+struct PolicyTest {
+  std::string name;
+  Position position;
+  std::string object;      // empty for a deletion
+  std::string old_object;  // empty for a creation
+  std::string user = "anyone";
+  std::vector<std::string> groups;
+  std::optional<std::vector<std::string>> config_maps;  // nullopt: the webhook may not read any
+  std::optional<std::chrono::sys_days> date;
+  std::vector<ExpectedError> denied;
+  std::map<std::string, std::optional<std::string>> annotations;  // nullopt: absent
+  bool is_selected = true;
+};
+
+struct PolicyTests {
+  std::optional<Mode> mode;  // in which the webhook must run
+  Position mode_position;
+  std::vector<PolicyTest> tests;
+};
+
+struct TestObject {
+  std::string kind;
+  std::string json;
+};
+
+// Gets the name of a file, or the object itself.
+using ReadObject = std::function<Result<TestObject>(const yaml::Node& written)>;
+
+// Error: every mistake, with its position.
+[[nodiscard]] Result<PolicyTests, Diagnostics> load_policy_tests(std::string_view yaml,
+                                                                 const ReadObject& read_object);
+
+// JSON Schema (draft 2020-12) of such a file.
+[[nodiscard]] std::string_view policy_tests_schema();
+
+// Names each rule, limit and protection that the policy adds to the preset that it `extends`,
+// unless `is_noticed` is true for the policy without that part. Exceptions that have ended are left
+// out.
+[[nodiscard]] std::vector<std::string> unnoticed_parts(
+    const Policy& policy, std::string_view extends, std::chrono::sys_seconds now,
+    const std::function<bool(const Policy&)>& is_noticed);
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,88 @@
+#include "app/policy_flags.hpp"
+
+#include <CLI/App.hpp>
+#include <optional>
+
+#include "app/command.hpp"
+#include "app/flag_values.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
+  CLI::App& sub =
+      *policy.add_subcommand("webhooks", "Print the webhook configurations for a policy");
+  auto& webhooks = command_of<PolicyWebhooksCommand>(sub, chosen);
+  add_optional(sub, "--policy", "FILE", webhooks.policy.source, "A file, or preset:NAME");
+  add_optional(sub, "--namespace", "NAME", webhooks.namespace_name,
+               "Namespace in which the webhook runs; its objects are exempt");
+  add_optional(sub, "--service", "NAME", webhooks.service, "Service that the API server calls");
+  add_text(sub, "--ca-bundle", webhooks.ca_bundle, "CA certificates of the webhook, PEM")
+      ->type_name("FILE");
+  const auto open = add_setter(sub, "--fail-open", webhooks.no_answer, NoAnswer::fail_open,
+                               "Allow objects if the webhook does not answer (the default)");
+  const auto closed =
+      add_setter(sub, "--fail-closed", webhooks.no_answer, NoAnswer::fail_closed,
+                 "Refuse tenant ConfigMaps if the webhook does not answer; Services always pass");
+  open->excludes(closed);
+  add_switch(
+      sub, "--events", [&webhooks] { webhooks.records_events = true; },
+      "Declare the side effect of serve --events");
+  add_webhook_output(sub, webhooks.output);
+}
+
+void add_values_dir(CLI::App& sub, PolicyChoice& policy) {
+  add_text(sub, "--values-dir", policy.values_dir,
+           "Directory of the files that fromFile names in the policy")
+      ->type_name("DIR");
+}
+
+void add_policy_test(CLI::App& policy, std::optional<Command>& chosen) {
+  CLI::App& sub =
+      *policy.add_subcommand("test", "Hold a policy to the expected results of some writes");
+  auto& test = command_of<PolicyTestCommand>(sub, chosen);
+  sub.add_option("TESTS", test.files, "Files of tests; 'schema tests' describes them")
+      ->required()
+      ->type_name("");
+  add_text(sub, "--policy", test.policy.source,
+           "Policy file, chart values, preset:NAME, or installed for the webhook's")
+      ->required()
+      ->type_name("FILE");
+  add_values_dir(sub, test.policy);
+  add_setter(sub, "--require-coverage", test.requires_coverage, true,
+             "Also fail if no test exercises one of your rules, limits or protections");
+  add_now(sub, test.now);
+}
+
+}  // namespace
+
+void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
+  sub.require_subcommand(1);
+  const auto add = [&](auto name, auto help) -> auto& { return *sub.add_subcommand(name, help); };
+  CLI::App& checking = add("validate", "Report what is wrong with a policy, and what it enforces");
+  auto& validate = command_of<PolicyValidateCommand>(checking, chosen);
+  checking
+      .add_option("FILE", validate.policy.source,
+                  "A policy file, chart values, preset:NAME, or installed for the webhook's")
+      ->required()
+      ->type_name("");
+  add_values_dir(checking, validate.policy);
+  add_text(checking, "--webhooks", validate.webhooks,
+           "Your webhook configurations; also report what the policy covers and they miss")
+      ->type_name("FILE");
+  checking.add_flag("--print", validate.prints, "Print the policy, merged with what it extends")
+      ->envname(environment_twin("--print"))
+      ->excludes("--webhooks");
+
+  add_policy_test(sub, chosen);
+  add_policy_webhooks(sub, chosen);
+  command_of<PolicyPrintCommand>(add("default", "Print the built-in default policy"), chosen);
+  CLI::App& printing = add("preset", "Print a built-in policy");
+  auto& preset = command_of<PolicyPrintCommand>(printing, chosen).preset;
+  printing.add_option("NAME", preset, "Its name: default, recommended, scrape-gossip-ring")
+      ->required()
+      ->type_name("");
+  command_of<PolicySchemaCommand>(add("schema", "Print the JSON Schema of policy files"), chosen);
+}
+
+}  // namespace tempo_admission::app

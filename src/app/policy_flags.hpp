@@ -1,0 +1,13 @@
+// The commands below `policy`, and their flags.
+#pragma once
+
+#include <CLI/App.hpp>
+#include <optional>
+
+#include "app/command.hpp"
+
+namespace tempo_admission::app {
+
+void add_policy(CLI::App& sub, std::optional<Command>& chosen);
+
+}  // namespace tempo_admission::app

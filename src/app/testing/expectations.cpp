@@ -1,0 +1,81 @@
+#include "app/testing/expectations.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/policy_source.hpp"
+#include "tempo_admission/admission/test_run.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/policy_tests.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+using FoundError = admission::TestOutcome::Finding;
+
+// An entry with a path chooses first, because one without a path can take any that is left.
+bool are_as_expected(std::vector<policy::ExpectedError> expected, std::vector<FoundError> found) {
+  std::ranges::stable_partition(expected, [](const auto& one) { return one.path.has_value(); });
+  for (const policy::ExpectedError& one : expected) {
+    const auto match = std::ranges::find_if(found, [&](const FoundError& error) {
+      return error.code == one.code && error.path == one.path.value_or(error.path);
+    });
+    if (match == found.end()) return false;
+    found.erase(match);
+  }
+  return found.empty();
+}
+
+std::string denial_in_words(const std::string& code, const std::string& path) {
+  return "denied with " + code + (path.empty() ? "" : " at " + path);
+}
+
+Lines both_verdicts(const policy::PolicyTest& test, const std::vector<FoundError>& errors) {
+  Lines lines;
+  if (test.denied.empty()) lines.emplace_back("expected: allowed");
+  for (const policy::ExpectedError& one : test.denied)
+    lines.push_back("expected: " + denial_in_words(one.code, one.path.value_or("")));
+  if (errors.empty()) lines.emplace_back("got:      allowed");
+  for (const FoundError& one : errors)
+    lines.push_back("got:      " + denial_in_words(one.code, one.path) + ": " + one.message);
+  return lines;
+}
+
+std::string annotation_in_words(const std::string& key, const std::optional<std::string>& value,
+                                const ReadyPolicy& policy) {
+  if (!value) return "no annotation " + key;
+  const auto file = policy.file_of_value.find(*value);
+  return key + ": " +
+         (file == policy.file_of_value.end() ? in_quotes(*value, '"')
+                                             : "<from file " + file->second + '>');
+}
+
+}  // namespace
+
+Lines unmet_expectations(const policy::PolicyTest& test, const admission::TestOutcome& outcome,
+                         const ReadyPolicy& policy) {
+  if (test.is_selected && outcome.rules.empty())
+    return {"expected: a rule selects this write",
+            "got:      no rule selects it; check its labels and its namespace, or write selected: "
+            "false"};
+  if (!test.is_selected && !outcome.rules.empty())
+    return {"expected: no rule selects this write",
+            "got:      selected by " + joined(outcome.rules)};
+  std::vector<FoundError> errors = outcome.findings;
+  std::erase_if(errors, [](const FoundError& one) { return !one.denies; });
+  if (!are_as_expected(test.denied, errors)) return both_verdicts(test, errors);
+  Lines lines;
+  for (const auto& [key, expected] : test.annotations) {
+    const auto stored = outcome.annotations.find(key);
+    const auto value =
+        stored == outcome.annotations.end() ? std::nullopt : std::optional(stored->second);
+    if (value == expected) continue;
+    lines.push_back("expected: " + annotation_in_words(key, expected, policy));
+    lines.push_back("got:      " + annotation_in_words(key, value, policy));
+  }
+  return lines;
+}
+
+}  // namespace tempo_admission::app
