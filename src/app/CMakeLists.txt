@@ -27,6 +27,7 @@ add_room(app
     manual/completion.cpp
     manual/help.cpp
     manual/man_page.cpp
+    manual/short_help.cpp
     output.cpp
     policy_command.cpp
     policy_flags.cpp

@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 
 #include "app/flag_values.hpp"
 #include "app/output.hpp"
@@ -50,7 +51,15 @@ constexpr const char* check_examples =
 CLI::Option* add_list(CLI::App& app, const std::string& flag, std::vector<std::string>& values,
                       const std::string& help) {
   auto* list = app.add_option(flag, values, help)->allow_extra_args(false)->delimiter(',');
-  return list->envname(environment_twin(flag.substr(flag.find("--"))))->type_name("NAME");
+  return list->envname(environment_twin(flag))->type_name("NAME");
+}
+
+// As with kubectl, -A wins over -n. It has no variable, which would then win over a flag.
+void add_namespaces(CLI::App& sub, std::vector<std::string>& namespaces, const std::string& help) {
+  add_list(sub, "-n,--namespace", namespaces, help);
+  sub.add_flag_callback(
+      "-A,--all-namespaces", [&namespaces] { namespaces.clear(); },
+      "Read all namespaces, which is the default");
 }
 
 void add_input_kinds(CLI::App& sub, CheckCommand& check) {
@@ -158,7 +167,8 @@ void add_upgrade(CLI::App& sub, ReportCommand& check, const std::string& exclude
         check.plans_upgrade = true;
         check.upgrade_to = tempo::parse_version(text).value();
       },
-      "Print what an upgrade to this version of Tempo breaks and changes, and what --fix can do")
+      "Print what an upgrade to this version of Tempo breaks and changes, and what can be fixed "
+      "for you")
       ->check(is_known_version)
       ->excludes(sub.get_option(excluded));
 }
@@ -232,7 +242,7 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   const NumberFlags numbers{sub, scan.adjusted_flags};
   begin_group(sub, "What to read");
   add_cluster_flags(sub, scan.cluster);
-  add_list(sub, "-n,--namespace", scan.namespaces, "Namespace to scan; repeatable; default all");
+  add_namespaces(sub, scan.namespaces, "Namespace to scan; repeatable; default all");
   sub.add_flag("--skip-service-monitors", scan.skips_service_monitors,
                "Do not list ServiceMonitors or PodMonitors, and so miss their scrapes")
       ->envname(environment_twin("--skip-service-monitors"));
@@ -288,7 +298,7 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   });
   begin_group(sub, "What to read");
   add_input_kinds(sub, *check);
-  add_optional(sub, "--namespace", "NAME", check->options.namespace_name,
+  add_optional(sub, "-n,--namespace", "NAME", check->options.namespace_name,
                "Namespace for manifests without one");
   const NumberFlags numbers{sub, check->adjusted_flags};
   numbers
@@ -351,8 +361,8 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
   add_setter(sub, "--cluster", tenants.reads_cluster, true,
              "Read the objects that a cluster stores, not files")
       ->excludes(paths->type_name(""), base);
-  add_list(sub, "-n,--namespace", tenants.scan.namespaces,
-           "With --cluster: a namespace to read; repeatable; default all");
+  add_namespaces(sub, tenants.scan.namespaces,
+                 "With --cluster: a namespace to read; repeatable; default all");
   add_cluster_flags(sub, tenants.scan.cluster);
   add_no_settings(sub, tenants);
   add_policy_flags(sub, tenants.policy);
@@ -360,7 +370,7 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
   add_chart(sub, tenants.options.chart);
   add_now(sub, tenants.now);
   add_choice<ReportFormat>(
-      sub, "--format",
+      sub, "-o,--format",
       {{"text", ReportFormat::text},
        {"json", ReportFormat::json},
        {"markdown", ReportFormat::markdown}},
@@ -467,6 +477,7 @@ Result<Command, CommandLineEnd> parse_command_line(int argc, const char* const* 
   std::optional<Command> chosen;
   CLI::App app(about, "tempo-admission");
   app.footer(footnote);
+  app.set_help_flag("-h,--help", "Print the help; -h has only the common flags");
   app.formatter(help_formatter());
   app.require_subcommand(0, 1);
   const CLI::Option* const version = app.add_flag("--version")->description("Print the version");
@@ -475,6 +486,10 @@ Result<Command, CommandLineEnd> parse_command_line(int argc, const char* const* 
     row.add_flags(*app.add_subcommand(std::string(row.name), std::string(row.summary)), chosen);
   try {
     app.parse(argc, argv);
+  } catch (const CLI::CallForHelp& call) {
+    if (is_one_of("--help", std::span(argv, static_cast<std::size_t>(argc))))
+      return tl::unexpected(end_of(app, call));
+    return tl::unexpected(CommandLineEnd{.exit_code = exit_ok, .text = short_help(app)});
   } catch (const CLI::ParseError& error) {
     return tl::unexpected(end_of(app, error));
   }

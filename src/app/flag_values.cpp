@@ -121,7 +121,7 @@ void read_dropped_twins(CLI::App& command) {
 
 std::string environment_twin(const std::string& flag) {
   std::string name = "TEMPO_ADMISSION_";
-  for (const char c : flag.substr(2)) {
+  for (const char c : flag.substr(flag.find("--") + 2)) {
     name += c == '-' ? '_' : static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
   }
   return name;
@@ -185,7 +185,7 @@ CLI::Option* add_phase(CLI::App& app, std::optional<kube::Phase>& phase, const s
 
 CLI::Option* add_format(CLI::App& app, ReportFormat& format) {
   return add_choice<ReportFormat>(
-             app, "--format",
+             app, "-o,--format",
              {{"text", ReportFormat::text},
               {"json", ReportFormat::json},
               {"sarif", ReportFormat::sarif},
@@ -199,7 +199,7 @@ CLI::Option* add_format(CLI::App& app, ReportFormat& format) {
 
 CLI::Option* add_webhook_output(CLI::App& app, WebhookOutput& output) {
   return add_choice<WebhookOutput>(
-             app, "--output",
+             app, "-o,--output",
              {{"manifests", WebhookOutput::manifests}, {"helm", WebhookOutput::helm}},
              [&output](WebhookOutput chosen) { output = chosen; },
              "Manifests, or the same webhooks as Helm values")
@@ -246,6 +246,10 @@ CLI::Option* add_color(CLI::App& app, std::optional<Colour>& colour) {
 }
 
 CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
+  const std::string of_loss =
+      app.get_option_no_throw("--base") == nullptr
+          ? ""
+          : "; loss: a change that loses traces, or may (needs --base or --upgrade)";
   const auto names = fail_on_names();
   const std::vector<std::string> known(names.begin(), names.end());
   const auto store = [&fail_on](const std::vector<std::string>& given) {
@@ -259,8 +263,8 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
       .add_option_function<std::vector<std::string>>(
           "--fail-on", store,
           "What gives exit code 1; a list with commas, such as warning,not-judged. Errors always "
-          "do, except with 'never'. not-judged: a file or object that could not be checked; loss: "
-          "a change that loses traces, or may (needs --base or --upgrade)")
+          "do, except with 'never'. not-judged: a file or object that could not be checked" +
+              of_loss)
       ->allow_extra_args(false)
       ->delimiter(',')
       ->check(CLI::IsMember(known).description(""))

@@ -98,8 +98,11 @@ std::string bash_completion(const CLI::App& program, bool for_zsh) {
       commands += (commands.empty() ? "" : "|") + shell_word(place.command);
     for (const CLI::Option* flag : place.flags) {
       names.push_back("--" + flag->get_lnames().front());
-      if (const auto choices = choices_of(*flag); !choices.empty())
-        values += bash_case(place.command + ' ' + names.back(), choices);
+      const auto choices = choices_of(*flag);
+      if (choices.empty()) continue;
+      values += bash_case(place.command + ' ' + names.back(), choices);
+      for (const std::string& letter : flag->get_snames())
+        values += bash_case(place.command + " -" + letter, choices);
     }
     words += bash_case(place.command, joined(names, " "));
   }
@@ -135,6 +138,7 @@ std::string fish_completion(const CLI::App& program) {
     for (const CLI::Option* flag : place.flags) {
       const std::string& help = flag->get_description();
       text += start + " -l " + flag->get_lnames()[0] + (flag->get_type_size() != 0 ? " -r" : "");
+      for (const std::string& letter : flag->get_snames()) text += " -s " + letter;
       if (!choices_of(*flag).empty()) text += " -f -a " + shell_word(choices_of(*flag));
       text += " -d " + shell_word(help.substr(0, help.find_first_of(";\n"))) + '\n';
     }

@@ -9,7 +9,6 @@
 #include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::app {
-namespace {
 
 std::string wrapped_and_indented(const std::string& description) {
   constexpr std::size_t columns = 100;
@@ -24,6 +23,8 @@ std::string wrapped_and_indented(const std::string& description) {
   }
   return text + line + '\n';
 }
+
+namespace {
 
 class HelpFormatter : public CLI::Formatter {
   std::string make_option(const CLI::Option* option, bool is_positional) const override {

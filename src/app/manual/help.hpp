@@ -12,6 +12,13 @@ namespace tempo_admission::app {
 // follows, wrapped at 100 columns.
 [[nodiscard]] std::shared_ptr<CLI::FormatterBase> help_formatter();
 
+// A description below its flag.
+[[nodiscard]] std::string wrapped_and_indented(const std::string& description);
+
+// For -h: the common flags and two examples of the command that has been parsed, in at most 40
+// lines.
+[[nodiscard]] std::string short_help(const CLI::App& program);
+
 // The flags that are added to the command from now on are listed under this heading.
 inline void begin_group(CLI::App& command, const std::string& heading) {
   command.option_defaults()->group(heading);

@@ -71,7 +71,7 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
                "a failed rollback locks a Helm release")
       ->envname(environment_twin("--rollback"));
   add_choice<ReportFormat>(
-      sub, "--format", {{"text", ReportFormat::text}, {"json", ReportFormat::json}},
+      sub, "-o,--format", {{"text", ReportFormat::text}, {"json", ReportFormat::json}},
       [command](ReportFormat format) { command->format = format; }, "Format of the plan")
       ->default_str("text");
   NumberFlags{sub, command->adjusted_flags}.duration(

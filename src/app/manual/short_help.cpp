@@ -1,0 +1,116 @@
+// What -h prints: the flags that most runs of a command need, and two examples.
+#include <CLI/App.hpp>
+#include <CLI/Option.hpp>
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/manual/help.hpp"
+#include "tempo_admission/base/words.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+struct CommonUse {
+  std::string_view command = {};
+  std::vector<std::string_view> flags = {};  // empty: all
+  std::vector<std::string_view> examples = {};
+};
+
+CommonUse common_use_of(std::string_view command) {
+  static const std::vector<CommonUse> all{
+      {"", {}, {"check .", "scan --policy installed"}},
+      {"serve",
+       {"--tls-cert", "--tls-key", "--policy", "--mode", "--listen", "--read-configmaps",
+        "--log-level"},
+       {"serve --tls-cert tls.crt --tls-key tls.key --mode audit",
+        "serve --tls-cert tls.crt --tls-key tls.key --policy policy.yaml"}},
+      {"check",
+       {"--policy", "--tempo-version", "--base", "--upgrade", "--fix", "--render", "--format",
+        "--fail-on", "--explain"},
+       {"check .", "check . --base ../main --fail-on loss"}},
+      {"scan",
+       {"--policy", "--context", "--namespace", "--all-namespaces", "--annotate", "--format",
+        "--fail-on"},
+       {"scan --policy installed", "scan --context staging -n tracing -o json"}},
+      {"tenants",
+       {"--tenant", "--base", "--cluster", "--namespace", "--all-namespaces", "--format"},
+       {"tenants . --tenant shop", "tenants --cluster -n tracing"}},
+      {"review",
+       {"--phase", "--policy", "--mode"},
+       {"review --phase mutate review.json",
+        "review --phase validate --policy policy.yaml review.json"}},
+      {"provision",
+       {"--backend", "--namespace", "--config-map", "--declaration", "--context", "--apply",
+        "--format"},
+       {"provision --backend gateway -n tracing --config-map tenants",
+        "provision --backend gateway -n tracing --config-map tenants --context prod --apply"}},
+      {"policy", {}, {"policy validate installed", "policy test --policy values.yaml tests.yaml"}},
+      {"policy validate", {}, {"policy validate values.yaml", "policy validate installed"}},
+      {"policy test",
+       {},
+       {"policy test --policy values.yaml tests.yaml",
+        "policy test --policy values.yaml --require-coverage tests/*.yaml"}},
+      {"policy webhooks",
+       {},
+       {"policy webhooks --policy policy.yaml --fail-closed",
+        "policy webhooks --policy policy.yaml -o helm"}},
+      {"schema", {}, {"schema overrides --tempo-version 2.10", "schema tests"}},
+      {"health", {}, {"health", "health --health-listen 127.0.0.1:9090"}},
+  };
+  const auto found = std::ranges::find(all, command, &CommonUse::command);
+  return found == all.end() ? CommonUse() : *found;
+}
+
+std::string list_of_commands(const CLI::App& command) {
+  constexpr std::size_t name_columns = 14;
+  std::string text;
+  for (const CLI::App* sub : command.get_subcommands(nullptr)) {
+    std::string name = "  " + sub->get_name() + ' ';
+    name.resize(std::max(name.size(), name_columns), ' ');
+    text += name + sub->get_description() + '\n';
+  }
+  return text;
+}
+
+std::string list_of_flags(const CLI::App& command, const CommonUse& use) {
+  std::string text;
+  for (const CLI::Option* option : command.get_options()) {
+    const bool is_common =
+        option->get_positional() || use.flags.empty() || is_one_of(option->get_name(), use.flags);
+    if (!is_common || option == command.get_help_ptr()) continue;
+    text += "  " + option->get_name(option->get_positional(), true);
+    if (option->get_type_size() != 0 && !option->get_type_name().empty())
+      text += ' ' + option->get_type_name();
+    text += '\n' + wrapped_and_indented(option->get_description());
+  }
+  return text;
+}
+
+}  // namespace
+
+std::string short_help(const CLI::App& program) {
+  const CLI::App* command = &program;
+  std::vector<std::string> words;
+  while (!command->get_subcommands().empty()) {
+    command = command->get_subcommands().front();
+    words.push_back(command->get_name());
+  }
+  const CommonUse use = common_use_of(joined(words, " "));
+  words.insert(words.begin(), program.get_name());
+  const std::string commands = list_of_commands(*command);
+  std::string text = command->get_description() + "\nUsage: " + joined(words, " ") +
+                     (commands.empty() ? " [OPTIONS]" : " COMMAND");
+  for (const CLI::Option* option : command->get_options())
+    if (option->get_positional()) text += ' ' + option->get_name();
+  text += "\n\n" + commands + list_of_flags(*command, use);
+  if (!use.examples.empty()) text += "\nExamples:\n";
+  for (const std::string_view example : use.examples)
+    text += "  " + program.get_name() + ' ' + std::string(example) + '\n';
+  return text + "\nAll flags, their variables and the exit codes: " + joined(words, " ") +
+         " --help\n";
+}
+
+}  // namespace tempo_admission::app
