@@ -70,6 +70,7 @@ add_room(policy
     load/filter.cpp
     load/findings.cpp
     load/glob_sets.cpp
+    load/known_annotations_of_rules.cpp
     load/limit_conflicts.cpp
     load/limits.cpp
     load/load_policy.cpp

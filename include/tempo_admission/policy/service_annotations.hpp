@@ -25,7 +25,8 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
                                                             const Question& question);
 
 // For a Service of Tempo's that no rule concerns: the condition that the nearest rule has missed.
-// nullopt for any other Service, and for those that the presets leave out on purpose.
+// For a Service that opts out of a rule: that rule. nullopt for any other Service, and for those
+// that the presets leave out on purpose.
 [[nodiscard]] std::optional<std::string> why_no_rule_selects(const Policy& policy,
                                                              const Question& question);
 

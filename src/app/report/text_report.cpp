@@ -151,7 +151,7 @@ void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects
 void put_unselected(TerminalText& text, std::span<const check::UnselectedService> services) {
   constexpr std::size_t shown = 20;
   if (services.empty()) return;
-  text.put("No rule selects these Services, so they get no annotations:", Style::bold).end_line();
+  text.put("The rules leave out these Services:", Style::bold).end_line();
   for (const auto& one : services.first(std::min(shown, services.size())))
     text.put("  ")
         .put(one.namespace_name + (one.namespace_name.empty() ? "" : "/") + one.name + ": ",

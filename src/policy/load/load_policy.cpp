@@ -5,6 +5,7 @@
 
 #include "policy/load/chart_values.hpp"
 #include "policy/load/extends.hpp"
+#include "policy/load/known_annotations_of_rules.hpp"
 #include "policy/load/limit_conflicts.hpp"
 #include "policy/load/moved_limits.hpp"
 #include "policy/load/name_globs.hpp"
@@ -219,8 +220,12 @@ class Loader {
 
  private:
   void warn_of_what_cannot_apply() {
-    for (std::size_t i = 0; i < model_->services.size(); ++i)
+    for (std::size_t i = 0; i < model_->services.size(); ++i) {
       warn_if_idle(*model_, model_->services[i], service_locations_[i]);
+      warn_of_known_annotations(*model_, model_->services[i].annotations, service_locations_[i]);
+    }
+    if (const Location* common = file_.find("commonAnnotations"))
+      warn_of_known_annotations(*model_, model_->common_annotations, *common);
     for (std::size_t i = 0; i < model_->texts.size(); ++i)
       warn_if_idle(*model_, model_->texts[i], text_locations_[i]);
     const Location* retention = file_.find("retention");

@@ -74,6 +74,26 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
   return missed;
 }
 
+// A rule that would have added nothing is not worth a line, and neither is one that the policy's
+// own annotation turns off.
+std::optional<std::string> skipped_by_annotation(const WantedAnnotations& wanted,
+                                                 const kube::Object& service) {
+  const auto is_missing = [&](const AnnotationRule& one) {
+    return !service.annotations().contains(one.key);
+  };
+  std::vector<std::string> skips;
+  for (const ServiceRule* rule : wanted.hits())
+    for (const LabelGlobs& skip : rule->skip_when_annotation) {
+      const auto gives_it = [&](const Claim& claim) { return claim.annotation->key == skip.key; };
+      if (has_any({skip}, service.annotations()) &&
+          std::ranges::any_of(rule->annotations, is_missing) &&
+          std::ranges::none_of(wanted.claims(), gives_it))
+        skips.push_back("rule " + in_quotes(rule->name) + " skips it because of its annotation " +
+                        skip.key + " (skipWhenAnnotation)");
+    }
+  return skips.empty() ? std::nullopt : std::optional(joined(skips, "; "));
+}
+
 // A policy that extends a preset has lost the rules that it turns off.
 std::vector<ServiceRule> with_removed_rules(std::vector<ServiceRule> rules) {
   static const Policy built_in = load_policy(*preset("default")).value().policy;
@@ -86,18 +106,7 @@ std::vector<ServiceRule> with_removed_rules(std::vector<ServiceRule> rules) {
   return rules;
 }
 
-}  // namespace
-
-std::optional<std::string> why_no_rule_selects(const Policy& policy, const Question& question) {
-  const kube::AdmissionRequest& request = question.request;
-  if (!request.is_core("Service") || !request.sub_resource.empty() ||
-      !is_recognized(policy, request.object) || is_left_out_by_presets(request.object) ||
-      policy.model().services.empty())
-    return std::nullopt;
-  const Review review{question, in_namespace(policy, question).model()};
-  if (is_exempt(review.model.exempt, request)) return "the policy exempts this namespace or user";
-  if (!WantedAnnotations(review, request.object).hits().empty()) return std::nullopt;
-
+std::optional<std::string> miss_of_nearest_rule(const Review& review) {
   std::optional<std::string> nearest;
   std::size_t fewest = 0;
   Closeness closest = Closeness::other_component;
@@ -110,6 +119,24 @@ std::optional<std::string> why_no_rule_selects(const Policy& policy, const Quest
     closest = closeness;
   }
   return nearest;
+}
+
+}  // namespace
+
+std::optional<std::string> why_no_rule_selects(const Policy& policy, const Question& question) {
+  const kube::AdmissionRequest& request = question.request;
+  if (!request.is_core("Service") || !request.sub_resource.empty() ||
+      policy.model().services.empty())
+    return std::nullopt;
+  const Review review{question, in_namespace(policy, question).model()};
+  const bool is_exempted = is_exempt(review.model.exempt, request);
+  if (const WantedAnnotations wanted(review, request.object);
+      !is_exempted && !wanted.hits().empty())
+    return skipped_by_annotation(wanted, request.object);
+  if (!is_recognized(policy, request.object) || is_left_out_by_presets(request.object))
+    return std::nullopt;
+  if (is_exempted) return "the policy exempts this namespace or user";
+  return miss_of_nearest_rule(review);
 }
 
 }  // namespace tempo_admission::policy

@@ -163,11 +163,23 @@ class ServiceJudge {
          old_if(is_no_larger && write_.was_under(*overflow.rule)));
   }
 
+  // Only the policy's author can replace what a rule writes, and is told when the policy loads.
+  [[nodiscard]] bool is_reported_with_policy(const AnnotationFault& fault) const {
+    if (fault.info != &code::annotation_deprecated) return false;
+    const std::string_view value = write_.service().annotations().find(fault.key).value_or("");
+    return std::ranges::any_of(write_.wanted().claims(), [&](const Claim& claim) {
+      return claim.annotation->key == fault.key &&
+             (write_.wanted().value_of(claim) == value ||
+              !write_.record().rule_of(fault.key, value).empty());
+    });
+  }
+
   void report_well_known() {
     if (faults_.empty()) return;
     const kube::Object& stored = write_.stored();
     const std::vector<AnnotationFault> of_stored = lint_annotations(stored, stored);
     for (AnnotationFault& fault : faults_) {
+      if (is_reported_with_policy(fault)) continue;
       const auto is_same = [&](const AnnotationFault& old) {
         return old.info == fault.info && old.key == fault.key;
       };
@@ -184,9 +196,11 @@ class ServiceJudge {
   // What nobody can read is not also called another value.
   [[nodiscard]] bool is_worth_a_warning(const Deviation& deviation) {
     if (deviation.claim.only_keeps && !write_.is_live_load_balancer()) return false;
-    return std::ranges::count(faults_, deviation.claim.annotation->key, &AnnotationFault::key) ==
-               0 &&
-           !corrects_guessed_port(deviation);
+    const std::string& key = deviation.claim.annotation->key;
+    const bool is_unreadable = std::ranges::any_of(faults_, [&](const AnnotationFault& fault) {
+      return fault.key == key && fault.info == &code::annotation_bad_value;
+    });
+    return !is_unreadable && !corrects_guessed_port(deviation);
   }
 
   // A Service may keep the port 3100 in front of pods that have moved to 3200. With a named

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/services/added_annotations.hpp"
 #include "policy/services/wanted_annotations.hpp"
@@ -12,9 +13,16 @@
 
 namespace tempo_admission::policy {
 
+// `scan` says so. `check` has no user, and knows the output of `kubectl get` by its
+// resourceVersion.
+bool ServiceWrite::is_from_cluster() const {
+  return review_.terms.is_stored || (review_.request.username.empty() && !stored().present() &&
+                                     service().metadata()["resourceVersion"].string());
+}
+
 bool ServiceWrite::is_live_load_balancer() const {
   return is_load_balancer(service()) &&
-         (review_.terms.is_stored || !becomes_load_balancer(review_.request));
+         (is_from_cluster() || !becomes_load_balancer(review_.request));
 }
 
 // An update may have stripped the record with all other annotations.
@@ -48,10 +56,17 @@ bool ServiceWrite::follows_service(const Claim& claim, std::string_view value) {
 bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) const {
   const auto& key = claim.annotation->key;
   if (keeps_stored_value(claim) || author_of(key) != kube::Author::webhook) return false;
+  if (is_from_cluster() && !follows_at_next_update(claim)) return false;
   const AddedAnnotations added = record();
   if (!added.has(key)) return stored().present() && built_in_value(claim) == value;
   const std::string_view rule = added.rule_of(key, value);
   return std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
+}
+
+// `kubectl get` hides the field managers, so an unknown author does not count against it.
+bool ServiceWrite::follows_at_next_update(const Claim& claim) const {
+  return !is_live_load_balancer() && covers(claim.rule->filter, kube::Operation::update) &&
+         author_of(claim.annotation->key) != kube::Author::client;
 }
 
 bool ServiceWrite::renews_own_value(const Claim& claim, std::string_view value) {
@@ -61,6 +76,7 @@ bool ServiceWrite::renews_own_value(const Claim& claim, std::string_view value) 
   const AddedAnnotations added = record();
   const std::string_view rule = added.rule_of(key, value);
   if (rule.empty() || review_.terms.is_stored) return false;
+  if (is_from_cluster() && !follows_at_next_update(claim)) return false;
   // A rule that this policy lacks may belong to another installation of the webhook.
   if (!claim.is_exact)
     return !stored().present() &&

@@ -53,6 +53,8 @@ class ServiceWrite {
 
  private:
   [[nodiscard]] WantedAnnotations& wanted_of_stored();
+  [[nodiscard]] bool is_from_cluster() const;
+  [[nodiscard]] bool follows_at_next_update(const Claim& claim) const;
   [[nodiscard]] bool counts_as_new() const;
 
   const Review& review_;

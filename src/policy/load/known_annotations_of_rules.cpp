@@ -1,0 +1,60 @@
+#include "policy/load/known_annotations_of_rules.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "policy/lint/annotation_lint.hpp"
+#include "policy/load/policy_reader.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/service_rule.hpp"
+#include "policy/model/value_template.hpp"
+#include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+std::optional<std::string_view> fixed_value_of(const AnnotationRule& annotation) {
+  const auto* value = std::get_if<ValueTemplate>(&annotation.value);
+  return value != nullptr ? value->literal() : std::nullopt;
+}
+
+std::string service_with(const std::vector<AnnotationRule>& annotations) {
+  TextBuffer out;
+  JsonWriter json(out);
+  json.begin_object().begin_object("metadata").begin_object("annotations");
+  for (const AnnotationRule& one : annotations)
+    json.key(one.key).item(fixed_value_of(one).value_or("example"));
+  json.end_object().end_object().end_object();
+  return out.take();
+}
+
+}  // namespace
+
+void warn_of_known_annotations(const Model& model, const std::vector<AnnotationRule>& annotations,
+                               const Location& location) {
+  kube::JsonReader reader;
+  const std::string json = service_with(annotations);
+  const kube::Object service(reader.read({json}).value_or(kube::JsonValue()));
+  for (AnnotationFault& fault : lint_annotations(service, {})) {
+    const bool is_fixed =
+        fixed_value_of(*std::ranges::find(annotations, fault.key, &AnnotationRule::key))
+            .has_value();
+    const bool is_certain = fault.info == &code::annotation_deprecated ||
+                            (fault.info == &code::annotation_bad_value && is_fixed);
+    if (is_certain &&
+        std::ranges::count(model.suppressions, fault.info->code, &Suppression::code) == 0)
+      location.warning(*fault.info, std::move(fault.message), std::move(fault.hint));
+  }
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,17 @@
+// Checks the well-known annotations that the policy itself would write.
+#pragma once
+
+#include <vector>
+
+#include "policy/load/policy_reader.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/service_rule.hpp"
+
+namespace tempo_admission::policy {
+
+// Warns of deprecated ones, and of fixed values that their reader does not take. `location` is that
+// of the rule, or of `commonAnnotations`.
+void warn_of_known_annotations(const Model& model, const std::vector<AnnotationRule>& annotations,
+                               const Location& location);
+
+}  // namespace tempo_admission::policy
