@@ -17,6 +17,7 @@
 #include "admission/workload_losses.hpp"
 #include "admission/workload_warnings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
@@ -30,6 +31,7 @@
 #include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
+#include "tempo_admission/tempo/live_stores.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -304,6 +306,22 @@ void check_scrapes(Rollout& rollout) {
       {Evidence::advice});
 }
 
+// The match condition `changes-pods` sends fewer replicas only together with another change.
+void check_scaling_down(Rollout& rollout) {
+  const kube::AdmissionRequest& request = rollout.request;
+  if (!request.old_object.present() ||
+      replicas_of(request.object) >= replicas_of(request.old_object))
+    return;
+  const Workload workload = read_workload(rollout, request.object).value_or(Workload());
+  for (const Container& container : workload.containers()) {
+    const TempoContainer& after = container.reader.process;
+    TempoContainer before = after;
+    before.replicas = replicas_of(request.old_object);
+    if (auto what = tempo::check_fewer_live_stores({&before, 1}, {&after, 1}))
+      return rollout.add("spec.replicas", *std::move(what), {Evidence::advice});
+  }
+}
+
 // All else was judged on files that are not those which the workload is meant for.
 bool keep_only_refusal_to_wait(std::vector<policy::Finding>& findings) {
   const auto waiting = std::ranges::find_if(findings, [](const policy::Finding& one) {
@@ -323,6 +341,21 @@ int importance_of(const policy::Finding& finding) {
   return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
 }
 
+void check_change(Rollout& rollout, const Change& change) {
+  const bool may_lose = rollout.request.old_object.present() && changes_pod_spec(rollout.request);
+  if (!change.after) return rollout.add_too_large(pod_field, may_lose);
+  if (!change.is_comparable && may_lose) rollout.add_uncompared(pod_field);
+  const Workload& after = *change.after;
+  const bool loads_all_files = check_with_files(rollout, change);
+  auto& findings = rollout.decision.findings;
+  if (keep_only_refusal_to_wait(findings)) return;
+  // A dry run is checked against the files that are about to be replaced, so one warning is enough.
+  const bool is_brief = is_strict_dry_run(rollout) && !findings.empty();
+  if (is_brief) findings = {std::ranges::max(findings, {}, importance_of)};
+  if (!loads_all_files && !is_brief) check_label(rollout, change.before, after);
+  for (Diagnostic& what : unknown_flags_in(after)) rollout.add(pod_field, std::move(what));
+}
+
 }  // namespace
 
 std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
@@ -335,20 +368,8 @@ std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
 
 void judge_workload(Rollout& rollout) {
   check_scrapes(rollout);
-  const auto change = change_in(rollout);
-  if (!change) return;
-  const bool may_lose = rollout.request.old_object.present() && changes_pod_spec(rollout.request);
-  if (!change->after) return rollout.add_too_large(pod_field, may_lose);
-  if (!change->is_comparable && may_lose) rollout.add_uncompared(pod_field);
-  const Workload& after = *change->after;
-  const bool loads_all_files = check_with_files(rollout, *change);
-  auto& findings = rollout.decision.findings;
-  if (keep_only_refusal_to_wait(findings)) return;
-  // A dry run is checked against the files that are about to be replaced, so one warning is enough.
-  const bool is_brief = is_strict_dry_run(rollout) && !findings.empty();
-  if (is_brief) findings = {std::ranges::max(findings, {}, importance_of)};
-  if (!loads_all_files && !is_brief) check_label(rollout, change->before, after);
-  for (Diagnostic& what : unknown_flags_in(after)) rollout.add(pod_field, std::move(what));
+  if (const auto change = change_in(rollout)) check_change(rollout, *change);
+  check_scaling_down(rollout);
 }
 
 }  // namespace tempo_admission::admission

@@ -55,11 +55,12 @@ inline constexpr std::uint32_t no_tenant = 0xFFFFFFFF;
 // A case of a finding that other code words in its own way, so that nobody searches a message.
 enum class Detail : std::uint8_t {
   none,
-  advises_removal,             // the hint says to remove the key
-  belongs_in_defaults,         // a limit stands beside `overrides.defaults`
-  unread_retention,            // tempo.yaml has the retention only for another module
-  depends_on_collector,        // one scrape is by a monitor, and the other by annotations
-  lists_supported_fields,      // no known name is near
+  advises_removal,         // the hint says to remove the key
+  belongs_in_defaults,     // a limit stands beside `overrides.defaults`
+  unread_retention,        // tempo.yaml has the retention only for another module
+  depends_on_collector,    // one scrape is by a monitor, and the other by annotations
+  advises_replicas,        // the hint is about a number of pods, and not about the finding's field
+  lists_supported_fields,  // no known name is near
   escapes_disabled_compaction  // a tenant loses `compaction_disabled` of the defaults
 };
 

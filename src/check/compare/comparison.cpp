@@ -30,6 +30,7 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/shared_storage.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/live_stores.hpp"
 #include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -243,6 +244,12 @@ class InstallationComparer {
                 result);
   }
 
+  void add_fewer_live_stores(const InstallationPair& pair, CheckResult& result) const {
+    if (auto what = tempo::check_fewer_live_stores(pair.before->setup.containers,
+                                                   pair.after->setup.containers))
+      collector_.add({{"check", policy::Mode::warn, {}, *std::move(what)}}, result);
+  }
+
   [[nodiscard]] CheckResult of_pair(const InstallationPair& pair,
                                     const std::set<std::string, std::less<>>& onboarded) {
     CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options_);
@@ -255,6 +262,7 @@ class InstallationComparer {
                  result);
     if (pair.after != nullptr && is_made_of_values(*pair.after))
       add_unread_chart(pair.before->installation.chart, pair.after->installation.chart, result);
+    if (pair.after != nullptr) add_fewer_live_stores(pair, result);
     add_refused_changes(pair, TextFormat::overrides, result);
     note_refusals(pair, TextFormat::config,
                   decide_update(policy_, options_, *pair.before, pair.after, TextFormat::config));

@@ -76,7 +76,7 @@ void adapt_hint(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
   if (what.code == code::config_unexpanded_env.code && !file.tempo.how_to_expand.empty())
     what.hint = file.tempo.how_to_expand + ", unless your deployment tool replaces the variable";
-  if (!file.key_of) return;
+  if (!file.key_of || what.detail == Detail::advises_replicas) return;
   if (what.code == code::config_dies_on_null.code) what.hint = "give this block its settings";
   if (!name_keys(what, file) &&
       (is_about_absence(what) || what.code == code::config_changed_default.code))

@@ -12,6 +12,7 @@
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -101,6 +102,26 @@ void check_single_binary(const StartReport& report) {
                 report);
 }
 
+// The files do not show whether there were more live-stores once, whose partitions still get
+// traces.
+Message block_builders_message(std::int64_t stores, std::int64_t needed, std::int64_t builders) {
+  const std::string counts = std::to_string(stores) + " live-stores need " +
+                             std::to_string(needed) + " block-builders, not " +
+                             std::to_string(builders);
+  if (builders < needed)
+    return {.message = counts + ": some traces are never stored",
+            .hint = "set the block-builder's replicas to " + std::to_string(needed),
+            .detail = Detail::advises_replicas};
+  return {
+      .message =
+          counts +
+          ": the others fail in every cycle, or store partitions that have lost their live-store",
+      .hint =
+          "run a live-store for each partition; keep every block-builder whose partition a "
+          "distributor's /partition-ring still lists",
+      .detail = Detail::advises_replicas};
+}
+
 // A live-store reads the partition of its ordinal, so those of several zones count once. A
 // block-builder reads partitions_per_instance of them (modules/blockbuilder/config.go).
 void check_partitions(const StartReport& report) {
@@ -132,12 +153,7 @@ void check_partitions(const StartReport& report) {
     return;
   if (const auto needed = (stores + each - 1) / each; builders != needed)
     report_at(code::config_kafka_partitions, of_builder,
-              {used + " live-stores need " + std::to_string(needed) + " block-builders, not " +
-                   std::to_string(builders) +
-                   (builders < needed ? ": some traces are never stored"
-                                      : ": the extra block-builders fail in every cycle"),
-               "set the block-builder's replicas to " + std::to_string(needed)},
-              report);
+              block_builders_message(stores, needed, builders), report);
 }
 
 }  // namespace
