@@ -29,6 +29,8 @@ import yaml  # type: ignore[import-untyped]
 
 ROOT = Path(__file__).resolve().parents[1]
 DATA = ROOT / "tests/tempo/data"
+# By the word that `tempo -help` prints after a flag's name.
+FLAG_TYPES = {"": "boolean", "int": "integer", "uint": "unsigned_integer", "float": "real", "duration": "duration"}
 FLAGS = ROOT / "src/tempo/config/running/tempo_flags.inc"
 FIELD_TABLES = ROOT / "src/tempo/schema/tempo_fields.inc"
 LIMIT_SECONDS = 60
@@ -71,12 +73,12 @@ class Tempo:
         return subprocess.run([*self.command, *flags], cwd=self.folder, capture_output=True,
                               text=True, errors="replace", timeout=LIMIT_SECONDS, check=False)
 
-    def flags(self) -> dict[str, bool]:
-        """Each flag, and whether it is a boolean. Go's flag package takes -h and -help without listing them."""
-        listed = re.findall(r"^  -(\S+)( \S)?", self.run(b"", "-help").stderr, re.MULTILINE)
+    def flags(self) -> dict[str, str]:
+        """Each flag with its FlagType, if its values are checked. Go's flag package takes -h and -help without listing them."""
+        listed = re.findall(r"^  -(\S+)(?: (\S+))?", self.run(b"", "-help").stderr, re.MULTILINE)
         if not listed:
             raise OSError("Tempo lists no flags")
-        return {"h": True, "help": True} | {name: not value for name, value in listed}
+        return {"h": "boolean", "help": "boolean"} | {name: FLAG_TYPES.get(value, "") for name, value in listed}
 
     def on_config(self, text: bytes) -> Answer:
         # With the first flag Tempo starts nothing. It also exits with 1 for warnings, so the exit code says too little.
@@ -153,18 +155,19 @@ def update_verdicts(cases: list[Any], version: str, before: str, ask: Callable[[
             case.setdefault("warnings", {})[version] = list(answer.warnings)
 
 
-def with_flags(table: str, version: str, flags: dict[str, bool]) -> str:
+def with_flags(table: str, version: str, flags: dict[str, str]) -> str:
     """The table of flags, in which the newest version has exactly these. Go lists them in the same order."""
     edge = "v" + version.replace(".", "_")
-    rows = {name: (sets, bool(boolean)) for name, sets, boolean in re.findall(r'^{"(.+?)", (.+?)(, true)?},$', table, re.MULTILINE)}
+    rows = {name: (sets, takes) for name, sets, takes in re.findall(r'^{"(.+?)", (.+?)(?:, (\w+))?},$', table, re.MULTILINE)}
     lines = [line for line in table.splitlines() if line.startswith("//")]
     for name in sorted({*rows, *flags}):
-        sets, is_boolean = rows.get(name, ("", False))
+        sets, takes = rows.get(name, ("", ""))
         if name not in flags:
             sets = re.sub(r"since\((\w+)\)", rf"between(\1, {edge})", sets)
         elif "since(" not in sets:
             sets = (sets and sets + " | ") + f"VersionSet::since({edge})"
-        lines.append(f'{{"{name}", {sets}{", true" if flags.get(name, is_boolean) else ""}}},')
+        takes = flags.get(name, takes)
+        lines.append(f'{{"{name}", {sets}{takes and ", " + takes}}},')
     return "".join(line + "\n" for line in lines)
 
 

@@ -245,7 +245,7 @@ class LayerReader {
     // An item of a list ("a[0].b") is not a layer: it changes the list that is there.
     const auto name = layer.parameter.substr(0, layer.parameter.find('['));
     if (name == layer.parameter)
-      return layers_.push_back(texts_.read_made(parameter_text(layer, type), start));
+      return layers_.push_back(texts_.read_parameter(parameter_text(layer, type), start));
     if (is_harmless(names_in_path(name))) return;
     add_gap(documents_.place(start),
             "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed", name);

@@ -12,18 +12,29 @@
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/yaml/go_number.hpp"
 
 namespace tempo_admission::helm {
 namespace {
 
 constexpr std::string_view global_args = "global.extraArgs";
 
+// What a template prints of a scalar: 3e+07 for the 30000000 of a values file.
+std::string as_printed(const Value& value, const Texts& texts) {
+  if (const auto* whole = std::get_if<std::int64_t>(&value.scalar))
+    return texts.is_parameter(value) ? std::to_string(*whole)
+                                     : yaml::format_go_float(static_cast<double>(*whole));
+  if (const auto* real = std::get_if<double>(&value.scalar)) return yaml::format_go_float(*real);
+  if (const auto* is_on = std::get_if<bool>(&value.scalar)) return *is_on ? "true" : "false";
+  return std::string(string_of(&value));
+}
+
 // The chart `tempo` has a mapping, and writes "-KEY=VALUE", or only "-KEY" for an empty value,
-// which includes false.
-void add_arguments(const Value& written, std::vector<std::string>& arguments) {
+// which includes false and 0.
+void add_arguments(const Value& written, const Texts& texts, std::vector<std::string>& arguments) {
   for (const Value& item : written.items) arguments.push_back(text_at(item, ""));
   for (const Member& member : written.members) {
-    const std::string value(string_of(&member.value));
+    const std::string value = is_true(&member.value) ? as_printed(member.value, texts) : "";
     arguments.push_back('-' + member.key + (value.empty() ? "" : '=' + value));
   }
 }
@@ -66,7 +77,7 @@ std::optional<std::int64_t> replicas_of(const ChartContainer& container, const V
 }
 
 TempoContainer described(const ChartContainer& container, const Installation& installation,
-                         const ChartValues& values) {
+                         const ChartValues& values, const Texts& texts) {
   TempoContainer tempo{.name = "the chart's " + std::string(container.name),
                        .replicas = replicas_of(container, *installation.values, values),
                        .ports = ports_of(installation, values)};
@@ -81,7 +92,7 @@ TempoContainer described(const ChartContainer& container, const Installation& in
     const Value* written = find_path(*installation.values, path);
     if (path == global_args && installation.global_args != nullptr)
       written = installation.global_args;
-    if (written != nullptr) add_arguments(*written, tempo.arguments);
+    if (written != nullptr) add_arguments(*written, texts, tempo.arguments);
   }
   return tempo;
 }
@@ -176,7 +187,7 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
   const bool has_other_image = values.hold({"enterprise.enabled"});
   for (const ChartContainer& container : values.release->containers) {
     if (!values.hold(container.conditions) || is_doubtful(container, installation)) continue;
-    auto& one = tempo.containers.emplace_back(described(container, installation, values));
+    auto& one = tempo.containers.emplace_back(described(container, installation, values, texts));
     const bool expands_env = one.enables("config.expand-env");
     if (!expands_env) tempo.how_to_expand = how_to_expand(container, installation.root);
     tempo.expands_env = tempo.expands_env && expands_env;
@@ -186,6 +197,8 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
     const bool reads_tag = installation.image_tag.empty() && !has_other_image;
     tempo.images.push_back(reads_tag ? image_of(container, *installation.values, texts)
                                      : Image{.tag = installation.image_tag});
+    one.has_own_image = has_other_image ||
+                        !('/' + repository_of(container, *installation.values)).ends_with("/tempo");
     one.has_released_image =
         !has_other_image && runs_release(container, installation, tempo.images.back().tag);
   }

@@ -190,6 +190,16 @@ Value Texts::read_made(std::string text, Position start) {
   return read_document(unpacked_.emplace_back(std::move(text)), {.start = start}).value_or(Value());
 }
 
+Value Texts::read_parameter(std::string text, Position start) {
+  return read_document(unpacked_.emplace_back(std::move(text)),
+                       {.start = start, .is_parameter = true})
+      .value_or(Value());
+}
+
+bool Texts::is_parameter(const Value& value) const {
+  return value.source && texts_.at(value.text).source.is_parameter;
+}
+
 Result<Values, Diagnostic> Texts::read_documents(std::string_view content, const Source& source) {
   if (auto refusal = yaml::refusal_by_count(content, max_file_nodes))
     return tl::unexpected(*std::move(refusal));

@@ -75,6 +75,10 @@ class Texts {
   // text is not valid.
   [[nodiscard]] yaml::Value read_made(std::string text, Position start);
 
+  // The same for what --set gives. Helm keeps its whole numbers, and makes floats of all others.
+  [[nodiscard]] yaml::Value read_parameter(std::string text, Position start);
+  [[nodiscard]] bool is_parameter(const yaml::Value& value) const;
+
   // Where the first document starts that is merged into these values, which read() returned, and
   // that Helm 3 ignores.
   [[nodiscard]] std::optional<Position> ignored_document(const yaml::Value& values) const;
@@ -100,6 +104,7 @@ class Texts {
     std::optional<yaml::TextOrigin> origin = {};
     Position start = {};  // of the string that the text is
     int depth = 0;
+    bool is_parameter = false;
 
     [[nodiscard]] Position in_file(Position position) const {
       return origin ? origin->in_file(position).value_or(start) : start;

@@ -1,9 +1,12 @@
-// Flags on a container's command line that its Tempo does not define.
+// Flags on a container's command line that its Tempo does not define, or cannot read.
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <variant>
 #include <vector>
 
 #include "tempo/config/running/running_rule.hpp"
@@ -12,23 +15,42 @@
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/quoting.hpp"
 #include "tempo/findings/report.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/go_number.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
 
+// The types of Go's flag package. A flag that takes text, or has its own parser, is `unchecked`.
+enum class FlagType : std::uint8_t {
+  unchecked,
+  boolean,
+  integer,
+  unsigned_integer,
+  real,
+  duration
+};
+
 struct TempoFlag {
   std::string_view name;
   VersionSet versions;
-  bool is_boolean = false;
+  FlagType type = FlagType::unchecked;
+};
+
+struct PassedFlag : TempoFlag {
+  std::string_view value;  // empty if the command line ends before it
 };
 
 const std::vector<TempoFlag>& tempo_flags() {
+  using enum FlagType;
   using enum Version;
   static const std::vector<TempoFlag> flags = {
 #include "tempo/config/running/tempo_flags.inc"
@@ -44,15 +66,20 @@ TempoFlag flag_named(std::string_view name) {
 
 // Go's flag package stops at the first word that is neither a flag nor its value. So does this at a
 // variable, which may be such a word, and at a program that is not Tempo.
-std::vector<TempoFlag> flags_passed(const std::vector<std::string>& words) {
-  std::vector<TempoFlag> flags;
+std::vector<PassedFlag> flags_passed(const std::vector<std::string>& words) {
+  std::vector<PassedFlag> flags;
   const bool has_program =
       !words.empty() && !words[0].starts_with('-') && ('/' + words[0]).ends_with("/tempo");
   for (std::size_t i = has_program ? 1 : 0; i < words.size(); ++i) {
     const auto name = go_flag_name(words[i]);
     if (name.empty() || name.find_first_of("${") != name.npos) break;
-    flags.push_back(flag_named(name));
-    if (!flags.back().is_boolean && words[i].find('=') == std::string::npos) ++i;
+    PassedFlag& flag = flags.emplace_back(PassedFlag{flag_named(name), {}});
+    if (const auto equals = words[i].find('='); equals != std::string::npos)
+      flag.value = std::string_view(words[i]).substr(equals + 1);
+    else if (flag.type == FlagType::boolean)
+      flag.value = "true";
+    else if (++i < words.size())
+      flag.value = words[i];
   }
   return flags;
 }
@@ -72,18 +99,100 @@ std::string advice_on(const TempoFlag& flag, Version version) {
                                        : "remove it; most settings exist only in tempo.yaml";
 }
 
+// Go also reads hexadecimal floats, "inf" and "nan".
+bool may_be_rare_float(std::string_view value) {
+  return value.find_first_of("xXnN") != std::string_view::npos;
+}
+
+// Go allows "_" between digits. One that stands elsewhere is not noticed.
+bool can_read(FlagType type, std::string_view value) {
+  std::string digits(value);
+  std::erase(digits, '_');
+  const auto whole = yaml::parse_go_integer(digits, 0);
+  switch (type) {
+    case FlagType::boolean:
+      return is_one_of(
+          value, {"1", "t", "T", "true", "TRUE", "True", "0", "f", "F", "false", "FALSE", "False"});
+    case FlagType::integer:
+      return whole && std::holds_alternative<std::int64_t>(*whole);
+    case FlagType::unsigned_integer:
+      return whole && is_digit(value.front());
+    case FlagType::real:
+      return yaml::parse_go_float(digits) || may_be_rare_float(value);
+    case FlagType::duration:
+      return parse_go_duration(value).has_value();
+    case FlagType::unchecked:
+      break;
+  }
+  return true;
+}
+
+std::string wanted_by(FlagType type) {
+  switch (type) {
+    case FlagType::boolean:
+      return "true or false";
+    case FlagType::integer:
+      return "a whole number without a unit";
+    case FlagType::unsigned_integer:
+      return "a whole number without a sign or a unit";
+    case FlagType::real:
+      return "a number";
+    case FlagType::duration:
+      return "a duration in h, m, s or ms, such as 48h";
+    case FlagType::unchecked:
+      break;
+  }
+  return "a value";
+}
+
+// Only a number is shown: any other value may be a misplaced credential.
+std::string advice_on_value(const PassedFlag& flag) {
+  const bool takes_whole =
+      flag.type == FlagType::integer || flag.type == FlagType::unsigned_integer;
+  const bool is_number = yaml::parse_go_float(flag.value).has_value();
+  if (takes_whole && is_number && flag.value.find("e+") != std::string_view::npos)
+    return "quote the number in the chart's values: Helm renders it as " +
+           quoted_excerpt(flag.value);
+  if (flag.value.empty() || (flag.value.starts_with('-') && !is_number))
+    return "give it a value; quote a 0 in the chart's values, or the chart leaves it out";
+  return "write " + wanted_by(flag.type);
+}
+
+bool has_invalid_value(const PassedFlag& flag, Version version) {
+  const bool has_variable = flag.value.find_first_of("${") != std::string_view::npos;
+  return flag.versions.contains(version) && !has_variable && !can_read(flag.type, flag.value);
+}
+
 struct FlagError {
   std::string flag;  // with its dash, and without a value
   Message message;
 };
 
-// One for each unknown flag, however many containers pass it.
+std::vector<FlagError> value_errors(const ConfigSettings& settings) {
+  std::map<std::pair<std::string_view, std::string>, std::vector<std::string_view>> passed_by;
+  for (const TempoContainer& container : settings.containers)
+    for (const PassedFlag& flag : flags_passed(container.arguments))
+      if (!container.has_own_image && has_invalid_value(flag, settings.version))
+        passed_by[{flag.name, advice_on_value(flag)}].emplace_back(container.name);
+  std::vector<FlagError> errors;
+  for (const auto& [cause, containers] : passed_by) {
+    const auto& [name, hint] = cause;
+    const auto shown = '-' + std::string(name);
+    errors.push_back({shown,
+                      {"invalid value for " + in_quotes(shown) + " in " +
+                           first_and_more(containers) + ": Tempo does not start",
+                       hint}});
+  }
+  return errors;
+}
+
+// One for each faulty flag, however many containers pass it.
 std::vector<FlagError> flag_errors(const ConfigSettings& settings) {
   std::map<std::string_view, std::vector<std::string_view>> passed_by;
   for (const TempoContainer& container : settings.containers)
     for (const std::string_view name : unknown_flags(container.arguments, settings.version))
       if (!container.has_own_image) passed_by[name].emplace_back(container.name);
-  std::vector<FlagError> errors;
+  std::vector<FlagError> errors = value_errors(settings);
   for (const auto& [name, containers] : passed_by) {
     const auto shown = '-' + std::string(name.substr(0, name.find(' ')));
     errors.push_back(
