@@ -74,7 +74,8 @@ void add_findings(const check::CheckResult& result, const std::vector<Installati
         verdict.too_large.insert(result.name);
     } else {
       (stops ? verdict.stop_tempo : verdict.others)
-          .insert({result.name, file, what.position.line, info->code, policy::meaning_of(what)});
+          .insert({result.name, file, what.position.line, info->code, policy::meaning_of(what),
+                   what.detail});
     }
   }
 }

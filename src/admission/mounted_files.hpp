@@ -12,6 +12,7 @@
 
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -28,6 +29,7 @@ struct MountedFinding {
   std::uint32_t line = 0;  // 0: the whole file
   std::string_view code;   // of the catalog
   std::string_view meaning = {};
+  Detail detail = Detail::none;
 
   // "ConfigMap 'tempo-config' (tempo.yaml, line 12)"
   [[nodiscard]] std::string place() const;

@@ -62,6 +62,12 @@ void drop_what_others_say(const Rollout& rollout, MountedFiles& files, const Wor
   });
 }
 
+std::string hint_for(const Rollout& rollout, const MountedFinding& found) {
+  if (const auto advice = policy::advice_for(found.detail); !advice.empty())
+    return std::string(advice);
+  return "run: tempo-admission scan -n " + std::string(rollout.request.namespace_name);
+}
+
 }  // namespace
 
 void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
@@ -69,13 +75,12 @@ void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& wor
   if (!stored.stop_tempo.empty() || rollout.is_refused()) return;
   std::vector<MountedFinding> all(verdict.others.begin(), verdict.others.end());
   if (!rollout.request.old_object.present()) drop_what_others_say(rollout, files, workload, all);
-  const std::string hint =
-      "run: tempo-admission scan -n " + std::string(rollout.request.namespace_name);
   for (const MountedFinding& found : all)
     if (!stored.others.contains(found))
       rollout.add(pod_field,
                   diagnostic(*find_finding(found.code), {},
-                             "in " + found.place() + ": " + std::string(found.meaning), hint),
+                             "in " + found.place() + ": " + std::string(found.meaning),
+                             hint_for(rollout, found)),
                   {policy::Evidence::advice});
 }
 

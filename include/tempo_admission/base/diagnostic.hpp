@@ -60,6 +60,7 @@ enum class Detail : std::uint8_t {
   unread_retention,        // tempo.yaml has the retention only for another module
   depends_on_collector,    // one scrape is by a monitor, and the other by annotations
   advises_replicas,        // the hint is about a number of pods, and not about the finding's field
+  lacks_processors,        // nothing gives the metrics-generator a processor
   lists_supported_fields,  // no known name is near
   escapes_disabled_compaction  // a tenant loses `compaction_disabled` of the defaults
 };

@@ -141,6 +141,9 @@ struct Decision {
 // What the finding says, in words that quote no file. They are valid for the life of the program.
 [[nodiscard]] std::string_view meaning_of(const Diagnostic& what);
 
+// A hint that quotes no file either; empty if this case has none.
+[[nodiscard]] std::string_view advice_for(Detail detail);
+
 // Leaves nothing of what is in a Secret: the code's meaning replaces the message. The position
 // stays, and of the path the names that are Tempo's.
 void forget_values(Diagnostic& what);

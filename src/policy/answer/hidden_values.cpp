@@ -1,6 +1,7 @@
 #include "policy/answer/hidden_values.hpp"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <string>
 #include <string_view>
@@ -16,6 +17,21 @@
 namespace tempo_admission::policy {
 namespace {
 
+// The cases whose cause and cure can be named without quoting a file.
+struct CaseWords {
+  Detail detail;
+  std::string_view meaning;
+  std::string_view advice;
+};
+
+constexpr auto case_words = std::to_array<CaseWords>({
+    {Detail::escapes_disabled_compaction,
+     "the defaults' compaction_disabled misses this tenant, so its traces still expire",
+     "set compaction.compaction_disabled: true in the tenant"},
+    {Detail::lacks_processors, "the metrics-generator has no processors, and makes no metrics",
+     "set metrics_generator.processors in overrides.defaults, and in each tenant"},
+});
+
 // A position is always in the new file, so the path of a finding that has one is the copy's.
 void say_only_the_code(std::string_view original, Finding& finding) {
   Diagnostic& what = finding.what;
@@ -30,9 +46,15 @@ void say_only_the_code(std::string_view original, Finding& finding) {
 }  // namespace
 
 std::string_view meaning_of(const Diagnostic& what) {
-  if (what.detail == Detail::escapes_disabled_compaction) return escapes_disabled_compaction;
+  const auto* const words = std::ranges::find(case_words, what.detail, &CaseWords::detail);
+  if (words != case_words.end()) return words->meaning;
   const FindingInfo* const info = find_finding(what.code);
   return info == nullptr ? "a problem in a Secret" : info->meaning;
+}
+
+std::string_view advice_for(Detail detail) {
+  const auto* const words = std::ranges::find(case_words, detail, &CaseWords::detail);
+  return words == case_words.end() ? "" : words->advice;
 }
 
 void forget_values(Diagnostic& what) {

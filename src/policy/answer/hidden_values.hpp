@@ -8,10 +8,6 @@
 
 namespace tempo_admission::policy {
 
-// The message of configmap/defaults-lost where it can cost traces, as in a migration to Tempo 3.
-inline constexpr const char* escapes_disabled_compaction =
-    "the defaults' compaction_disabled misses this tenant, so its traces still expire";
-
 void forget_secret(Decision& decision);
 
 // Leaves nothing of the original in `update`, the decision on the copy as its update. `creation` is

@@ -8,13 +8,13 @@
 #include <utility>
 
 #include <limits>
-#include "policy/answer/hidden_values.hpp"
 #include "policy/judge/rules_for_both/default_limits.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/message_size.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/limits.hpp"
@@ -123,6 +123,7 @@ void check_processors(const BothFiles& files, Diagnostics& found) {
       "set metrics_generator.processors to [service-graphs, span-metrics] in each tenant, and in "
       "'overrides.defaults'"));
   found.back().hint_paths = {"overrides.defaults"};
+  found.back().detail = Detail::lacks_processors;
 }
 
 // The tenant with the largest traces stands for the rest.
@@ -277,9 +278,9 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
                              &tenant,
                              "repeat them in the tenant, or run check --fix --keep-defaults"));
   if (is_one_of("compaction.compaction_disabled", lost)) {
-    found.back().message = escapes_disabled_compaction;
     found.back().detail = Detail::escapes_disabled_compaction;
-    found.back().hint = "set compaction.compaction_disabled: true in the tenant";
+    found.back().message = meaning_of(found.back());
+    found.back().hint = advice_for(found.back().detail);
   }
   found.back().offending_value = first_few(lost, files.max_named);
   for (const auto& [path, written] : files.config.contents.defaults)

@@ -6,17 +6,20 @@
 #include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/object_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/judge/rules_for_both/both_files.hpp"
+#include "policy/model/model.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 
@@ -25,23 +28,34 @@ namespace {
 
 constexpr std::size_t max_warnings_beside = 20;
 
+// Two ConfigMaps that are created at once may each miss the other. So it is the review of the
+// distributor, which comes after both, that tells a first install of an idle generator.
+bool is_left_to_workload(const Review& review, const Diagnostic& what) {
+  return what.detail == Detail::lacks_processors && !review.request.old_object.present() &&
+         std::ranges::count(review.model.rollouts, workload_group, &RolloutRule::group) > 0;
+}
+
 Diagnostics findings_of_pair(const ObjectFiles& files, const ConfigMapUnderRule& judged) {
   Neighbour& neighbour = *judged.review.neighbour;
   if (!files.has_config() || files.is_unreadable() || files.is_refused() ||
       !neighbour.is_paired_for(files.config()->effective().value(tempo::overrides_path_field)))
     return {};
-  return check_both_files({.collector = judged.findings.collector(),
-                           .config = *files.config(),
-                           .tenants = files.tenants().tenants,
-                           .key = files.key_of(TextFormat::overrides)},
-                          neighbour.effort);
+  Diagnostics found = check_both_files({.collector = judged.findings.collector(),
+                                        .config = *files.config(),
+                                        .tenants = files.tenants().tenants,
+                                        .key = files.key_of(TextFormat::overrides)},
+                                       neighbour.effort);
+  std::erase_if(found,
+                [&](const Diagnostic& what) { return is_left_to_workload(judged.review, what); });
+  return found;
 }
 
 // A fetched tenant is named by its line.
 void hide_neighbour(const Review& review, Diagnostic& what) {
   const std::string name = in_quotes(review.neighbour->name);
   what.message = meaning_of(what);
-  if (what.detail != Detail::escapes_disabled_compaction) {
+  what.hint = advice_for(what.detail);
+  if (what.hint.empty()) {
     what.hint =
         "for details, run: tempo-admission scan -n " + std::string(review.request.namespace_name);
   }
