@@ -32,7 +32,8 @@ constexpr std::size_t max_containers = 4;
 bool run_alike(const Container& a, const Container& b) {
   const auto process = [](const Container& one) {
     const auto& own = one.reader.process;
-    return std::tie(one.reader.image, own.arguments, own.directory, own.file_systems);
+    return std::tie(one.reader.image, own.arguments, own.directory, own.file_systems,
+                    own.probed_ports);
   };
   const auto mount = [](const discovery::Mount& one) {
     return std::tie(one.path, one.object, one.source);

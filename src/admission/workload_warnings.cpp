@@ -11,6 +11,8 @@
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
@@ -20,6 +22,7 @@
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/tempo/listening.hpp"
 
 namespace tempo_admission::admission {
 namespace {
@@ -35,6 +38,22 @@ bool speaks_for_release(const Workload& workload) {
 bool is_about_own_pod(std::string_view code) {
   return is_one_of(code, {code::config_unkept_path.code, code::config_unwritable_path.code,
                           code::config_closed_port.code, code::manifest_health_check.code});
+}
+
+// A chart gives all its components the same ports, and probes that ask those.
+bool has_probes_of_release(const discovery::Container& container) {
+  const TempoContainer& process = container.reader.process;
+  const auto is_declared = [&](const ExposedPort& port) { return container.declares(port.number); };
+  return !container.release.empty() && !process.may_set(tempo::http_port_flag) &&
+         std::ranges::all_of(process.probed_ports, is_declared);
+}
+
+// The stored workload is judged with today's files, too. Its pods may have started with another
+// port, so a failing probe is news to every rollout.
+bool is_news(const MountedFinding& found, const Workload& workload, const MountedVerdict& stored) {
+  if (found.detail != Detail::probes_closed_port) return !stored.others.contains(found);
+  return speaks_for_release(workload) ||
+         !std::ranges::all_of(workload.containers(), has_probes_of_release);
 }
 
 // What the writer was told when this ConfigMap was created.
@@ -76,7 +95,7 @@ void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& wor
   std::vector<MountedFinding> all(verdict.others.begin(), verdict.others.end());
   if (!rollout.request.old_object.present()) drop_what_others_say(rollout, files, workload, all);
   for (const MountedFinding& found : all)
-    if (!stored.others.contains(found))
+    if (is_news(found, workload, stored))
       rollout.add(pod_field,
                   diagnostic(*find_finding(found.code), {},
                              "in " + found.place() + ": " + std::string(found.meaning),

@@ -209,4 +209,32 @@ void describe_pod(const ChartContainer& container, const Installation& installat
   }
 }
 
+bool may_have_sidecar(const ChartContainer& container, const Installation& installation) {
+  const Value& values = *installation.values;
+  return !installation.is_complete || !items_at(values, "extraContainers").empty() ||
+         !items_for(container, installation, "extraContainers").empty() ||
+         asks_for_injection(values);
+}
+
+std::vector<ExposedPort> probed_ports_of(const ChartContainer& container,
+                                         const Installation& installation,
+                                         const ChartRelease& release, std::int64_t default_port) {
+  const Value& values = *installation.values;
+  std::vector<ExposedPort> ports;
+  for (const std::string_view key : {"readinessProbe", "livenessProbe"}) {
+    const std::string shared = path_below("tempo", key);
+    std::string path = path_in_force(key, container, values, release);
+    if (path.empty()) path = shared;
+    if (!release.reads(path) || has_any_path(values, {path + ".httpGet.host"})) continue;
+    const std::string of_chart = std::to_string(default_port);
+    const bool keeps_default =
+        path == shared && text_over(of_chart, values, path + ".httpGet.port") == of_chart;
+    if (const auto port = keeps_default
+                              ? default_port
+                              : port_of_probe(values, path, {{"http-metrics", default_port}}))
+      ports.push_back({*port, std::string(key)});
+  }
+  return ports;
+}
+
 }  // namespace tempo_admission::helm

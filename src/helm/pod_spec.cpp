@@ -5,10 +5,13 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
@@ -155,6 +158,19 @@ void add_probe(const Value& parent, const std::string& path, std::vector<Probe>&
   for (const Value& word : items_at(parent, path + ".exec.command"))
     probe.words.push_back(filled_text_at(word, ""));
   if (!probe.words.empty()) probes.push_back(std::move(probe));
+}
+
+std::optional<std::int64_t> port_of_probe(const Value& parent, std::string_view path,
+                                          const std::multimap<std::string, std::int64_t>& names) {
+  if (!path.ends_with("Probe")) return std::nullopt;
+  for (const Member& action : members_at(parent, path)) {
+    const Value* port = find_member(action.value, "port");
+    if (port == nullptr || !text_at(action.value, "host").empty()) continue;
+    if (const auto* number = std::get_if<std::int64_t>(&port->scalar)) return *number;
+    if (const auto named = names.find(text_at(*port, "")); named != names.end())
+      return named->second;
+  }
+  return std::nullopt;
 }
 
 bool is_released_image(std::string_view repository, std::string_view tag) {

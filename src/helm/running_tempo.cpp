@@ -47,17 +47,23 @@ std::optional<std::int64_t> number_of(const Value* value) {
   return whole == nullptr ? std::nullopt : std::optional(*whole);
 }
 
+// nullopt unless the chart's release is known.
+std::optional<std::int64_t> default_http_port(const Installation& installation,
+                                              const ChartRelease& release) {
+  if (!installation.label) return std::nullopt;
+  return number_of(find_path(release.defaults, release.name == "tempo"
+                                                   ? "tempo.server.http_listen_port"
+                                                   : "server.httpListenPort"));
+}
+
 // The charts' Services target the default of the HTTP port, whatever the values make of it.
 std::vector<ExposedPort> ports_of(const Installation& installation, const ChartValues& values) {
   const bool is_single = values.release->name == "tempo";
-  const auto http =
-      number_of(find_path(values.release->defaults,
-                          is_single ? "tempo.server.http_listen_port" : "server.httpListenPort"));
   std::vector<ExposedPort> ports;
   const auto add = [&](std::int64_t number) {
     ports.push_back({number, "a Service of the chart"});
   };
-  if (http && installation.label) add(*http);
+  if (const auto http = default_http_port(installation, *values.release)) add(*http);
   if (is_single || values.hold({"traces.otlp.grpc.enabled"})) add(4317);
   if (is_single || values.hold({"traces.otlp.http.enabled"})) add(4318);
   return ports;
@@ -83,6 +89,10 @@ TempoContainer described(const ChartContainer& container, const Installation& in
                        .ports = ports_of(installation, values)};
   add_variables_of_chart(container, installation, tempo);
   describe_pod(container, installation, *values.release, tempo);
+  const auto http = default_http_port(installation, *values.release);
+  if (http && !may_have_sidecar(container, installation)) {
+    tempo.probed_ports = probed_ports_of(container, installation, *values.release, *http);
+  }
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
   // A chart with this key passes the flag, whatever the values say.
   if (container.name == "tempo" && installation.label &&

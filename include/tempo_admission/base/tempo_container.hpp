@@ -97,6 +97,8 @@ struct TempoContainer {
   bool has_released_image = false;
   std::optional<std::string> user = {};  // a number or a name; empty: the image's; nullopt: unknown
   std::vector<Probe> probes = {};
+  // The ports that probes ask, unless another container may answer. `by` is the probe's key.
+  std::vector<ExposedPort> probed_ports = {};
   // The paths of all that is mounted; nullopt if there may be more.
   std::optional<std::vector<std::string>> mount_paths = {};
 

@@ -2,6 +2,7 @@
 // do not borrow from the text. Knows nothing of other files. Pure: any thread may call these.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -111,6 +112,10 @@ struct Container {
   std::multimap<std::string, std::int64_t> ports = {};
   bool is_alone = true;  // false: a port that is not declared may be another container's
   std::vector<helm::DeclaredVariable> variables = {};  // of a pod
+
+  [[nodiscard]] bool declares(std::int64_t port) const {
+    return std::ranges::any_of(ports, [&](const auto& named) { return named.second == port; });
+  }
 };
 
 struct Service {

@@ -3,8 +3,10 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -60,6 +62,12 @@ inline constexpr auto probe_keys =
 
 // Adds the command of the probe or hook at `path`, if it runs one.
 void add_probe(const yaml::Value& parent, const std::string& path, std::vector<Probe>& probes);
+
+// The port of the pod that the probe at `path` asks. `names` are the container's ports. It is
+// nullopt for a hook, and for a probe that runs a command or asks another host.
+[[nodiscard]] std::optional<std::int64_t> port_of_probe(
+    const yaml::Value& parent, std::string_view path,
+    const std::multimap<std::string, std::int64_t>& names);
 
 // As TempoContainer::has_released_image has it. A registry may mirror Grafana's repository. An
 // empty tag is "latest".

@@ -142,6 +142,33 @@ void add_probes(const Value& container, const Documents& documents, WorkloadCont
         reader.probe_places[probe.key] = documents.place(member);
 }
 
+// A container that declares ports is taken to listen only on those. An init container runs beside
+// Tempo if it has a restart policy.
+bool may_another_answer(std::int64_t port, const Value& owner, const Value& own) {
+  const auto may_answer = [&](const Value& other) {
+    const auto ports = items_at(other, "ports");
+    return &other != &own && (ports.empty() || std::ranges::any_of(ports, [&](const Value& one) {
+                                return number_at(one, "containerPort") == port;
+                              }));
+  };
+  const auto keeps_answering = [&](const Value& other) {
+    return text_at(other, "restartPolicy") == "Always" && may_answer(other);
+  };
+  return text_at(owner, "spec.hostNetwork") == "true" ||
+         std::ranges::any_of(items_at(owner, "spec.containers"), may_answer) ||
+         std::ranges::any_of(items_at(owner, "spec.initContainers"), keeps_answering);
+}
+
+// A port that the container does not declare may be that of any sidecar, also of an injected one.
+void add_probed_ports(const Value& written, const Value& owner, Container& container) {
+  for (const std::string_view key : helm::probe_keys) {
+    const auto port = helm::port_of_probe(written, key, container.ports);
+    if (!port || may_another_answer(*port, owner, written)) continue;
+    if (container.declares(*port) || (container.is_alone && !helm::asks_for_injection(owner)))
+      container.reader.process.probed_ports.push_back({*port, std::string(key)});
+  }
+}
+
 // `owner` is the pod, or the template for it.
 std::optional<Container> pod_container(const Object& workload, const Value& owner,
                                        const Value& written, const Documents& documents) {
@@ -171,6 +198,7 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
   container.reader.process.user = text_or(written, "securityContext.runAsUser",
                                           text_at(owner, "spec.securityContext.runAsUser"));
   add_probes(written, documents, container.reader);
+  add_probed_ports(written, owner, container);
   container.variables = helm::declared_variables(
       items_at(written, "envFrom"), items_at(written, "env"),
       [&of_flux](const std::string& text) { return expand(text, of_flux).text; });

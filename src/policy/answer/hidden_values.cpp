@@ -30,6 +30,9 @@ constexpr auto case_words = std::to_array<CaseWords>({
      "set compaction.compaction_disabled: true in the tenant"},
     {Detail::lacks_processors, "the metrics-generator has no processors, and makes no metrics",
      "set metrics_generator.processors in overrides.defaults, and in each tenant"},
+    {Detail::probes_closed_port,
+     "a probe asks a port on which Tempo does not listen, so new pods fail",
+     "give the probes and server.http_listen_port the same port"},
 });
 
 // A position is always in the new file, so the path of a finding that has one is the copy's.

@@ -1,9 +1,9 @@
 // Where Tempo listens, and whether clients are sent there.
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -13,6 +13,7 @@
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -55,6 +56,10 @@ Address address_of(const Listener& listener, Version version) {
   return port ? Address{Address::Is::known, host, *port} : Address{};
 }
 
+bool is_usual_http_port(std::int64_t port) {
+  return port == 80 || port == 3100 || port == 3200;
+}
+
 bool is_udp(const Listener& listener) {
   return listener.default_port == 6831 || listener.default_port == 6832;
 }
@@ -84,6 +89,7 @@ class PortCheck {
         check_http_port(port, container);
         if (runs(container, "distributor", reading_)) check_otlp_port(port);
       }
+    check_probed_ports();
   }
 
  private:
@@ -185,11 +191,9 @@ class PortCheck {
   // Charts list ports of receivers and sidecars that are off, so only ports that Tempo's HTTP
   // server had by default or in a chart, and those of OTLP, are judged.
   void check_http_port(const ExposedPort& port, const TempoContainer& container) const {
-    constexpr std::array<std::int64_t, 3> usual = {80, 3100, 3200};
-    if (std::ranges::find(usual, port.number) == usual.end()) return;
+    if (!is_usual_http_port(port.number)) return;
     const bool has_flag = container.may_set(http_port_flag);
-    const auto http =
-        has_flag ? port_in(container.value_of(http_port_flag)) : reading_.number(http_port_path);
+    const auto http = port_of(container, http_port_flag, http_port_path);
     if (!http || http == port.number || is_used_otherwise(port.number)) return;
     const auto wanted = std::to_string(port.number);
     report_at(code::config_closed_port, http_port_path,
@@ -199,6 +203,49 @@ class PortCheck {
                           in_quotes(has_flag ? http_port_flag : http_port_path) + " to " + wanted}
                   .about({has_flag ? "" : http_port_path}),
               report_);
+  }
+
+  // nullopt if a variable decides.
+  [[nodiscard]] std::optional<std::int64_t> port_of(const TempoContainer& container,
+                                                    std::string_view flag,
+                                                    std::string_view path) const {
+    return container.may_set(flag) ? port_in(container.value_of(flag)) : reading_.number(path);
+  }
+
+  // A receiver whose endpoint is not known is not taken to have one of the HTTP server's usual
+  // ports.
+  [[nodiscard]] bool may_listen_on(std::int64_t port, const TempoContainer& container) const {
+    const auto may_be = [&](std::string_view flag, std::string_view path) {
+      return port_of(container, flag, path).value_or(port) == port;
+    };
+    const bool may_receive =
+        !knows_receivers_ && runs(container, "distributor", reading_) && !is_usual_http_port(port);
+    return container.has_own_image || may_receive || is_used_otherwise(port) ||
+           may_be(http_port_flag, http_port_path) || may_be(grpc_port_flag, grpc_port_path) ||
+           may_be("memberlist.bind-port", "memberlist.bind_port");
+  }
+
+  // The components of a release share their probes, so each port is reported once.
+  void check_probed_ports() const {
+    std::set<std::int64_t> reported;
+    for (const TempoContainer& container : reading_.settings().containers)
+      for (const ExposedPort& port : container.probed_ports) {
+        if (may_listen_on(port.number, container) || !reported.insert(port.number).second) continue;
+        const auto http =
+            std::to_string(port_of(container, http_port_flag, http_port_path).value_or(0));
+        const auto asked = std::to_string(port.number);
+        const bool has_flag = container.may_set(http_port_flag);
+        report_at(
+            code::config_closed_port, http_port_path,
+            Message{.message = "the " + port.by + " of " + container.name + " asks port " + asked +
+                               ", but Tempo listens on " + http +
+                               ": the pod never gets ready, or keeps restarting",
+                    .hint = "give every probe the port " + http + ", or set " +
+                            in_quotes(has_flag ? http_port_flag : http_port_path) + " to " + asked,
+                    .detail = Detail::probes_closed_port}
+                .about({has_flag ? "" : http_port_path}),
+            report_);
+      }
   }
 
   [[nodiscard]] bool is_used_otherwise(std::int64_t port) const {
