@@ -91,6 +91,7 @@ TempoContainer described(const ChartContainer& container, const Installation& in
   describe_pod(container, installation, *values.release, tempo);
   const auto http = default_http_port(installation, *values.release);
   if (http && !may_have_sidecar(container, installation)) {
+    tempo.is_alone = true;
     tempo.probed_ports = probed_ports_of(container, installation, *values.release, *http);
   }
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};

@@ -62,6 +62,7 @@ enum class Detail : std::uint8_t {
   advises_replicas,        // the hint is about a number of pods, and not about the finding's field
   lacks_processors,        // nothing gives the metrics-generator a processor
   probes_closed_port,      // a probe asks a port on which Tempo does not listen
+  lacks_receivers,         // other pods reach no receiver of a distributor
   lists_supported_fields,  // no known name is near
   escapes_disabled_compaction  // a tenant loses `compaction_disabled` of the defaults
 };

@@ -99,6 +99,7 @@ struct TempoContainer {
   std::vector<Probe> probes = {};
   // The ports that probes ask, unless another container may answer. `by` is the probe's key.
   std::vector<ExposedPort> probed_ports = {};
+  bool is_alone = false;  // its pod is known to have no other container
   // The paths of all that is mounted; nullopt if there may be more.
   std::optional<std::vector<std::string>> mount_paths = {};
 

@@ -110,7 +110,6 @@ struct Container {
   helm::ChartVersion chart = {};  // that rendered it
   // What a Service sees of it.
   std::multimap<std::string, std::int64_t> ports = {};
-  bool is_alone = true;  // false: a port that is not declared may be another container's
   std::vector<helm::DeclaredVariable> variables = {};  // of a pod
 
   [[nodiscard]] bool declares(std::int64_t port) const {

@@ -66,7 +66,8 @@ Gap missing_file(const Place& place, const std::string& path, const MountedFile&
 std::int64_t number_of(const std::string& target, const Container& container) {
   for (const auto& [name, number] : container.ports)
     if (target == name || target == std::to_string(number)) return number;
-  return container.is_alone ? static_cast<std::int64_t>(index_of(target).value_or(0)) : 0;
+  return container.reader.process.is_alone ? static_cast<std::int64_t>(index_of(target).value_or(0))
+                                           : 0;
 }
 
 // Which ports of a container the Services of its scope send clients to.

@@ -164,7 +164,8 @@ void add_probed_ports(const Value& written, const Value& owner, Container& conta
   for (const std::string_view key : helm::probe_keys) {
     const auto port = helm::port_of_probe(written, key, container.ports);
     if (!port || may_another_answer(*port, owner, written)) continue;
-    if (container.declares(*port) || (container.is_alone && !helm::asks_for_injection(owner)))
+    if (container.declares(*port) ||
+        (container.reader.process.is_alone && !helm::asks_for_injection(owner)))
       container.reader.process.probed_ports.push_back({*port, std::string(key)});
   }
 }
@@ -184,7 +185,7 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
   container.chart = chart_in_label(label_at(*workload.tree, "helm.sh/chart"));
   container.reader.process.directory = text_at(written, "workingDir");
   container.reader.labels = pairs_at(owner, "metadata.labels");
-  container.is_alone = items_at(owner, "spec.containers").size() <= 1;
+  container.reader.process.is_alone = items_at(owner, "spec.containers").size() <= 1;
   container.reader.process.name = workload.kind + ' ' + in_quotes(workload.name);
   container.reader.process.replicas = number_at(*workload.tree, "spec.replicas");
   for (const Value& port : items_at(written, "ports"))

@@ -30,6 +30,8 @@ constexpr auto case_words = std::to_array<CaseWords>({
      "set compaction.compaction_disabled: true in the tenant"},
     {Detail::lacks_processors, "the metrics-generator has no processors, and makes no metrics",
      "set metrics_generator.processors in overrides.defaults, and in each tenant"},
+    {Detail::lacks_receivers, "the distributor has no receiver that other pods can reach",
+     "add one; in tempo-distributed, set traces.otlp.grpc.enabled"},
     {Detail::probes_closed_port,
      "a probe asks a port on which Tempo does not listen, so new pods fail",
      "give the probes and server.http_listen_port the same port"},

@@ -84,12 +84,13 @@ class PortCheck {
         reading_.text("overrides.per_tenant_override_config") == "/conf/overrides.yaml" &&
         std::ranges::count(receivers.listeners, 14268, &Listener::default_port) > 0;
     for (const Listener& listener : receivers.listeners) check_listener(listener);
+    check_probed_ports();
     for (const TempoContainer& container : reading_.settings().containers)
       for (const ExposedPort& port : container.ports) {
         check_http_port(port, container);
         if (runs(container, "distributor", reading_)) check_otlp_port(port);
       }
-    check_probed_ports();
+    check_missing_receivers(receivers);
   }
 
  private:
@@ -162,7 +163,8 @@ class PortCheck {
             .about({other->second.path}));
   }
 
-  // Whoever writes "localhost", or no receiver at all, may mean it, unless clients are sent there.
+  // Whoever writes "localhost", or gives a single binary no receiver, may mean it, unless clients
+  // are sent there.
   void check_loopback(const Listener& listener, const Address& address) const {
     // The chart `tempo` writes an empty `opencensus`, and its port, although nobody asked for it.
     if (last_of(listener.path) == "opencensus" && !listener.endpoint) return;
@@ -188,10 +190,35 @@ class PortCheck {
     add(code::config_unreachable_receiver, listener, words);
   }
 
+  // Tempo's default receivers have no key. Where a Service targets one, that is reported instead.
+  void check_missing_receivers(const Receivers& receivers) const {
+    const auto is_unused_default = [&](const Listener& one) {
+      return !one.key && address_of(one, reading_.version()).is_loopback() &&
+             !exposed_.contains(one.default_port);
+    };
+    const auto has_own_pod = [&](const TempoContainer& one) {
+      return one.is_alone && target_of(one, reading_) == "distributor" && one.replicas != 0;
+    };
+    if (!receivers.is_whole || receivers.listeners.empty() ||
+        exposed_.contains(default_otlp_http_port) ||
+        !std::ranges::all_of(receivers.listeners, is_unused_default) ||
+        std::ranges::none_of(reading_.settings().containers, has_own_pod))
+      return;
+    constexpr std::string_view endpoint = "distributor.receivers.otlp.protocols.grpc.endpoint";
+    report_at(
+        code::config_unreachable_receiver, "distributor.receivers",
+        Message{.message =
+                    "no span can arrive: the distributor has no receiver that other pods can reach",
+                .hint = "set " + in_quotes(endpoint) + " to 0.0.0.0:4317",
+                .detail = Detail::lacks_receivers}
+            .about({endpoint}),
+        report_);
+  }
+
   // Charts list ports of receivers and sidecars that are off, so only ports that Tempo's HTTP
   // server had by default or in a chart, and those of OTLP, are judged.
   void check_http_port(const ExposedPort& port, const TempoContainer& container) const {
-    if (!is_usual_http_port(port.number)) return;
+    if (!is_usual_http_port(port.number) || probed_in_vain_.contains(port.number)) return;
     const bool has_flag = container.may_set(http_port_flag);
     const auto http = port_of(container, http_port_flag, http_port_path);
     if (!http || http == port.number || is_used_otherwise(port.number)) return;
@@ -225,21 +252,26 @@ class PortCheck {
            may_be("memberlist.bind-port", "memberlist.bind_port");
   }
 
-  // The components of a release share their probes, so each port is reported once.
-  void check_probed_ports() const {
-    std::set<std::int64_t> reported;
+  // The components of a release share their probes, so each port is reported once, and together
+  // with a Service that targets it.
+  void check_probed_ports() {
     for (const TempoContainer& container : reading_.settings().containers)
       for (const ExposedPort& port : container.probed_ports) {
-        if (may_listen_on(port.number, container) || !reported.insert(port.number).second) continue;
+        if (may_listen_on(port.number, container) || !probed_in_vain_.insert(port.number).second)
+          continue;
         const auto http =
             std::to_string(port_of(container, http_port_flag, http_port_path).value_or(0));
         const auto asked = std::to_string(port.number);
+        const auto exposed = std::ranges::find(container.ports, port.number, &ExposedPort::number);
+        const std::string too = exposed == container.ports.end()
+                                    ? ""
+                                    : "; " + exposed->by + " targets port " + asked + " too";
         const bool has_flag = container.may_set(http_port_flag);
         report_at(
             code::config_closed_port, http_port_path,
             Message{.message = "the " + port.by + " of " + container.name + " asks port " + asked +
                                ", but Tempo listens on " + http +
-                               ": the pod never gets ready, or keeps restarting",
+                               ": the pod never gets ready, or keeps restarting" + too,
                     .hint = "give every probe the port " + http + ", or set " +
                             in_quotes(has_flag ? http_port_flag : http_port_path) + " to " + asked,
                     .detail = Detail::probes_closed_port}
@@ -270,6 +302,7 @@ class PortCheck {
   const ConfigReading& reading_;
   std::map<std::int64_t, std::string> exposed_;  // of distributors, with who exposes each
   std::map<std::int64_t, Owner> taken_;          // TCP ports that Tempo listens on
+  std::set<std::int64_t> probed_in_vain_;
   bool is_udp_unasked_ = false;
   bool knows_receivers_ = true;
 };
