@@ -7,6 +7,7 @@ add_room(discovery
     installations/environments.cpp
     installations/leftovers.cpp
     installations/mounted_limits.cpp
+    installations/own_services.cpp
     installations/provisioning.cpp
     installations/readers.cpp
     installations/releases.cpp

@@ -12,6 +12,7 @@
 #include "discovery/installations/environments.hpp"
 #include "discovery/installations/leftovers.hpp"
 #include "discovery/installations/mounted_limits.hpp"
+#include "discovery/installations/own_services.hpp"
 #include "discovery/installations/provisioning.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/installations/stray_values.hpp"
@@ -226,6 +227,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
     if (one.is_tempos) note_stray_values(one.installation, repository);
   }
 
+  add_own_services(found, scopes);
   append(found, containers_with_files(scopes, repository, used));
   scopes.for_each(&Declarations::resources, [&](auto& one, auto& scope) {
     add_data_of_stores(found.emplace_back(InstallationDraft{one, &scope}), scopes, repository);

@@ -3,6 +3,7 @@
 #include "helm/object_metadata.hpp"
 
 #include <cstddef>
+#include <set>
 #include <string>
 #include <string_view>
 #include "helm/installation.hpp"
@@ -87,6 +88,14 @@ std::string full_name_of(const Installation& installation) {
   const std::string release =
       installation.release->name.empty() ? "tempo" : installation.release->name;
   return release.find(name) == std::string::npos ? release + '-' + name : release;
+}
+
+std::set<std::string> selector_labels_of(const Installation& installation,
+                                         std::string_view container) {
+  std::set<std::string> labels{std::string(app_label) + '=' + app_name_of(*installation.values),
+                               "app.kubernetes.io/instance=" + installation.release->name};
+  if (container != "tempo") labels.insert("app.kubernetes.io/component=" + std::string(container));
+  return labels;
 }
 
 kube::PlannedObject object_in_tempo_chart(const Installation& installation,

@@ -1,7 +1,9 @@
 // The names and labels that charts give the objects with Tempo's files.
 #pragma once
 
+#include <set>
 #include <string>
+#include <string_view>
 #include "helm/installation.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
@@ -12,6 +14,10 @@ namespace tempo_admission::helm {
 // What the names of a release's objects start with. A release whose name nobody says is taken for
 // "tempo".
 [[nodiscard]] std::string full_name_of(const Installation& installation);
+
+// The labels by which the chart selects the pods of a container, as "KEY=VALUE".
+[[nodiscard]] std::set<std::string> selector_labels_of(const Installation& installation,
+                                                       std::string_view container);
 
 // For a file of one of Tempo's charts.
 [[nodiscard]] kube::PlannedObject object_in_tempo_chart(const Installation& installation,

@@ -9,9 +9,11 @@
 #include "helm/chart_pods.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
+#include "helm/object_metadata.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/yaml/go_number.hpp"
 
 namespace tempo_admission::helm {
@@ -61,12 +63,20 @@ std::vector<ExposedPort> ports_of(const Installation& installation, const ChartV
   const bool is_single = values.release->name == "tempo";
   std::vector<ExposedPort> ports;
   const auto add = [&](std::int64_t number) {
-    ports.push_back({number, "a Service of the chart"});
+    ports.push_back({.number = number, .by = "a Service of the chart", .is_of_chart = true});
   };
   if (const auto http = default_http_port(installation, *values.release)) add(*http);
   if (is_single || values.hold({"traces.otlp.grpc.enabled"})) add(4317);
   if (is_single || values.hold({"traces.otlp.http.enabled"})) add(4318);
   return ports;
+}
+
+void add_own_services(const ChartContainer& container, const Installation& installation,
+                      std::vector<ExposedPort>& ports) {
+  for (const OwnService& service : installation.release->own_services)
+    if (std::ranges::includes(selector_labels_of(installation, container.name), service.selector))
+      for (const std::int64_t number : service.target_ports)
+        ports.push_back({number, "Service " + in_quotes(service.name)});
 }
 
 // Only of the components whose number a rule needs.
@@ -93,6 +103,7 @@ TempoContainer described(const ChartContainer& container, const Installation& in
   if (http && !may_have_sidecar(container, installation)) {
     tempo.is_alone = true;
     tempo.probed_ports = probed_ports_of(container, installation, *values.release, *http);
+    add_own_services(container, installation, tempo.ports);
   }
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
   // A chart with this key passes the flag, whatever the values say.
@@ -125,6 +136,12 @@ std::string repository_of(const ChartContainer& container, const Value& values) 
     if (const auto own = string_of(find_path(values, path)); !own.empty()) return std::string(own);
   }
   return "grafana/tempo";
+}
+
+bool runs_own_image(const ChartContainer& container, const Installation& installation,
+                    const ChartValues& values) {
+  return values.hold({"enterprise.enabled"}) ||
+         !('/' + repository_of(container, *installation.values)).ends_with("/tempo");
 }
 
 // Without a tag, only a known release of the chart says which image runs.
@@ -208,8 +225,7 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
     const bool reads_tag = installation.image_tag.empty() && !has_other_image;
     tempo.images.push_back(reads_tag ? image_of(container, *installation.values, texts)
                                      : Image{.tag = installation.image_tag});
-    one.has_own_image = has_other_image ||
-                        !('/' + repository_of(container, *installation.values)).ends_with("/tempo");
+    one.has_own_image = runs_own_image(container, installation, values);
     one.has_released_image =
         !has_other_image && runs_release(container, installation, tempo.images.back().tag);
   }

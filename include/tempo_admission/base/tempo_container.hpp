@@ -43,7 +43,8 @@ inline constexpr std::string_view operator_duration_variable = "operator_duratio
 // A port of the container that clients are sent to.
 struct ExposedPort {
   std::int64_t number = 0;
-  std::string by;  // the subject of a sentence: "Service 'tempo'", "a published port"
+  std::string by;            // the subject of a sentence: "Service 'tempo'", "a published port"
+  bool is_of_chart = false;  // a Service of the chart itself targets it
 
   friend bool operator==(const ExposedPort&, const ExposedPort&) = default;
 };

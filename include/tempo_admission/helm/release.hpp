@@ -1,7 +1,9 @@
 // A release of a Helm chart: which chart it is. Knows nothing of its values.
 #pragma once
 
+#include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -14,6 +16,13 @@ struct ChartVersion {
   std::string repository = {};  // "https://grafana.github.io/helm-charts"; empty if it is not known
 };
 
+// A Service that is written beside a release, and may select its pods.
+struct OwnService {
+  std::string name;
+  std::set<std::string> selector;  // "KEY=VALUE"; never empty
+  std::set<std::int64_t> target_ports = {};
+};
+
 struct Release {
   ChartVersion chart = {};        // empty: the caller or the keys say which it is
   bool is_chart_unknown = false;  // `chart` is only the name of a directory or an object
@@ -24,6 +33,7 @@ struct Release {
   std::map<std::string, std::map<std::string, std::string>> objects = {};
   // Keys beside `subchart` that are meant for Tempo, and that nothing in the umbrella chart reads.
   std::vector<std::string> stray_keys = {};
+  std::vector<OwnService> own_services = {};
 };
 
 }  // namespace tempo_admission::helm

@@ -49,10 +49,10 @@ void Scopes::add_unbuilt(Repository& repository) {
   Declarations& others = made_.emplace_back();
   std::vector<std::string> compose_files;
   std::vector<std::string> terraform_files;
-  bool has_workloads = false;
+  bool has_pods = false;
   for (const FileFacts& facts : repository.facts) {
     if (!built_.contains(facts.file)) scope.declared.push_back(&facts.declared);
-    has_workloads = has_workloads || !facts.declared.containers.empty();
+    has_pods = has_pods || !facts.declared.containers.empty() || !facts.declared.releases.empty();
     if (facts.is_compose) compose_files.push_back(facts.file);
     if (facts.has_commands && facts.file.ends_with(".tf"))
       terraform_files.push_back(facts.file);
@@ -62,7 +62,7 @@ void Scopes::add_unbuilt(Repository& repository) {
   }
   append(others.releases, releases_in_terraform(terraform_files, repository));
   others.containers = containers_of_compose(compose_files, repository);
-  if (has_workloads) add_services(built_, repository, others);
+  if (has_pods || !others.releases.empty()) add_services(built_, repository, others);
   scope.declared.push_back(&others);
 }
 

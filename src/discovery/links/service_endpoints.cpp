@@ -90,7 +90,8 @@ std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Val
   if (config.tempo.containers.empty() || config.tempo.containers[0].ports.empty()) return {};
   const auto& ports = config.tempo.containers[0].ports;
   ServiceEndpoint frontend = endpoint;
-  for (const ExposedPort& port : ports) endpoint.targets[port.number] = port.number;
+  for (const ExposedPort& port : ports)
+    if (port.is_of_chart) endpoint.targets[port.number] = port.number;
   if (!config.chart.starts_with("tempo-distributed")) return {endpoint};
   endpoint.name += "-distributor";
   frontend.name += "-query-frontend";
