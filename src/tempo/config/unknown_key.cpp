@@ -143,7 +143,13 @@ constexpr std::string_view tenants_file =
 Message words_in(const FieldSpec& section, const ConfigFault& fault, Version version, Format format,
                  Search search) {
   const yaml::GoEntry entry{fault.node, fault.value, false};
-  const UnknownKey key{section, fault.mapping, entry, version, format, search};
+  const UnknownKey key{.section = section,
+                       .mapping = fault.mapping,
+                       .entry = entry,
+                       .version = version,
+                       .format = format,
+                       .search = search,
+                       .is_in_config = true};
   return explain_unknown(key).words();
 }
 

@@ -26,6 +26,7 @@ struct UnknownKey {
   Version version;
   Format format;  // of the file
   Search search;
+  bool is_in_config = false;  // among the default limits of tempo.yaml
 
   [[nodiscard]] std::string_view name() const { return entry.key.as_string(); }
   [[nodiscard]] bool is_in_tenant() const { return section.name.empty(); }

@@ -74,13 +74,6 @@ Message retired_message(const UnknownKey& key, const RetiredField& retired) {
   return words;
 }
 
-Message config_message(const UnknownKey& key, const ConfigSetting& setting) {
-  Message words{quoted_excerpt(key.name()) + " belongs in tempo.yaml, not in a tenant",
-                "set " + std::string(setting.path) + " there"};
-  if (!setting.hint.empty()) words.hint += "; " + std::string(setting.hint);
-  return words;
-}
-
 bool can_be_renamed(const UnknownKey& key, const FieldSpec& meant) {
   if (key.entry.merged) return false;
   const auto value = key.entry.value;
@@ -109,6 +102,21 @@ std::string places_of(const FieldSpecs& fields, Format format) {
     places += parent.empty() ? "directly in the tenant" : "in " + quoted_excerpt(parent);
   }
   return places;
+}
+
+// `limits` are those that have the setting's name. Only the writer knows whether one was meant.
+Message config_message(const UnknownKey& key, const ConfigSetting& setting,
+                       const FieldSpecs& limits) {
+  const std::string name = quoted_excerpt(key.name());
+  const std::string path(setting.path);
+  Message words = key.is_in_config ? Message{name + " is not one of the default limits",
+                                             "set it from the top of tempo.yaml, as " + path}
+                                   : Message{name + " belongs in tempo.yaml, not in a tenant",
+                                             "set " + path + " there"};
+  if (!setting.hint.empty()) words.hint += "; " + std::string(setting.hint);
+  if (!limits.empty())
+    words.hint += "; another setting of this name is " + places_of(limits, key.format);
+  return words;
 }
 
 // `elsewhere` has the fields with this name in other places.
@@ -227,12 +235,14 @@ UnknownField explain_unknown(const UnknownKey& key) {
             [&key, retired] { return retired_message(key, *retired); }};
   const auto as_unknown = [&key] { return unknown_message(key); };
   if (is_slip(key)) return {code::overrides_unknown_field, as_unknown};
-  if (auto fields = schema.has_name(name) ? fields_named(key) : FieldSpecs(); !fields.empty())
+  auto fields = schema.has_name(name) ? fields_named(key) : FieldSpecs();
+  if (const auto* setting = find_config_setting(key.section.path, name))
+    return {code::overrides_misplaced_field, [&key, setting, fields = std::move(fields)] {
+              return config_message(key, *setting, fields);
+            }};
+  if (!fields.empty())
     return {code::overrides_misplaced_field,
             [&key, fields = std::move(fields)] { return misplaced_message(key, fields); }};
-  if (const auto* setting = find_config_setting(key.section.path, name))
-    return {code::overrides_misplaced_field,
-            [&key, setting] { return config_message(key, *setting); }};
   if (const auto* foreign = find_foreign_field(name))
     return {code::overrides_foreign_field,
             [&key, foreign] { return foreign_message(key, *foreign); }};

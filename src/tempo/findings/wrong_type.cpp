@@ -181,8 +181,17 @@ std::string item_hint(FieldType type, GoNode found) {
   return "";
 }
 
-std::string section_hint(GoNode found) {
-  if (found.kind() == NodeKind::sequence) return "write the fields without \"- \" before them";
+// A list of plain words is the value of some field, and not fields with a dash before each.
+std::string list_for_section_hint(const FieldSpec& section, GoNode list) {
+  if (list.size() == 0 || list.item(0).kind() != NodeKind::scalar)
+    return "write the fields without \"- \" before them";
+  if (section.path.empty())
+    return "a level is missing, so this key is read as a tenant: write a tenant's name above it";
+  return "a level is missing: put the list below the name of its field";
+}
+
+std::string section_hint(const FieldSpec& section, GoNode found) {
+  if (found.kind() == NodeKind::sequence) return list_for_section_hint(section, found);
   if (found.kind() != NodeKind::scalar) return "";
   const auto colon = found.text().find(':');
   return colon == std::string_view::npos || colon == 0 ? "" : "write a space after the ':'";
@@ -195,7 +204,7 @@ std::string whole_hint(const FieldSpec& spec, GoNode found) {
            "with --expand-env, or set tempo.expandEnv in the policy; if Flux replaces them, check "
            "what flux build prints";
   if (is_integer(spec.type)) return integer_hint(spec, text);
-  if (spec.type == FieldType::section) return section_hint(found);
+  if (spec.type == FieldType::section) return section_hint(spec, found);
   if (spec.type == FieldType::bool_) return bool_hint(text);
   if (is_duration(spec.type)) return duration_hint(spec.type, text);
   const bool is_list = spec.type == FieldType::strings || spec.type == FieldType::floats;
