@@ -72,7 +72,9 @@ bool is_gone(VersionSet having, Version version) {
 }
 
 bool may_be_new_field(Objection objection, const TempoProcess& process) {
-  return objection == Objection::none || (objection == Objection::near_miss && process.is_newer);
+  const bool is_doubt =
+      objection == Objection::near_miss || objection == Objection::misplaced_section;
+  return objection == Objection::none || (is_doubt && process.is_newer);
 }
 
 std::optional<std::string> remark_if_later(const ParsedVersion& release) {

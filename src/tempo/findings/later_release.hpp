@@ -32,14 +32,16 @@ namespace tempo_admission::tempo {
 
 // What speaks against an unknown key being a new field.
 enum class Objection : std::uint8_t {
-  none,             // new fields often take a name that another block has
-  near_miss,        // of a known field
-  misplaced_limit,  // a limit of tenants stands outside its section
-  gone              // a release has removed this path
+  none,               // new fields often take a name that another block has
+  near_miss,          // of a known field
+  misplaced_limit,    // a limit of tenants stands outside its section
+  misplaced_section,  // the same with a mapping, which may be a new section of that name
+  gone                // a release has removed this path
 };
 
 // For such a Tempo: true if the key may be a field of it, and so is only a warning. For a newer
-// minor that holds for a near miss too, because a false refusal would lock its users out.
+// minor that holds for a near miss and a misplaced section too, because a false refusal would lock
+// its users out.
 [[nodiscard]] bool may_be_new_field(Objection objection, const TempoProcess& process);
 
 }  // namespace tempo_admission::tempo

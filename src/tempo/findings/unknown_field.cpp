@@ -255,10 +255,12 @@ Objection objection_to(const UnknownKey& key, const UnknownField& unknown) {
   const auto is_meant = [&](const FieldSpec& field) {
     return field.known_to(key.version) && is_near_miss(key.name(), field.name);
   };
-  // Only processors have taken over each other's names: service graphs got `filter_policies`.
+  // Processors take over each other's names: service graphs got `filter_policies`. So do sections:
+  // grafana/tempo 01b93d22 has a second `forwarder`.
   if (!key.section.path.starts_with("metrics_generator.processor.") &&
       Schema::compiled_in().has_name(key.name()) && !fields_named(key).empty())
-    return Objection::misplaced_limit;
+    return key.entry.value.kind() == yaml::NodeKind::mapping ? Objection::misplaced_section
+                                                             : Objection::misplaced_limit;
   return std::ranges::any_of(key.own_section().children, is_meant) ? Objection::near_miss
                                                                    : Objection::none;
 }
