@@ -4,8 +4,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
+#include <set>
 #include <span>
+#include <vector>
 #include "helm/chart_data.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
@@ -233,6 +236,25 @@ bool has_form_of_declaration(const Value& values) {
 
 bool names_tokens_passwords(const Value& values) {
   return text_at(values, "gateway.basicAuth.existingSecret") == tokens_password_secret;
+}
+
+// One key of the other chart is a common mistake, and proves nothing.
+bool fits_other_chart(const yaml::Value& values, std::string_view name) {
+  if (!is_in_table(name) || name == tenants_chart) return false;
+  std::vector<std::string> paths;
+  for (const yaml::Member& member : values.members) paths.push_back(member.key);
+  for (const yaml::Member& member : members_at(values, "tempo"))
+    paths.push_back("tempo." + member.key);
+  std::size_t only_other = 0;
+  for (const std::string& path : paths) {
+    std::set<std::string_view> readers;
+    for (const SharedRelease& release : newest_releases())
+      if (release->reads(path)) readers.insert(release->name);
+    if (readers.size() != 1) continue;
+    if (readers.contains(name)) return false;
+    ++only_other;
+  }
+  return only_other > 1;
 }
 
 }  // namespace tempo_admission::helm

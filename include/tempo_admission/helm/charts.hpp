@@ -90,6 +90,10 @@ inline constexpr std::string_view or_later = "+or-later";
 // their place, and nothing that only a chart has.
 [[nodiscard]] bool is_tempo_config(const yaml::Value& values);
 
+// Whether the values have several keys that only Tempo's other chart reads, and none that only the
+// chart `name` reads.
+[[nodiscard]] bool fits_other_chart(const yaml::Value& values, std::string_view name);
+
 // Whether it is one of the three lists of tempo-tenants or its short form, perhaps misspelt.
 [[nodiscard]] bool is_declared_list(const yaml::Member& member);
 [[nodiscard]] bool has_short_form(const yaml::Value& values);

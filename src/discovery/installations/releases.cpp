@@ -394,6 +394,10 @@ class Resolver {
     if (values.is_compose || !(has_values_for(values, release.subchart) ||
                                (release.subchart.empty() && has_values_for(values, "tempo"))))
       return;
+    const Value* written = repository_.documents.find({values.file});
+    if (written != nullptr && release.subchart.empty() &&
+        helm::fits_other_chart(*written, helm::base_name(release.chart.name)))
+      return;
     release.layers.clear();
     InstallationDraft found{
         {.place = {values.file},
