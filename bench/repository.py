@@ -19,6 +19,7 @@ import time
 
 SIZES = (1_332, 10_000, 100_000)
 RELEASES = 1_000
+MONITORED = (500, 5_000)
 RENDERS = 20
 TENANTS = 10_000
 COMPARED_INSTALLATIONS = (100, 400, 1_600)
@@ -137,6 +138,34 @@ def print_releases(program: str, runs: int) -> None:
           f"{statistics.median(one / many for many, one in pairs):10.2f}", flush=True)
 
 
+def monitored_service(number: int, namespace: str) -> str:
+    """A Service with its Deployment and its ServiceMonitor."""
+    labels = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/instance": f"site-{number}"}
+    container = {"name": "tempo", "image": "grafana/tempo:2.10.8", "ports": [{"name": "http-metrics", "containerPort": 3200}]}
+    specs = {
+        ("v1", "Service"): {"selector": labels, "ports": [{"name": "http-metrics", "port": 3200}]},
+        ("apps/v1", "Deployment"): {"template": {"metadata": {"labels": labels}, "spec": {"containers": [container]}}},
+        ("monitoring.coreos.com/v1", "ServiceMonitor"): {"selector": {"matchLabels": labels}, "endpoints": [{"port": "http-metrics"}]},
+    }
+    metadata = {"name": f"site-{number}", "namespace": namespace, "labels": labels}
+    return "".join(f"---\n{json.dumps({'apiVersion': version, 'kind': kind, 'metadata': metadata, 'spec': spec})}\n"
+                   for (version, kind), spec in specs.items())
+
+
+def print_monitors(program: str, runs: int) -> None:
+    """Ten times the Services should take about ten times as long."""
+    print(f"\n{'Services with monitors':26}{f'{MONITORED[0]:,}: ms':>9}{f'{MONITORED[1]:,}: ms':>11}{'ratio':>8}")
+    with tempfile.TemporaryDirectory() as temporary:
+        root = pathlib.Path(temporary)
+        for name, together in (("ten in a namespace", 10), ("all in one", max(MONITORED))):
+            for count in MONITORED:
+                (root / f"{count}.yaml").write_text("".join(monitored_service(one, f"team-{one // together}") for one in range(count)))
+            pairs = [[measure([program, "check", f"{count}.yaml"], root)[0] for count in MONITORED] for _ in range(runs)]
+            print(f"  {name:24}{statistics.median(few for few, _ in pairs) * 1e3:9,.0f}"
+                  f"{statistics.median(many for _, many in pairs) * 1e3:11,.0f}"
+                  f"{statistics.median(many / few for few, many in pairs):8.1f}", flush=True)
+
+
 def print_refusals(program: str, runs: int) -> None:
     """The time until exit code 2 for a file just past each limit of docs/limits.md."""
     head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: tempo}\n"
@@ -235,6 +264,7 @@ def print_comparisons(program: str, runs: int) -> None:
 def print_all(program: str, runs: int) -> None:
     print_repositories(program, runs)
     print_releases(program, runs)
+    print_monitors(program, runs)
     print_refusals(program, runs)
     print_tenants(program, runs)
     print_comparisons(program, runs)

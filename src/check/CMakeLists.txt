@@ -69,6 +69,7 @@ add_room(check
     resolve/unjudged_parts.cpp
     resolve/values.cpp
     result.cpp
+    selector_index.cpp
     stored_objects.cpp
     stored_services.cpp
   PUBLIC policy discovery nlohmann_json::nlohmann_json

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "check/scrape_targets.hpp"
+#include "check/selector_index.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -112,6 +113,20 @@ bool have_same_pods(const kube::Object& a, const kube::Object& b) {
   return a.namespace_name() == b.namespace_name();
 }
 
+std::string why_nobody(const kube::Object& service, const std::string& twin) {
+  if (!twin.empty()) return "headless, with the same pods as " + twin;
+  const auto ports = http_ports(service);
+  const bool is_gossip = std::ranges::all_of(
+      ports, [](const kube::ServicePort& port) { return pod_port(port) == memberlist_port; });
+  if (ports.empty()) return "it has no TCP port";
+  if (is_gossip) return "port 7946 speaks memberlist, not HTTP";
+  const auto scrape = annotation(service, "prometheus.io/scrape");
+  if (scrape == "true")
+    return "prometheus.io/port is \"" + annotation(service, "prometheus.io/port") + '"';
+  if (!scrape.empty()) return "prometheus.io/scrape is \"" + scrape + '"';
+  return "no annotation asks for it, and no ServiceMonitor selects it";
+}
+
 }  // namespace
 
 void RenderedObjects::add(std::string json) {
@@ -131,42 +146,32 @@ void RenderedObjects::add(RenderedObjects others) {
   std::move(others.monitors_.begin(), others.monitors_.end(), std::back_inserter(monitors_));
 }
 
-std::string RenderedObjects::name_of_twin(const kube::Object& service) const {
-  if (!is_headless(service)) return {};
-  for (const Parsed& other : services_)
-    if (!is_headless(other.object) && have_same_pods(service, other.object))
-      return std::string(other.object.name());
-  return {};
-}
-
-std::string RenderedObjects::why_nobody(const kube::Object& service) const {
-  if (const auto twin = name_of_twin(service); !twin.empty())
-    return "headless, with the same pods as " + twin;
-  const auto ports = http_ports(service);
-  const bool is_gossip = std::ranges::all_of(
-      ports, [](const kube::ServicePort& port) { return pod_port(port) == memberlist_port; });
-  if (ports.empty()) return "it has no TCP port";
-  if (is_gossip) return "port 7946 speaks memberlist, not HTTP";
-  const auto scrape = annotation(service, "prometheus.io/scrape");
-  if (scrape == "true")
-    return "prometheus.io/port is \"" + annotation(service, "prometheus.io/port") + '"';
-  if (!scrape.empty()) return "prometheus.io/scrape is \"" + scrape + '"';
-  return "no annotation asks for it, and no ServiceMonitor selects it";
-}
-
-std::vector<Endpoint> RenderedObjects::endpoints_of(const kube::Object& service) const {
-  auto endpoints = by_annotation(service);
-  for (const Parsed& monitor : monitors_) merge(endpoints, by_monitor(monitor.object, service));
-  if (!endpoints.empty()) return endpoints;
-  auto alone = endpoint_of(service, metrics_port(service));
-  alone.reason = why_nobody(service);
-  return {std::move(alone)};
-}
-
 std::vector<Endpoint> RenderedObjects::endpoints() const {
+  SelectorIndex monitors;
+  SelectorIndex services;
+  for (const Parsed& one : monitors_) monitors.add(one.object);
+  for (const Parsed& one : services_) services.add(one.object);
+  const auto name_of_twin = [&](const kube::Object& service) {
+    if (!is_headless(service)) return std::string();
+    const kube::StringMap selector(service.json()["spec"]["selector"]);
+    for (const std::size_t number : services.candidates(service.namespace_name(), selector))
+      if (const kube::Object& other = services_[number].object;
+          !is_headless(other) && have_same_pods(service, other))
+        return std::string(other.name());
+    return std::string();
+  };
   std::vector<Endpoint> all;
-  for (const Parsed& service : services_)
-    for (Endpoint& endpoint : endpoints_of(service.object)) all.push_back(std::move(endpoint));
+  for (const Parsed& one : services_) {
+    const kube::Object& service = one.object;
+    auto own = by_annotation(service);
+    for (const std::size_t number : monitors.candidates(service.namespace_name(), service.labels()))
+      merge(own, by_monitor(monitors_[number].object, service));
+    if (own.empty()) {
+      own.push_back(endpoint_of(service, metrics_port(service)));
+      own.back().reason = why_nobody(service, name_of_twin(service));
+    }
+    std::ranges::move(own, std::back_inserter(all));
+  }
   return all;
 }
 

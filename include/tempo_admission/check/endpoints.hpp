@@ -44,10 +44,6 @@ class RenderedObjects {
     kube::Object object;
   };
 
-  [[nodiscard]] std::vector<Endpoint> endpoints_of(const kube::Object& service) const;
-  [[nodiscard]] std::string why_nobody(const kube::Object& service) const;
-  [[nodiscard]] std::string name_of_twin(const kube::Object& service) const;
-
   std::vector<Parsed> services_;
   std::vector<Parsed> monitors_;
 };

@@ -19,6 +19,7 @@
 #include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"
 #include "check/scrape_targets.hpp"
+#include "check/selector_index.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -103,6 +104,29 @@ struct ScrapedPods {
   std::vector<ScrapeTarget> targets = {};
 };
 
+// Either Services or monitors, which it borrows.
+class Selectors {
+ public:
+  void add(const ScrapeObject& one) {
+    all_.push_back(&one);
+    index_.add(one.object);
+  }
+
+  // Those that may select the Service, or the workload's pods.
+  [[nodiscard]] std::vector<const ScrapeObject*> candidates_for(const ScrapeObject& one) const {
+    const kube::Object selected = one.is_workload() ? one.pod() : one.object;
+    std::vector<const ScrapeObject*> found;
+    for (const std::size_t number :
+         index_.candidates(one.object.namespace_name(), selected.labels()))
+      found.push_back(all_[number]);
+    return found;
+  }
+
+ private:
+  std::vector<const ScrapeObject*> all_;
+  SelectorIndex index_;
+};
+
 // Borrows all that it is given.
 class ScrapeChecker {
  public:
@@ -127,8 +151,9 @@ class ScrapeChecker {
       one.added = annotations_in(checked.result.patch);
       one.added.merge(annotations_in(checked.would_patch));
     }
-    (one.kind.ends_with("Monitor") ? monitors_ : namespaces_[creation->namespace_name])
-        .push_back(&one);
+    if (one.kind.ends_with("Monitor")) return monitors_.add(one);
+    if (!one.is_workload()) services_.add(one);
+    namespaces_[creation->namespace_name].push_back(&one);
   }
 
   void check() {
@@ -148,22 +173,21 @@ class ScrapeChecker {
     std::vector<ScrapedPods> all;
     for (const ScrapeObject* one : objects)
       if (const auto served = one->is_workload() ? metrics_served_by(*one, options_) : std::nullopt)
-        all.push_back(pods_of(*one, *served, objects));
+        all.push_back(pods_of(*one, *served));
     for (const ScrapeObject* one : objects) {
       if (one->is_workload() || workloads_behind_.contains(one)) continue;
       if (!judged_.at(one)->input_results.empty() || policy::is_recognized(policy_, one->object))
-        all.push_back({one, targets_through(*one, nullptr, monitors_)});
+        all.push_back({one, targets_through(*one, nullptr, monitors_.candidates_for(*one))});
     }
     return all;
   }
 
-  ScrapedPods pods_of(const ScrapeObject& workload, const ServedMetrics& served,
-                      const Objects& objects) {
-    std::vector<ScrapeTarget> targets = own_targets(workload, monitors_);
-    for (const ScrapeObject* service : objects) {
-      if (service->is_workload() || !selects_pods(*service, workload)) continue;
+  ScrapedPods pods_of(const ScrapeObject& workload, const ServedMetrics& served) {
+    std::vector<ScrapeTarget> targets = own_targets(workload, monitors_.candidates_for(workload));
+    for (const ScrapeObject* service : services_.candidates_for(workload)) {
+      if (!selects_pods(*service, workload)) continue;
       ++workloads_behind_[service];
-      std::ranges::move(targets_through(*service, &workload, monitors_),
+      std::ranges::move(targets_through(*service, &workload, monitors_.candidates_for(*service)),
                         std::back_inserter(targets));
     }
     ScrapedPods pods{&workload};
@@ -220,7 +244,8 @@ class ScrapeChecker {
   std::deque<ScrapeObject> objects_;
   std::set<std::tuple<std::string, std::string, std::string>> names_;
   std::map<const ScrapeObject*, GroupResult*> judged_;
-  Objects monitors_;
+  Selectors monitors_;
+  Selectors services_;
   std::map<std::string, Objects> namespaces_;  // with their Services and workloads
   std::map<const ScrapeObject*, std::size_t> workloads_behind_;  // by Service
   std::set<const ScrapeObject*> needed_;  // sources of a target that is to be kept
