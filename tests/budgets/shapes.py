@@ -276,6 +276,12 @@ UNDER_POLICIES = {
     "tenants under limits": ("overrides.yaml", rules(OVERRIDES + ", " + MANY_LIMITS), ORDINARY),
     "tenants above many bounds": ("overrides.yaml", rules(OVERRIDES + ", " + MANY_LIMITS),
         of_lines("  t{n}: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}\n")),
+    "tenants of other namespaces": (
+        "overrides.yaml", rules(OVERRIDES + ", tenantIds: {allow: [" + ", ".join("'{{ namespace }}_*a%d*b'" % n for n in range(100)) + "]}"),
+        ORDINARY),
+    "tenants with listed fields": (
+        "overrides.yaml", rules(OVERRIDES + f", allowedFields: [read, global, compaction, metrics_generator, {', '.join(FIELDS)}]"), ORDINARY),
+    "tenants with unlisted fields": ("overrides.yaml", rules(OVERRIDES + ", allowedFields: [read]"), ORDINARY),
     "tenants under many rules": ("overrides.yaml", rules(*[OVERRIDES] * 20), ORDINARY),
     "tenants under rules of each version": (
         "overrides.yaml", rules(*[OVERRIDES + f", tempoVersion: '{v}'" for v in ("2.9", "2.10", "3.0")]), ORDINARY),
@@ -412,6 +418,9 @@ OBJECTS = {
     "references and tenants in both files": (BOTH_FILES + "tempo: {expandEnv: true}\n", references_and_tenants),
     "tenants with immutable fields": (
         rules(OVERRIDES + ", changes: {immutable: [" + ", ".join(FIELDS) + "]}"), changed),
+    "tenants that jump to their limit": (
+        rules(OVERRIDES + f", changes: {{maxChange: [{{path: {FIELDS[0]}, percent: 1}}]}}, limits: ["
+              + ", ".join(f"{{path: {FIELDS[0]}, allowed: [25000000, 9000000{n}]}}" for n in range(10)) + "]"), changed),
     "tenants that change too much": (
         rules(OVERRIDES + ", changes: {maxChange: [" + ", ".join(
             f"{{path: {FIELDS[n % 2]}, percent: {n + 1}}}" for n in range(10)) + "]}"), changed),

@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 from itertools import product
 from math import inf
 
-WILDCARD = "*"
+WILDCARD, NAMESPACE = "*", "{{ namespace }}"
 LATER_FIELDS = {"metrics_generator.max_cardinality_per_label": "3.0"}  # and the first Tempo that has them
 UNLIMITED_IF_ABSENT = set(LATER_FIELDS)
 RETENTION = "compaction.block_retention"
@@ -140,13 +140,21 @@ def retention_breaches(policy, tenant, entry):
             if RETENTION in entry and side in limit and binds(limit) and is_beyond(days(entry[RETENTION]), side, days(limit[side]))}
 
 
+def may_set(rule, path):
+    return any(listed in (path, path.split(".")[0]) for listed in rule.get("allowedFields", [path]))
+
+
 def state_breaches(policy, config_map):
     """(tenant, what, ...) for all that the ConfigMap breaks; the tenant is None for the whole file."""
     rule, tenants = rule_for(policy, config_map), tenants_of(config_map)
     found = set()
     for tenant, entry in tenants.items():
         found |= limit_breaches(rule, tenant, entry, config_map) | retention_breaches(policy, tenant, entry)
-    wildcard = rule.get("tenantIds", {}).get("wildcard")
+        found |= {(tenant, "allowedFields", path, value) for path, value in entry.items() if not may_set(rule, path)}
+    names = rule.get("tenantIds", {})
+    allowed = [form.replace(NAMESPACE, config_map["metadata"]["namespace"]) for form in names.get("allow", ["*"])]
+    found |= {(tenant, "name") for tenant in tenants.keys() - {WILDCARD} if not matches(allowed, tenant)}
+    wildcard = names.get("wildcard", "forbidden" if NAMESPACE in names.get("allow", []) else None)
     if wildcard == "forbidden" and WILDCARD in tenants:
         found.add((WILDCARD, "wildcard"))
     if wildcard == "required" and WILDCARD not in tenants:

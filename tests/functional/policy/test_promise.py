@@ -206,13 +206,16 @@ def test_services(webhooks):
 def draw_tenant_rule(draw, name, **keys):
     limits = [{"path": RATE, "max": 40}, {"path": RATE, "min": 15, "except": ["dev"]}, {"path": RATE, "max": 10, "tenants": ["dev"]},
               {"path": CARDINALITY, "max": 100, "tenants": ["shop"]}]
-    exceptions = [{"path": RATE, "max": 60, "namespaces": ["prod"], "exception": True},
+    exceptions = [{"path": RATE, "max": 60, "namespaces": ["shop"], "exception": True},
                   {"path": RATE, "max": 90, "tenants": ["shop"], "exception": True}]
     changes = some(draw, 0.5, maxChange=[{"path": RATE, "percent": draw.choice([25, 100])}], immutable=[SHARDS])
+    names = some(draw, 0.3, wildcard=draw.choice(["required", "forbidden"])) | some(draw, 0.25, allow=[model.NAMESPACE, "archive-*"])
+    # No limit wins over `immutable`, so a field that cannot change is a listed one.
+    ingestion = ["ingestion"] if "immutable" in changes else [RATE, "ingestion.burst_size_bytes"]
     return {"name": name, "selector": {"matchLabels": TEMPO}, "key": "overrides.yaml", "format": "overrides", **keys,
             "limits": [one for one in limits if draw.random() < 0.5] + [one for one in exceptions if draw.random() < 0.25],
             "changes": changes, **some(draw, 0.15, ratchet=False),
-            **some(draw, 0.3, tenantIds={"wildcard": draw.choice(["required", "forbidden"])})}
+            "tenantIds": names, **some(draw, 0.3, allowedFields=[*ingestion, "compaction", CARDINALITY])}
 
 
 def draw_tenant_policy(draw):
@@ -229,7 +232,7 @@ def draw_entry(draw):
 
 
 def draw_tenant_write(draw, stored):
-    one = stored or config_map({"overrides.yaml": '{"overrides": {}}'}, in_namespace(draw.choice(["prod", "test"])), with_labels(
+    one = stored or config_map({"overrides.yaml": '{"overrides": {}}'}, in_namespace(draw.choice(["shop", "dev"])), with_labels(
         {"helm.sh/chart": "tempo-distributed-2.0.0", "app.kubernetes.io/version": draw.choice(["2.10.8", "3.0.3"])}))
     entries = entries_of(one)
     if stored and draw.random() < 0.3:
@@ -283,9 +286,11 @@ def repaired_tenants(rules, stored, breaches):
         entry["ingestion"]["rate_limit_bytes"] = min(max(entry["ingestion"]["rate_limit_bytes"], lowest), highest)
         if what == "retention":
             entry["compaction"] = {"block_retention": "400d" if name.startswith("archive") else "20d"}
+        if what == "allowedFields":
+            del entry["ingestion"]["tenant_shard_size"]
         if what == CARDINALITY:
             entry["metrics_generator"] = {"max_cardinality_per_label": 100}
-    return with_entries(stored, {name: entry for name, entry in entries.items() if (name, "wildcard") not in breaches})
+    return with_entries(stored, {name: entry for name, entry in entries.items() if not {(name, "wildcard"), (name, "name")} & breaches})
 
 
 def reaches_a_clean_state(rules, write, stored, depth=3):
