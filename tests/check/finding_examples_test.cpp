@@ -45,6 +45,7 @@ std::string text_limits(const FindingExample& example) {
 std::string policy_of(const FindingExample& example) {
   const auto documents = documents_of(example);
   const std::string head = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nmode: enforce\n";
+  if (documents.front().starts_with("# the policy\nextends:")) return head + documents.front();
   if (documents.front().starts_with("# the policy\n"))
     return head + documents.front() +
            "tenants:\n- name: rule\n  selector: {}\n  key: overrides.yaml\n"
