@@ -12,7 +12,8 @@ declare -rA packages_of=(
              nlohmann-json3-dev libsimdjson-dev libspdlog-dev libcli11-dev libexpected-dev prometheus-cpp-dev
              libgtest-dev libgmock-dev"
     [run]="openssl curl jq python3"
-    [test]="bash zsh fish man-db openssl curl python3 python3-venv python3-pip python3-pytest python3-yaml python3-jsonschema time valgrind"
+    [test]="bash zsh fish man-db openssl curl python3 python3-venv python3-pip python3-pytest python3-yaml python3-jsonschema time valgrind
+            yq"
     [lint]="clang-19 clang-tidy-19 clang-format-19 libclang-rt-19-dev llvm-19 shellcheck
             ca-certificates python3 python3-venv python3-pip libbenchmark-dev"
     [suites]="rsync npm testssl.sh sslscan slowhttptest"
