@@ -6,6 +6,7 @@ import re
 import pytest
 from program import run
 from reviews import overrides, review
+from support.objects import service
 
 RATE = "ingestion.rate_limit_bytes"
 ENTRY = "{ingestion: {rate_limit_bytes: 100, burst_size_bytes: 100, rate_strategy: local}}"
@@ -90,3 +91,10 @@ def test_the_summary_shows_a_demand_and_that_its_code_is_lowered(key):
     rule, code, *_ = DEMANDS[key]
     assert len(summary(rule)) > len(summary({}))
     assert any(f"tenants/{code}" in line for line in summary(rule, severity={f"tenants/{code}": "warning"}))
+
+
+@pytest.mark.parametrize("key", DEMANDS)
+def test_a_demand_that_no_test_meets_is_listed(tmp_path, key):
+    tests = {"tests": [{"name": "a Service passes", "object": service()}]}
+    done = run("policy", "test", "--policy", values_file(tmp_path, DEMANDS[key][0]), "-", stdin=json.dumps(tests))
+    assert done.stdout.decode().count("not exercised: tenants/overrides: ") == 1
