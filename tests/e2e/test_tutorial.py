@@ -41,7 +41,9 @@ def test_the_trial_of_the_install_page_prints_what_it_shows(cluster, reader, ins
 
 def test_the_first_policy_is_audited_enforced_and_reaches_existing_services(cluster, reader, installation):
     reader.type(*shell_blocks(FIRST_POLICY["1. Write the policy"]))
-    reader.type(*shell_blocks(FIRST_POLICY["2. Test it"]), exit_codes=(1,))
+    check, test = shell_blocks(FIRST_POLICY["2. Test it"])
+    reader.type(check, exit_codes=(1,))
+    reader.type(test)
     existing = cluster.create_namespace("existing-services")
     for component in ("distributor", "querier"):
         assert cluster.api.create(service(existing, f"tempo-{component}")).ok
