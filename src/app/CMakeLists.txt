@@ -91,8 +91,8 @@ add_room(app
     usage.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp
-    webhooks/webhooks_command.cpp
     webhooks/yaml_text.cpp
+    webhooks_command.cpp
   HOT
     serve/admission_endpoint.cpp
     serve/decision_log.cpp

@@ -77,7 +77,6 @@ add_room(policy
     load/moved_limits.cpp
     load/name_globs.cpp
     load/namespace_modes.cpp
-    load/policy_reader.cpp
     load/policy_tree.cpp
     load/presets.cpp
     load/refusals.cpp
@@ -98,6 +97,7 @@ add_room(policy
     model/suppression.cpp
     model/value_template.cpp
     owner_confirmations.cpp
+    policy_reader.cpp
     rollouts.cpp
     services/added_annotations.cpp
     services/annotation_plan.cpp

@@ -2,7 +2,7 @@
 
 #include <stdexcept>
 
-#include "policy/load/policy_reader.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "policy/load/name_globs.hpp"
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/model/value_template.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -1,8 +1,8 @@
 // Reads `tenantIds.allow`, whose globs may have {{ namespace }}.
 #pragma once
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <variant>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/policy_tree.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/policy_tree.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/policy.hpp"

@@ -2,8 +2,8 @@
 // so this knows only the keys that merge in a way of their own.
 #pragma once
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/policy_tree.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

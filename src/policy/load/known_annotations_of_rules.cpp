@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "policy/lint/annotation_lint.hpp"
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/model/value_template.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/catalog/findings.hpp"

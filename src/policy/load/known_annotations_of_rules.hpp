@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/service_rule.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

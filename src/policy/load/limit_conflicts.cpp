@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "policy/load/glob_sets.hpp"
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/refusals.hpp"
 #include "policy/model/limit_bounds.hpp"
 #include "policy/model/limit_exceptions.hpp"
@@ -22,6 +21,7 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/policy_reader.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/model.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/text_format.hpp"

@@ -1,9 +1,9 @@
 // Keeps the limits of a rule in force across the versions of Tempo.
 #pragma once
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

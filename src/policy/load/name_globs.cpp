@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/object_filter.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/object_filter.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

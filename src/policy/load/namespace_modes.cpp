@@ -8,9 +8,9 @@
 
 #include "policy/load/glob_sets.hpp"
 #include "policy/load/name_globs.hpp"
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/object_filter.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"

@@ -6,11 +6,11 @@
 #include <string_view>
 #include <utility>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/policy/policy.hpp"

@@ -1,9 +1,9 @@
 // Reads `workloadMode` and `operatorMode`, and makes the two rules that they stand for.
 #pragma once
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/model.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

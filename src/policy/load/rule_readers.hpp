@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/limit_value.hpp"
 #include "policy/model/model.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::policy {

@@ -2,9 +2,9 @@
 
 #include <string>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/suppression.hpp"

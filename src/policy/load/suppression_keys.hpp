@@ -1,7 +1,7 @@
 // Finds the keys of a suppression that no finding with its code can match.
 #pragma once
 
-#include "policy/load/policy_reader.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::policy {

@@ -3,9 +3,9 @@
 #include <array>
 #include <string>
 #include <string_view>
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/object_filter.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/kinds.hpp"

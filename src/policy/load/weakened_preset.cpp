@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/policy_tree.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/document.hpp"

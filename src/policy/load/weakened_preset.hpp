@@ -2,8 +2,8 @@
 // left unguarded.
 #pragma once
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/policy_tree.hpp"
+#include "policy/policy_reader.hpp"
 
 namespace tempo_admission::policy {
 

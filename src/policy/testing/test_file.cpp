@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
+#include "policy/policy_reader.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"

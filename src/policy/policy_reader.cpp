@@ -1,4 +1,4 @@
-#include "policy/load/policy_reader.hpp"
+#include "policy/policy_reader.hpp"
 
 #include <algorithm>
 #include <set>
