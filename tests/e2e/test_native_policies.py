@@ -38,3 +38,6 @@ def test_kubernetes_refuses_and_the_webhook_still_annotates(cluster, tmp_path):
         assert "for a DNS name" in create(paid | {"external-dns.alpha.kubernetes.io/hostname": "traces.example.com"}).message
         assert create(paid).body["metadata"]["annotations"]["prometheus.io/scrape"] == "true"
         cluster.kubectl("--namespace", namespace, "delete", "service/outer")
+        cluster.kubectl("label", "namespace", namespace, "example.com/stage=sandbox")
+        wait_until(lambda: create({}).ok, "a sandbox to be left out")
+        cluster.kubectl("--namespace", namespace, "delete", "service/outer")
