@@ -46,7 +46,7 @@ tenants:
   key: overrides.yaml
   format: overrides
   limits:
-  - {path: global.max_bytes_per_trace, max: 4000000}
+  - {path: global.max_bytes_per_trace, max: 4000000, tenants: ['*']}
 """
 
 TENANT = LIMITS | {"global": {"max_bytes_per_trace": 3000000}}

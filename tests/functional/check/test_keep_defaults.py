@@ -166,7 +166,7 @@ def test_what_the_tenant_sets_stays_even_if_it_is_misspelled(tree):
 def test_a_tenant_without_rates_gets_those_of_the_defaults(tree):
     tree.write(compose("shop:\n  compaction: {block_retention: 48h}\n", RATES + "\n"))
     tree.keep()
-    assert tree.tenants()["shop"]["ingestion"] == KEPT["ingestion"]
+    assert tree.tenants()["shop"]["ingestion"] == KEPT["ingestion"] | {"max_traces_per_user": 10000}
 
 
 def test_variables_are_copied_and_hide_nothing_else(tree):

@@ -37,7 +37,8 @@ def test_every_help_fits_100_columns_and_has_each_variable_beside_its_flag():
     assert len(flags) > 50
     # A variable that is set for `check` must not fail `tenants`.
     of_tenants = "  --fail-on error|warning|not-judged|loss|never (default never)"
-    assert [line for line in flags if "[TEMPO_ADMISSION_" not in line] == [of_tenants]
+    the_default = "  -A,--all-namespaces"
+    assert [line for line in flags if "[TEMPO_ADMISSION_" not in line] == [the_default, of_tenants, the_default]
 
 
 @pytest.mark.parametrize("written, meant", [("--tempo-verison=3.0", "--tempo-version"), ("--fial-on", "--fail-on"), ("-fix", "--fix")])

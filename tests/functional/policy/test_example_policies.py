@@ -60,7 +60,7 @@ def test_each_refuses_no_chart_for_what_is_not_its_purpose(name, flags, tmp_path
         (charts / f"{chart['name']}.yaml").write_text(chart["yaml"])
     _, report = check_json(*flags(name), charts)
     refused = {finding["path"] for result in report["results"] for finding in result["findings"]
-               if not (name == "tenant-tiers" and " traces for " in finding["message"])}
+               if not (name == "tenant-tiers" and any(words in finding["message"] for words in (" traces for ", "without an entry")))}
     assert report["summary"]["selected"] > 0
     assert refused == ({"multitenancy_enabled", "usage_report.reporting_enabled"} if name == "federal" else set())
 

@@ -37,7 +37,7 @@ def as_policy(example):
     """An example may be a rule for tenants, or keys of one."""
     if isinstance(example, list):
         return {"tenants": example}
-    return {"tenants": [{"name": "overrides", **example}]} if {"limits", "allowedChangers"} & example.keys() else example
+    return {"tenants": [{"name": "overrides", **example}]} if {"limits", "allowedChangers", "tenantIds"} & example.keys() else example
 
 
 def keeping(retention):
@@ -85,6 +85,7 @@ WRITES = {
                                                           "patched"),
     "policy-tenants.md: The policy: tenants and tempo.yaml": (tenants({"shop": 20}), tenants({"shop": 30}), "tenants/above-maximum"),
     "policy-tenants.md: Tenants": (tenants({"*": 5, "team-a": 5}), tenants({"*": 5, "team-test-a": 5}), "tenants/name-denied"),
+    "policy-tenants.md: A team's own tenant": (tenants({"tempo": 5}), tenants({"shop": 5}), "tenants/name-not-allowed"),
     "policy-tenants.md: limits": (tenants({"shop": rate(100, **HEADER)}), tenants({"search": 51}), "tenants/above-maximum"),
     "policy-tenants.md: Who may change what": (
         (tenants({"a": 15}), tenants({"a": 10}), PROVISIONER), (tenants({"a": 16}), tenants({"a": 10}), PROVISIONER),

@@ -51,7 +51,7 @@ def test_a_rule_selects_services_by_their_type(answer, keys, patched):
 
 @pytest.mark.parametrize("wrong", ["internet-facing", "no such scheme"])
 def test_an_exact_rule_refuses_a_new_value_whatever_an_earlier_rule_says(answer, wrong):
-    rules = {"services": [internal(name="first", annotations={SCHEME: wrong}), internal(exact=True, types=["LoadBalancer"])]}
+    rules = {"services": [internal(name="first", annotations={SCHEME: "internet-facing"}), internal(exact=True, types=["LoadBalancer"])]}
     bad, good = typed(wrong, type="LoadBalancer"), typed("internal", type="LoadBalancer")
     assert [answer(rules, bad, old)["allowed"] for old in (None, good, typed(wrong), bad)] == [False, False, False, True]
     assert answer(rules, good)["allowed"] and answer({"services": [internal(required=True)]}, bad)["allowed"]

@@ -123,7 +123,7 @@ def test_a_mistake_is_reported_once_at_its_line(tmp_path, way, tempo):
 
 def test_a_common_limit_that_breaks_the_policy_is_reported_and_fixed_once(tmp_path):
     policy = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n"
-    policy += "tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 1000}]}]\n"
+    policy += "tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 1000, tenants: ['*']}]}]\n"
     write(tmp_path, {"policy.yaml": policy})
     assert [line for _, line in findings(both(tmp_path / "a"), "--policy", tmp_path / "policy.yaml")] == [RATES]
     misspelt = both(tmp_path / "b", limits=LIMITS.replace("burst_size_bytes", "burst_size_byte"))

@@ -29,7 +29,7 @@ def test_all_three_agree(tmp_path, policy, form, seed):
     (in_loss,) = re.findall(rf"{TENANT}: retention (\w+) → 1h", str(change.said(*flags)))
     table = run("tenants", *flags, "--tenant", TENANT, cwd=tmp_path / "base").stdout.decode()
     (in_table,) = re.findall(r"compaction\.block_retention +(\w+)", table)
-    limit = policy(f"extends: default\nretention: [{{tenants: [{TENANT}], max: 2h}}]\n")
+    limit = policy(f"extends: default\nretention: [{{tenants: [{TENANT}], max: 1h30m}}]\n")
     report = report_of(run("check", *flags, "--policy", limit, "--format", "json", cwd=tmp_path / "base"))
     in_limit = set(re.findall(r"keeps? traces for (\w+)", str(report).replace("for ever", "for unlimited")))
 
