@@ -21,6 +21,7 @@ CHARTS = [f"tempo@{version}" for version in ("1.10.3", "1.18.3", "1.24.4", "2.2.
     f"tempo-distributed@{version}" for version in ("1.18.0", "1.32.0", "1.61.3", "2.26.2", "3.0.6", "3.3.0")]
 VALUES_PER_CHART = 16
 
+RECEIVER = {"traces": {"otlp": {"grpc": {"enabled": True}}}}  # tempo-distributed has none by default
 S3 = {"backend": "s3", "s3": {"bucket": "spans", "endpoint": "objects.example.test"}}
 LIMITS = {"ingestion": {"rate_limit_bytes": 1000, "burst_size_bytes": 2000}}
 PROCESSORS = {"metrics_generator": {"processors": ["span-metrics"]}}

@@ -1,6 +1,6 @@
 """Helm values with one finding each, and the values that result from following its hint."""
 
-from generated_values import LIMITS, PROCESSORS, REMOTE_WRITE, S3, with_key
+from generated_values import LIMITS, PROCESSORS, RECEIVER, REMOTE_WRITE, S3, with_key
 
 SINGLE, OLD_SINGLE = "tempo@2.2.4", "tempo@1.10.3"
 DISTRIBUTED, KAFKA = "tempo-distributed@2.26.2", "tempo-distributed@3.0.6"
@@ -11,7 +11,7 @@ def base_of(chart):
     """Values without a finding."""
     if chart.startswith("tempo@"):
         return {}
-    values = {"storage": {"trace": S3}}
+    values = {"storage": {"trace": S3}} | RECEIVER
     kafka = {"ingest": {"kafka": {"address": "kafka:9092"}}, "liveStore": {"config": {"complete_block_timeout": "30m"}}}
     return values | kafka if chart == KAFKA else values
 

@@ -97,6 +97,7 @@ TEST(HelmValues, HavePartsThatTheChartsOwnTempoRefuses) {
   const std::string values = "chart: {name: tempo-distributed, version: ";
   const std::string part =
       "}\nvalues: {tempo: {structuredConfig: {compactor: {}}},\n"
+      "  traces: {otlp: {grpc: {enabled: true}}},\n"
       "  storage: {trace: {backend: gcs, gcs: {bucket_name: spans}}}}\n";
   EXPECT_THAT(findings_in(values + "3.3.0" + part),
               UnorderedElementsAre(Found("config/unknown-field", {2, 37})));

@@ -4,10 +4,11 @@ import subprocess
 import xml.etree.ElementTree as ET
 
 import pytest
+from generated_values import RECEIVER
 from repositories import BUCKET, flux, run, write
 from support.program import BINARY, clean_environment
 
-GOOD = {"storage": {"trace": {"backend": "s3"} | BUCKET["storage"]["trace"]}}
+GOOD = {"storage": {"trace": {"backend": "s3"} | BUCKET["storage"]["trace"]}} | RECEIVER
 CLEAN = {"release.yaml": flux(values=GOOD)}
 WARNED = {"release.yaml": flux(values=GOOD | {"ingestor": {"replicas": 3}})}
 PARTIAL = {"release.yaml": flux(values=GOOD, valuesFrom=[{"kind": "Secret", "name": "more"}])}

@@ -145,4 +145,5 @@ def test_values_of_receivers_are_never_shown(output):
     ("tempo@2.2.4", "tempo: {receivers: {zipkin: {}}}\n", ["config/unreachable-receiver"]),
 ])
 def test_values_are_judged_with_the_containers_of_their_chart(chart, values, expected):
-    assert codes(values, arguments=["--chart", chart, "--values"]) == expected
+    receiver = "traces: {otlp: {grpc: {enabled: true}}}\n" * chart.startswith("tempo-distributed")
+    assert codes(values + receiver, arguments=["--chart", chart, "--values"]) == expected

@@ -129,7 +129,6 @@ def test_tenants_have_the_version_of_their_neighbour_or_of_a_pinned_image(cluste
     (edited(CONFIG, "multitenancy_enabled: true", "multitenancy_enabled: false"), "configmap/single-tenant"),
     (with_defaults("{metrics_generator: {processors: [span-metrics]}}"), "configmap/defaults-lost"),
     (with_defaults("{compaction: {compaction_disabled: true}}"), "set compaction.compaction_disabled: true"),
-    (edited(CONFIG, "compactor:", r"metrics_generator: {storage: {path: /var/tempo/m}}\ncompactor:"), "config/idle-generator"),
 ])
 def test_the_second_of_two_config_maps_gets_the_warnings_about_both(cluster, config, words):
     for first, second, unquoted in ((RUNTIME, config, "billing"), (config, RUNTIME, "span-metrics")):
@@ -137,6 +136,12 @@ def test_the_second_of_two_config_maps_gets_the_warnings_about_both(cluster, con
         said = str(update(cluster, first, second).warnings)
         assert words in said and unquoted not in said
     assert words not in str(cluster.write(edited(RUNTIME, "5000000", "6000000")).warnings)
+
+
+def test_the_edit_that_adds_an_idle_generator_is_told_of_the_processors(cluster):
+    cluster.store(RUNTIME, CONFIG)
+    (warning,) = cluster.write(edited(CONFIG, "compactor:", r"metrics_generator: {storage: {path: /var/tempo/m}}\ncompactor:")).warnings
+    assert "config/idle-generator" in warning and "metrics_generator.processors" in warning
 
 
 @pytest.mark.parametrize("labels", [{}, {"tempo-admission.io/tempo-version": "2.10.8"}], ids=len)

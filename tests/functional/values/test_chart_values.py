@@ -12,8 +12,9 @@ DISTRIBUTED = "tempo-distributed@2.26.2"
 
 def judged(values, chart=None, *flags):
     code, report = check_json("--values", *(["--chart", chart] if chart else []), *flags, "-", stdin=values)
-    # Few of these values choose a backend, and that of tempo-distributed is local by default.
-    return code, [found for result in report["results"] for found in result["findings"] if found["code"] != "config/local-backend"]
+    # Few of these values choose a backend or a receiver, and the defaults of tempo-distributed for both get a warning.
+    of_defaults = ("config/local-backend", "config/unreachable-receiver")
+    return code, [found for result in report["results"] for found in result["findings"] if found["code"] not in of_defaults]
 
 
 def errors(values, chart=None, *flags):

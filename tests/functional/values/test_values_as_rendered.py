@@ -4,7 +4,7 @@ import json
 
 import pytest
 import yaml
-from generated_values import CHARTS, RECORDED, S3, codes_in, findings_in, with_key
+from generated_values import CHARTS, RECEIVER, RECORDED, S3, codes_in, findings_in, with_key
 from repositories import flux, text
 from support.program import check_json, run
 
@@ -39,14 +39,14 @@ def codes_of_release(tmp_path, *arguments, **spec):
 
 
 def test_a_default_is_reported_at_the_key_that_cures_it():
-    values = "reportingEnabled: false\nstorage:\n  trace:\n    pool: {max_workers: 10}\n"
+    values = "reportingEnabled: false\nstorage:\n  trace:\n    pool: {max_workers: 10}\n" + yaml.safe_dump(RECEIVER)
     [found] = findings_in(check_json("--values", "--chart", "tempo-distributed@1.61.3", "-", stdin=values)[1])
     assert (found["code"], found["fileLine"]) == ("config/local-backend", 3)
 
 
 @pytest.mark.parametrize("version", ["1.61.3", "1.x", ""])
 def test_a_default_of_every_version_needs_no_version(tmp_path, version):
-    assert codes_of_release(tmp_path, version, values={"reportingEnabled": False}) == ["config/local-backend"]
+    assert codes_of_release(tmp_path, version, values=RECEIVER) == ["config/local-backend"]
 
 
 def test_a_default_that_unread_values_may_replace_is_not_reported(tmp_path):
@@ -78,4 +78,4 @@ def test_a_credential_is_reported_if_kustomize_puts_it_into_a_config_map(tmp_pat
 
 
 def test_a_credential_in_values_is_not_shown(tmp_path):
-    assert codes_of_release(tmp_path, values={"storage": {"trace": CREDENTIAL}}) == ["configmap/plaintext-credential"]
+    assert codes_of_release(tmp_path, values={"storage": {"trace": CREDENTIAL}} | RECEIVER) == ["configmap/plaintext-credential"]

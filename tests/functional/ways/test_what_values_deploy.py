@@ -4,13 +4,13 @@ import json
 import os
 
 import pytest
-from generated_values import LIMITS, S3, findings_in, with_key
+from generated_values import LIMITS, RECEIVER, S3, findings_in, with_key
 from planted_faults import planted
 from repositories import Report, config_map, deployment, flux, text, umbrella, write
 from ways_in import WAYS, answer_of, check, policy_flags
 
 DISTRIBUTED = "tempo-distributed@2.26.2"
-BASE = {"multitenancyEnabled": True, "storage": {"trace": S3}}
+BASE = {"multitenancyEnabled": True, "storage": {"trace": S3}} | RECEIVER
 OF_2_9 = {"shop": LIMITS | {"metrics_generator": {"native_histogram_min_reset_duration": "10m"}}}
 OF_2_10 = {"shop": LIMITS | {"metrics_generator": {"max_active_entities": 100}}}
 

@@ -145,7 +145,7 @@ TEST(FieldFlags, NameOnlyRecordedFieldsAndFlags) {
     return std::ranges::any_of(known_versions, [&](Version version) {
       ConfigSettings settings;
       settings.version = version;
-      settings.containers = {{.name = "a", .arguments = {'-' + std::string(flag) + "=1"}}};
+      settings.containers = {{.name = "a", .arguments = {'-' + std::string(flag) + "=0"}}};
       return judge_flags(settings).diagnostics.empty();
     });
   };
