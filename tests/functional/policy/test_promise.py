@@ -240,6 +240,9 @@ def draw_tenant_write(draw, stored):
         one = modified(one, with_labels({"helm.sh/chart": f"tempo-distributed-{draw.randint(2, 3)}.1.0", **version}))
         if draw.random() < 0.4:
             return one
+        if entries and draw.random() < 0.6:  # Only `changes` can object to this edit, so no other refusal hides a way around it.
+            draw.choice(list(entries.values()))["ingestion"]["tenant_shard_size"] = 5
+            return with_entries(one, entries)
     for tenant in draw.sample(TENANTS, 1 if stored else draw.randint(1, 4)):
         entries[tenant] = draw_entry(draw)
         if one["metadata"]["labels"]["app.kubernetes.io/version"] > "3" and draw.random() < 0.7:
