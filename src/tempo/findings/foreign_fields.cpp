@@ -106,6 +106,15 @@ const ConfigSetting* find_config_setting(std::string_view section, std::string_v
   return found == config_settings.end() ? nullptr : found;
 }
 
+const ConfigSetting* config_setting_named_like(std::string_view limit) {
+  const auto component = limit.substr(0, limit.find('.'));
+  const auto name = limit.substr(limit.rfind('.') + 1);
+  const auto* const found = std::ranges::find_if(config_settings, [&](const ConfigSetting& one) {
+    return one.name == name && one.path.starts_with(component);
+  });
+  return found == config_settings.end() ? nullptr : found;
+}
+
 std::span<const RetiredField> retired_fields() {
   return retired;
 }

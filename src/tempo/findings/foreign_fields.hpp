@@ -29,6 +29,10 @@ struct ConfigSetting {
 // nullptr if the name is not a known setting of tempo.yaml in this section. Points to static data.
 [[nodiscard]] const ConfigSetting* find_config_setting(std::string_view section,
                                                        std::string_view name);
+
+// The setting of the same component that has the name of the limit at this path; null if there is
+// none.
+[[nodiscard]] const ConfigSetting* config_setting_named_like(std::string_view limit);
 // nullptr if the name is not a known Loki or Mimir limit. Points to static data.
 [[nodiscard]] const ForeignField* find_foreign_field(std::string_view name);
 

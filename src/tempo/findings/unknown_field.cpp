@@ -119,6 +119,14 @@ Message config_message(const UnknownKey& key, const ConfigSetting& setting,
   return words;
 }
 
+// Empty unless tempo.yaml has another setting of the field's name.
+std::string other_place_of(const FieldSpec& field) {
+  const ConfigSetting* other = config_setting_named_like(field.path);
+  return other == nullptr ? ""
+                          : "another setting of this name is " + std::string(other->path) +
+                                ", from the top of tempo.yaml";
+}
+
 // `elsewhere` has the fields with this name in other places.
 Message misplaced_message(const UnknownKey& key, const FieldSpecs& elsewhere) {
   const auto& field = *elsewhere.front();
@@ -131,7 +139,8 @@ Message misplaced_message(const UnknownKey& key, const FieldSpecs& elsewhere) {
                     (key.format == Format::legacy
                          ? " is a field of the scoped format, but the old flat one is used here"
                          : " is a field of the old flat format, but the scoped one is used here");
-  if (elsewhere.size() > 1) return words;
+  if (key.name() == last_of(field.path)) words.hint = other_place_of(field);
+  if (elsewhere.size() > 1 || !words.hint.empty()) return words;
   const bool is_same_place = parent_of(name_in(key.format, field)) == key.section.path;
   const bool is_set = is_same_place && key.is_taken(own_name);
   if (!is_set) words.move = move_to(key, field);
@@ -167,6 +176,8 @@ Message unknown_message(const UnknownKey& key) {
   words.hint = "did you mean '" + std::string(name) + '\'';
   if (!meant.is_here) words.hint += place_beside(key, parent_of(path));
   words.hint += '?';
+  if (const auto other = other_place_of(*meant.spec); !meant.is_here && !other.empty())
+    words.hint += ' ' + other;
   if (!meant.is_typo && meant.spec->unit == FieldValue::Unit::bytes)
     words.hint += " it counts bytes";
   if (meant.is_here && meant.is_typo && can_be_renamed(key, *meant.spec))

@@ -20,6 +20,14 @@ def test_a_name_with_two_places_is_not_moved(tmp_path, kind):
     assert ("belongs in tempo.yaml" in said) == (kind == "--overrides")
 
 
+@pytest.mark.parametrize("generator", [{"workers": 4}, {"processor": {"workers": 4}}, {"processor": {"service_graphs": {"worker": 4}}}])
+def test_nor_is_it_moved_from_any_other_place(tmp_path, generator):
+    file = FILES["--overrides"]({"metrics_generator": generator})
+    said = run(tmp_path, {"file.yaml": file}, "--overrides", "file.yaml", "--tempo-version", "2.10", "--fix").stdout
+    assert yaml.safe_load((tmp_path / "file.yaml").read_text()) == file
+    assert "service_graphs.workers" in said and "metrics_generator.forwarder" in said
+
+
 @pytest.mark.parametrize(("items", "hint"), [(["span-metrics"], "a level is missing"), ([RATES], 'without "- "')])
 def test_a_list_in_a_tenants_place(tmp_path, items, hint):
     report = Report(tmp_path, {"file.yaml": {"overrides": {"metrics_generator_processors": items}}}, "--overrides", "file.yaml")
