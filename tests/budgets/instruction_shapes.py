@@ -143,7 +143,8 @@ def report(name, costs, update, sizes):
 def main():
     pure_path, *part = sys.argv[1:]
     names = [name for name in (*all_names(), *rollout_shapes.REVIEWS) if not part or part[0] in name]
-    base = instructions(pure_path, review(""))
+    # Only what every run pays is subtracted. A policy with rules for Services also loads the well-known annotations.
+    base = instructions(pure_path, review(""), shapes.rules(shapes.OVERRIDES))
     print(f"{'millions of instructions':42} {'x':>8} {'4x':>8} {'16x':>8} {'update':>8}  growth")
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         faults = [fault for found in pool.map(lambda name: measure(pure_path, name, base), names) for fault in found]
