@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -113,21 +114,23 @@ bool is_pod_endpoint_for(kube::JsonValue endpoint, kube::JsonValue port) {
   return takes_every_port(endpoint);
 }
 
-bool reaches_namespace(const kube::Object& monitor, std::string_view namespace_name) {
-  const auto names = monitor.json()["spec"]["namespaceSelector"];
-  if (names["any"].boolean().value_or(false)) return true;
-  const auto listed = names["matchNames"];
-  if (listed.size_hint() == 0) return monitor.namespace_name() == namespace_name;
-  for (const auto& [key, name] : listed)
-    if (name.string() == namespace_name) return true;
-  return false;
-}
-
 }  // namespace
+
+std::vector<NamespaceOrAll> namespaces_reached_by(const kube::Object& selecting) {
+  const auto names = selecting.json()["spec"]["namespaceSelector"];
+  if (names["any"].boolean().value_or(false)) return {std::nullopt};
+  std::vector<NamespaceOrAll> reached;
+  for (const auto& [i, name] : names["matchNames"]) reached.emplace_back(name.string_or_empty());
+  if (reached.empty()) reached.emplace_back(selecting.namespace_name());
+  return reached;
+}
 
 bool monitor_selects(const kube::Object& monitor, std::string_view namespace_name,
                      const kube::StringMap& labels) {
-  return reaches_namespace(monitor, namespace_name) &&
+  const auto has_object = [&](NamespaceOrAll reached) {
+    return !reached || reached == namespace_name;
+  };
+  return std::ranges::any_of(namespaces_reached_by(monitor), has_object) &&
          kube::matches(kube::read_label_selector(monitor.json()["spec"]["selector"]), labels);
 }
 

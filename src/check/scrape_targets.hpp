@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -50,6 +51,12 @@ struct ScrapeTarget {
     return by == By::service_annotations || by == By::added_annotations;
   }
 };
+
+// nullopt stands for every namespace.
+using NamespaceOrAll = std::optional<std::string_view>;
+
+// The namespaces in which a monitor or a Service selects objects.
+[[nodiscard]] std::vector<NamespaceOrAll> namespaces_reached_by(const kube::Object& selecting);
 
 // Whether a monitor's selectors take an object of this namespace with these labels.
 [[nodiscard]] bool monitor_selects(const kube::Object& monitor, std::string_view namespace_name,

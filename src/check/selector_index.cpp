@@ -2,29 +2,18 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "check/scrape_targets.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::check {
 namespace {
-
-using NamespaceOrAll = std::optional<std::string_view>;
-
-std::vector<NamespaceOrAll> namespaces_reached_by(const kube::Object& selecting) {
-  const auto names = selecting.json()["spec"]["namespaceSelector"];
-  if (names["any"].boolean().value_or(false)) return {std::nullopt};
-  std::vector<NamespaceOrAll> reached;
-  for (const auto& [i, name] : names["matchNames"]) reached.emplace_back(name.string_or_empty());
-  if (reached.empty()) reached.emplace_back(selecting.namespace_name());
-  return reached;
-}
 
 // The labels that each selected object must have, with their possible values. Without any, it is
 // the empty label, under which every object is looked up.
