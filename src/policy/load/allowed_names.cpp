@@ -64,24 +64,40 @@ std::optional<std::string> other_owner(const std::string& tenant, const std::str
   return std::nullopt;
 }
 
-// Looks for a tenant that two namespaces may write. The second example has a namespace whose own
-// name looks like a form: "web-dev" gets from "team-{{ namespace }}" what "team-web" gets from
-// "{{ namespace }}-dev".
+struct SharedTenant {
+  std::string name;
+  std::string owner;
+  std::string other_owner;
+};
+
+// Looks for a tenant that `form` gives to one namespace, and `rival` to another. It tries a plain
+// namespace, and one whose own name fits the rival. For example, "team-web-dev" goes to "web-dev"
+// by "team-{{ namespace }}", and to "team-web" by "{{ namespace }}-dev".
+std::optional<SharedTenant> tenant_shared_by(const ValueTemplate& form,
+                                             const ValueTemplate& rival) {
+  if (rival.literal()) return std::nullopt;
+  for (const std::string& owner : {std::string("web"), example_tenant(rival, "web")}) {
+    if (!has_dns_label_form(owner)) continue;
+    const std::string tenant = example_tenant(form, owner);
+    if (const auto other = other_owner(tenant, owner, rival))
+      return SharedTenant{tenant, owner, *other};
+  }
+  return std::nullopt;
+}
+
+// The work grows with the pairs of forms, so only the first ones are compared.
 void warn_of_shared_tenants(const Location& allow, std::span<const ValueTemplate> forms) {
   constexpr std::size_t max_compared_forms = 10;
   forms = forms.first(std::min(forms.size(), max_compared_forms));
   for (const ValueTemplate& form : forms)
     for (const ValueTemplate& rival : forms)
-      for (const std::string& owner : {std::string("web"), example_tenant(rival, "web")}) {
-        if (rival.literal() || !has_dns_label_form(owner)) continue;
-        const std::string tenant = example_tenant(form, owner);
-        if (const auto other = other_owner(tenant, owner, rival))
-          return allow.warning(code::policy_no_effect,
-                               "the namespaces " + in_quotes(owner) + " and " + in_quotes(*other) +
-                                   " could both write the tenant " + in_quotes(tenant),
-                               "start each name with the namespace, and separate the rest with "
-                               "'_', as in {{ namespace }}_*");
-      }
+      if (const auto shared = tenant_shared_by(form, rival))
+        return allow.warning(code::policy_no_effect,
+                             "the namespaces " + in_quotes(shared->owner) + " and " +
+                                 in_quotes(shared->other_owner) + " could both write the tenant " +
+                                 in_quotes(shared->name),
+                             "start each name with the namespace, and separate the rest with "
+                             "'_', as in {{ namespace }}_*");
 }
 
 }  // namespace
