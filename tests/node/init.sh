@@ -2,6 +2,7 @@
 # The first process of the virtual machine: it starts a cluster of one node, runs the test and turns the machine off.
 set -euo pipefail
 export PATH=/usr/local/bin:/usr/sbin:/usr/bin HOME=/root KUBECONFIG=/etc/kubernetes/super-admin.conf
+export GOGC=400 # The emulated processor is scarce, and memory is not.
 readonly address=10.0.0.1 pki=/etc/kubernetes/pki
 
 main() {
@@ -30,9 +31,9 @@ start() {
 }
 
 await() {
-    for _ in {1..180}; do
+    for _ in {1..60}; do
         if "$@" >/dev/null 2>&1; then return; fi
-        sleep 1
+        sleep 5
     done
     "$@"
 }
@@ -84,7 +85,8 @@ END
     start kubelet --kubeconfig /etc/kubernetes/kubelet.conf --node-ip "$address" --client-ca-file $pki/ca.crt \
         --resolv-conf '' --cluster-dns 10.96.0.10
     start kube-proxy --kubeconfig $KUBECONFIG --cluster-cidr 10.244.0.0/24
-    await kubectl wait --for condition=Ready node/node --timeout 1s
+    await kubectl get node/node
+    kubectl wait --for condition=Ready node/node --timeout 10m
     await curl --fail http://127.0.0.1:10256/healthz
 }
 
