@@ -9,7 +9,7 @@ failurePolicy: Ignore
 # -- With `failurePolicy: Fail`, also refuse a new workload of Tempo or a new checksum of its `tempo.yaml` while no pod answers, so that
 # [an outage does not split a release](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions still pass
 rolloutsFailClosed: false
-# -- Seconds that the API server waits for a validation; at most 15 where it fails open, and 3 for a mutation. This and the CPU request [cover a burst of rollouts on a full node](../../docs/performance.md#a-burst-of-rollouts)
+# -- Seconds that the API server waits for a validation; at most 15 where it fails open, and 3 for a mutation. This and the CPU request [bound the burst of rollouts that a pod on a full node can check](../../docs/performance.md#a-burst-of-rollouts)
 timeoutSeconds: 10
 readConfigMaps:
   # -- [Let the webhook read](../../docs/install.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can
