@@ -20,3 +20,4 @@ def test_a_team_can_delete_its_config_map_only_after_announcing_it(cluster, tmp_
         assert "in the annotation example.com/remove-tenants" in typed(delete, exit_codes=(1,))
         assert "Warning" not in typed(announce) + typed(delete)
         assert not cluster.api.get("ConfigMap", team, "tempo-tenant").ok
+        assert typed("kubectl create -f shop.yaml") == "configmap/tempo-tenant created\n"
