@@ -179,7 +179,8 @@ def test_a_registration_from_before_workloads_were_sent_works_and_is_reported(se
     done = run("policy", "validate", "--webhooks", registered, "preset:default")
     assert done.returncode == 0 and b"which are missing: workloads.tempo-admission.io, " in done.stdout
     server = serve("--webhooks", registered, "--own-namespace", "tempo-admission")
-    assert server.get("/readyz").status == 200 and server.metric(RULES) == 2
+    wait_until(lambda: server.metric(RULES) == 2, "both rules are counted")
+    assert server.get("/readyz").status == 200
 
 
 @pytest.mark.parametrize("change, left", [
