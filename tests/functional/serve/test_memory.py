@@ -111,7 +111,7 @@ def test_a_worker_stays_within_its_share_whatever_it_judged_before(serve):
 
 
 def test_cases_032_and_033_memory_stays_below_its_ceiling(serve):
-    server = serve("--header-timeout", "5m", "--write-timeout", "5m", "--body-timeout", "5m")
+    server = serve("--handshake-timeout", "5m", "--header-timeout", "5m", "--write-timeout", "5m", "--body-timeout", "5m")
     hoard = Hoard(server)
     # A connection goes to the worker that has the fewest, so each worker gets two of these.
     on_both_workers = [server.connect() for _ in range(4)]
