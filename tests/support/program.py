@@ -8,6 +8,7 @@ import socket
 import ssl
 import statistics
 import subprocess
+import sys
 import time
 from pathlib import Path
 
@@ -114,7 +115,10 @@ class Serve:
         if self.process.poll() is None:
             self.process.kill()
         self.process.wait()
-        self.process.stderr.close()
+        # A sanitizer reports here why it ended the server. pytest shows this output if the test has failed.
+        if not self.process.stderr.closed:
+            with self.process.stderr as unread:
+                sys.stderr.write(unread.read().decode(errors="replace"))
 
     def exited(self):
         return self.process.poll() is not None
