@@ -115,10 +115,11 @@ class Serve:
         if self.process.poll() is None:
             self.process.kill()
         self.process.wait()
+        if self.process.stderr.closed:  # A test may end its server before the fixture does.
+            return
         # A sanitizer reports here why it ended the server. pytest shows this output if the test has failed.
-        if not self.process.stderr.closed:
-            with self.process.stderr as unread:
-                sys.stderr.write(unread.read().decode(errors="replace"))
+        with self.process.stderr as unread:
+            sys.stderr.write(unread.read().decode(errors="replace"))
 
     def exited(self):
         return self.process.poll() is not None
