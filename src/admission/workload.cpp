@@ -17,12 +17,14 @@
 #include "admission/workload_losses.hpp"
 #include "admission/workload_warnings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -110,8 +112,9 @@ bool changes_release(const Workload& before, const Workload& after) {
 }
 
 std::string scan_for(const Rollout& rollout, const Workload& workload) {
-  return "tempo-admission scan -n " + std::string(rollout.request.namespace_name) +
-         " --tempo-version " + workload.tag();
+  return policy::scan_command(rollout.request.namespace_name)
+      .add({"--tempo-version", workload.tag()})
+      .text();
 }
 
 // It was said when the contradiction came about, so a patch release stays quiet.
@@ -148,8 +151,11 @@ Diagnostics unknown_flags_in(const Workload& workload) {
 // A scan knows the stored workload, so it shows only what another release makes of the same flags.
 std::string command_for(const Rollout& rollout, const Workload& before, const Workload& after) {
   if (changes_release(before, after)) return "run: " + scan_for(rollout, after);
-  return "run: kubectl -n " + std::string(rollout.request.namespace_name) + " get configmap " +
-         joined(after.config_maps(), " ") + " -o yaml | tempo-admission check - WORKLOAD.yaml";
+  ShellCommand get{"kubectl", "-n", rollout.request.namespace_name, "get", "configmap"};
+  // The API server takes any text as a volume's ConfigMap, and kubectl could take that for a flag.
+  for (const std::string& name : after.config_maps())
+    if (kube::is_dns_subdomain(name)) get.add({name});
+  return "run: " + get.add({"-o", "yaml"}).text() + " | tempo-admission check - WORKLOAD.yaml";
 }
 
 std::int64_t count_in_status(const kube::Object& workload, std::string_view name) {

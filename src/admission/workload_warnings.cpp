@@ -22,6 +22,7 @@
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 
 namespace tempo_admission::admission {
@@ -84,7 +85,7 @@ void drop_what_others_say(const Rollout& rollout, MountedFiles& files, const Wor
 std::string hint_for(const Rollout& rollout, const MountedFinding& found) {
   if (const auto advice = policy::advice_for(found.detail); !advice.empty())
     return std::string(advice);
-  return "run: tempo-admission scan -n " + std::string(rollout.request.namespace_name);
+  return "run: " + policy::scan_command(rollout.request.namespace_name).text();
 }
 
 }  // namespace

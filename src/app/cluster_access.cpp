@@ -86,11 +86,10 @@ std::string collection_path(const check::StoredKind& kind, const std::string& na
   return path + std::string(kind.resource);
 }
 
-std::string kubectl_for(const client::ClusterAccess& access) {
-  const auto word = [](const std::string& value) { return quoted_for_shell(value, "-_./:@"); };
-  std::string command = "kubectl";
-  if (!access.kubeconfig.empty()) command += " --kubeconfig=" + word(access.kubeconfig);
-  if (!access.context.empty()) command += " --context=" + word(access.context);
+ShellCommand kubectl_for(const client::ClusterAccess& access) {
+  ShellCommand command{"kubectl"};
+  if (!access.kubeconfig.empty()) command.add_assignment("--kubeconfig", access.kubeconfig);
+  if (!access.context.empty()) command.add_assignment("--context", access.context);
   return command;
 }
 

@@ -7,6 +7,7 @@
 
 #include "app/child_process.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 
@@ -29,6 +30,6 @@ enum class CurrentContext : bool { used, refused };
 
 // How a user calls kubectl for the cluster of a prepared access: "kubectl --context=staging". It is
 // plain "kubectl" if the cluster was not reached through a context.
-[[nodiscard]] std::string kubectl_for(const client::ClusterAccess& access);
+[[nodiscard]] ShellCommand kubectl_for(const client::ClusterAccess& access);
 
 }  // namespace tempo_admission::app

@@ -14,6 +14,7 @@
 #include "app/settings/settings.hpp"
 #include "app/signals.hpp"
 #include "tempo_admission/admission/admitter.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::app {
@@ -57,10 +58,9 @@ int run(const ReviewCommand& command) {
   print_document(admission.body);  // exactly the bytes of the server: no newline added
   if (admission.http_status == 200) return exit_ok;
   if (body->find("kind: ") != std::string::npos && !body->starts_with('{'))
-    return report_failure(
-        Error{command.file +
-              ": review takes an AdmissionReview in JSON; for YAML, run: tempo-admission check " +
-              command.file});
+    return report_failure(Error{command.file +
+                                ": review takes an AdmissionReview in JSON; for YAML, run: " +
+                                ShellCommand{"tempo-admission", "check", command.file}.text()});
   return report_failure(Error{command.file + ": the server would answer " +
                               std::to_string(admission.http_status) + ": " + admission.error});
 }

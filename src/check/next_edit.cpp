@@ -6,6 +6,7 @@
 #include "check/judge/scrape_findings.hpp"
 #include "check/stored_services.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -93,10 +94,13 @@ void withhold_patch_command(const std::string& why, CheckResult& result) {
 }
 
 policy::Finding unguarded_file(const policy::NotJudged& why, std::string hint,
-                               const std::string& kubectl, const CheckResult& result) {
-  if (!why.labels.empty())
-    hint = "fix its errors, if it has any, and label it:\n" + kubectl + " -n " +
-           result.namespace_name + " label configmap " + result.name + why.labels + " --overwrite";
+                               const ShellCommand& kubectl, const CheckResult& result) {
+  if (!why.labels.empty()) {
+    ShellCommand command =
+        kubectl.with({"-n", result.namespace_name, "label", "configmap", result.name});
+    for (const std::string& label : why.labels) command.add({label});
+    hint = "fix its errors, if it has any, and label it:\n" + command.add({"--overwrite"}).text();
+  }
   return {"scan", audit, why.key,
           diagnostic(code::scan_unguarded, {}, why.key + " is unguarded: " + why.reason,
                      std::move(hint))};

@@ -23,6 +23,7 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
@@ -157,14 +158,15 @@ NotJudgedObject unseen_file(const Gap& gap) {
 
 // `workload` is "NAMESPACE/KIND/NAME".
 Diagnostic not_restarted(const std::string& config_map, const std::string& workload,
-                         const std::string& kubectl) {
+                         const ShellCommand& kubectl) {
   const auto slash = workload.find('/');
+  const ShellCommand restart = kubectl.with(
+      {"-n", workload.substr(0, slash), "rollout", "restart", workload.substr(slash + 1)});
   return diagnostic(
       code::scan_not_restarted, {},
       config_map +
           " was updated after the last rollout; the pods may still run with the old tempo.yaml",
-      "restart them with:\n" +
-          policy::restart_command(kubectl, workload.substr(0, slash), workload.substr(slash + 1)));
+      "restart them with:\n" + restart.text());
 }
 
 // Nobody can open the manifest that was judged, so a place is a line of a ConfigMap's own file.

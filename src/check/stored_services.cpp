@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -25,7 +26,7 @@ bool is_about_missing_annotation(const policy::Finding& finding) {
 // following its rule.
 std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> findings,
                                                    const kube::AdmissionRequest& service,
-                                                   const std::string& kubectl) {
+                                                   const ShellCommand& kubectl) {
   std::erase_if(findings, std::not_fn(is_about_missing_annotation));
   if (findings.empty()) return std::nullopt;
   std::vector<std::string> annotations;
@@ -40,9 +41,9 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
   all.what.path = "metadata.annotations";
   all.missing = joined(annotations, ", ");
   all.what.message = "missing annotations: " + all.missing;
-  all.what.hint = "have them added with:\n" + kubectl + " -n " +
-                  std::string(service.namespace_name) + " patch service " +
-                  std::string(service.name) + " --type=json --patch='[]'";
+  ShellCommand patch =
+      kubectl.with({"-n", service.namespace_name, "patch", "service", service.name, "--type=json"});
+  all.what.hint = "have them added with:\n" + patch.add_assignment("--patch", "[]").text();
   all.step = {.start = 0, .needs_webhook = true};
   return all;
 }
@@ -57,13 +58,14 @@ std::optional<Diagnostic> check_leftovers(const policy::Policy& policy,
       "a webhook added annotations that no rule sets any more: " + joined(keys, ", ");
   if (request.object.annotations().contains(policy::added_annotation))
     keys.emplace_back(policy::added_annotation);
+  ShellCommand removal = service.terms.kubectl.with(
+      {"-n", request.namespace_name, "annotate", "service", request.name});
+  for (const std::string& key : keys) removal.add({key + '-'});
   return diagnostic(code::scan_leftover_annotation, {}, message,
                     policy::is_load_balancer(request.object)
                         ? "a live load balancer may depend on them, so write them in the Service, "
                           "or restore the rule"
-                        : "remove them with:\n" + service.terms.kubectl + " -n " +
-                              std::string(request.namespace_name) + " annotate service " +
-                              std::string(request.name) + ' ' + joined(keys, "- ") + '-');
+                        : "remove them with:\n" + removal.text());
 }
 
 }  // namespace tempo_admission::check

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -19,7 +19,7 @@ namespace tempo_admission::check {
 // all.
 [[nodiscard]] std::optional<policy::Finding> missing_annotations(
     std::vector<policy::Finding> findings, const kube::AdmissionRequest& service,
-    const std::string& kubectl);
+    const ShellCommand& kubectl);
 
 // scan/leftover-annotation. The Service must have its managedFields.
 [[nodiscard]] std::optional<Diagnostic> check_leftovers(const policy::Policy& policy,

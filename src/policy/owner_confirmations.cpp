@@ -17,6 +17,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
@@ -155,16 +156,13 @@ Diagnostics faults_of_confirmations(const kube::Object& config_map, std::chrono:
 // Server-side apply keeps the keys of other field managers, and creates the ConfigMap if it must.
 std::string command_to_confirm(std::string_view namespace_name,
                                const std::vector<std::string>& entries) {
-  std::string command =
-      "kubectl -n " + std::string(namespace_name) + " create configmap " + confirmations_config_map;
+  ShellCommand create{"kubectl", "-n", namespace_name};
+  create.add({"create", "configmap", confirmations_config_map});
   for (const std::string& entry : entries)
-    command.append(" --from-literal=")
-        .append(key_for_entry(entry))
-        .append("='")
-        .append(entry)
-        .append("'");
-  return command + " --dry-run=client -o yaml | kubectl apply --server-side -f - --field-manager=" +
-         key_for_entry(command);
+    create.add_assignment("--from-literal=" + key_for_entry(entry), entry);
+  ShellCommand apply{"kubectl", "apply", "--server-side", "-f", "-"};
+  apply.add_assignment("--field-manager", key_for_entry(create.text()));
+  return create.with({"--dry-run=client", "-o", "yaml"}).text() + " | " + apply.text();
 }
 
 }  // namespace tempo_admission::policy

@@ -7,7 +7,6 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/layer.hpp"
@@ -42,9 +41,6 @@ struct Render {
   std::string command = {};  // for a shell, with the same output; empty if there is none
   std::string address = {};  // "FILE:LINE", and "#2" if that is not enough to name it
 };
-
-// A path or name as one word for a shell, which no program takes for a flag.
-[[nodiscard]] std::string shell_word(std::string_view path);
 
 // Fills in Flux's variables. Returns whether all were known.
 bool substitute(const Variables& variables, std::string& output);

@@ -12,9 +12,9 @@
 namespace tempo_admission::policy {
 
 struct NotJudged {
-  std::string key;          // of a ConfigMap or Secret
-  std::string reason;       // "rule 'overrides' needs the label app.kubernetes.io/name: tempo"
-  std::string labels = {};  // of unguarded(): those that it lacks, as " KEY=VALUE" each
+  std::string key;     // of a ConfigMap or Secret
+  std::string reason;  // "rule 'overrides' needs the label app.kubernetes.io/name: tempo"
+  std::vector<std::string> labels = {};  // of unguarded(): those that it lacks, as "KEY=VALUE" each
   bool lacks_rule = false;  // of not_judged(): it would be judged if a rule selected it
 };
 

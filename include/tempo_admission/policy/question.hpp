@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -68,7 +69,7 @@ struct Terms {
   bool keeps_defaults = false;   // configmap/defaults-lost says what to write
   bool is_stored = false;  // the next write is an update, so the rules for updates judge it, too
   bool assumes_namespace = false;   // neither the manifest nor the user has named one
-  std::string kubectl = "kubectl";  // how commands in hints start, with flags that choose a cluster
+  ShellCommand kubectl{"kubectl"};  // how commands in hints start, with flags that choose a cluster
   SharedWork work = {};             // its effort replaces the budget for the new files
 };
 

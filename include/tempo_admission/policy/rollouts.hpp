@@ -5,9 +5,9 @@
 #include <array>
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <string_view>
 
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -23,12 +23,9 @@ inline constexpr std::string_view operator_group = "tempo.grafana.com";
 inline constexpr std::string_view chart_checksum = "checksum/config";
 inline constexpr std::string_view operator_checksum = "tempo.grafana.com/config.hash";
 
-// `workloads` is "KIND/NAME", or kinds with a selector. Both names must be safe in a shell.
-[[nodiscard]] inline std::string restart_command(std::string_view kubectl,
-                                                 std::string_view namespace_name,
-                                                 const std::string& workloads) {
-  return std::string(kubectl) + " -n " + std::string(namespace_name) + " rollout restart " +
-         workloads;
+// The command that shows what a review must not quote of the stored objects.
+[[nodiscard]] inline ShellCommand scan_command(std::string_view namespace_name) {
+  return {"tempo-admission", "scan", "-n", namespace_name};
 }
 
 inline constexpr std::string_view instance_label = "app.kubernetes.io/instance";

@@ -80,9 +80,10 @@ Result<void> BaseTree::visit(const std::function<void(const CheckCommand&)>& vis
     fs::current_path(here_, error);
   }
   if (error == std::errc::no_such_file_or_directory)
-    return failure("--base " + in_base_.base + ": " + error.message() +
-                   "; for a branch or a commit, run: git worktree add --detach ../base " +
-                   quoted_for_shell(in_base_.base, "-_./") + ", and give --base ../base");
+    return failure(
+        "--base " + in_base_.base + ": " + error.message() + "; for a branch or a commit, run: " +
+        ShellCommand{"git", "worktree", "add", "--detach", "../base", in_base_.base}.text() +
+        ", and give --base ../base");
   if (error) return failure("--base " + in_base_.base + ": " + error.message());
   return {};
 }

@@ -16,6 +16,7 @@
 #include "app/files/renderer.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/utf8.hpp"
 
@@ -128,10 +129,10 @@ std::vector<std::string> companions_of(std::span<const FoundFile> files) {
 }
 
 std::string command_to_show(const CheckCommand& command, const discovery::Render& render) {
-  std::string line =
-      "tempo-admission check --render --show-render=" + discovery::shell_word(render.address);
-  for (const std::string& file : command.files) line += ' ' + discovery::shell_word(file);
-  return line;
+  ShellCommand line{"tempo-admission", "check", "--render"};
+  line.add_assignment("--show-render", path_argument(render.address));
+  for (const std::string& file : command.files) line.add({path_argument(file)});
+  return line.text();
 }
 
 // Adds the hidden files that the plan wants to `found`, as if the search had found them. Returns

@@ -15,13 +15,13 @@
 #include "app/files/repository_root.hpp"
 #include "app/input_file.hpp"
 #include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/check/plan.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/kustomization.hpp"
-#include "tempo_admission/discovery/render.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -96,16 +96,15 @@ bool has_tempo(const std::vector<std::string>& files, const fs::path& root) {
 
 // Leaves out the directories that are in another one.
 std::string as_arguments(const Paths& directories) {
-  std::string words;
+  ShellCommand words{};
   for (const fs::path& directory : directories) {
     const auto is_above = [&](const fs::path& other) {
       const fs::path inner = absolute_path(directory);
       return inner != absolute_path(other) && is_within(inner, absolute_path(other));
     };
-    if (std::ranges::none_of(directories, is_above))
-      words += ' ' + discovery::shell_word(directory.native());
+    if (std::ranges::none_of(directories, is_above)) words.add({path_argument(directory.native())});
   }
-  return words;
+  return words.text();
 }
 
 class Bases {
@@ -189,7 +188,7 @@ std::vector<Gap> missing_bases(const CheckCommand& command, const FoundFiles& fo
     if (paths.empty()) continue;
     paths.insert(directory_of(file.name));
     gaps.push_back({.place = {file.name},
-                    .reason = "builds on files outside the given paths; give all of these:" +
+                    .reason = "builds on files outside the given paths; give all of these: " +
                               as_arguments(paths),
                     .kind = GapKind::file});
   }

@@ -12,6 +12,7 @@
 #include "app/report/readiness_report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -30,12 +31,13 @@ namespace {
 
 // The Services of one release that lack annotations.
 struct Unannotated {
-  std::string names;
-  std::map<std::string, std::vector<std::string>> by_annotations;
+  ShellCommand patch;  // It ends with their names.
+  std::map<std::string, std::vector<std::string>> by_annotations = {};
 };
 
 std::string text_of_release(const std::string& start, const Unannotated& services) {
-  std::string text = one_terminal_line(start + services.names + " --type=json --patch='[]'") + '\n';
+  const ShellCommand patch = services.patch.with({"--type=json"}).add_assignment("--patch", "[]");
+  std::string text = one_terminal_line(start + ' ' + patch.text()) + '\n';
   for (const auto& [annotations, names] : services.by_annotations)
     text += one_terminal_line("  + " + annotations + " on " + joined(names)) + '\n';
   return text + '\n';
@@ -51,12 +53,13 @@ std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
     if (found == result.findings.end()) continue;
     const Diagnostic& what = found->finding.what;
     const std::string& release = scan.references.at(result.file).release;
-    Unannotated& of_release =
-        services[result.namespace_name + (release.empty() ? "" : '/' + release) +
-                 ": warning: missing annotations [" + what.code + "]; " +
-                 what.hint.substr(0, what.hint.find('\n')) + ' ' + kubectl_for(command.cluster) +
-                 " -n " + result.namespace_name + " patch service"];
-    of_release.names += ' ' + result.name;
+    const std::string start = result.namespace_name + (release.empty() ? "" : '/' + release) +
+                              ": warning: missing annotations [" + what.code + "]; " +
+                              what.hint.substr(0, what.hint.find('\n'));
+    const ShellCommand patch =
+        kubectl_for(command.cluster).add({"-n", result.namespace_name, "patch", "service"});
+    Unannotated& of_release = services.try_emplace(start, Unannotated{patch}).first->second;
+    of_release.patch.add({result.name});
     of_release.by_annotations[found->finding.missing].push_back(result.name);
   }
   NewerNotices().drop_repeats(scan.report);

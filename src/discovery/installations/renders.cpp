@@ -146,7 +146,8 @@ Gap not_run(Place place, const std::string& tool, const std::string& command) {
 }
 
 Gap not_run_by_helmfile(const Place& place) {
-  return not_run(place, "helmfile", "helmfile --file " + shell_word(place.file) + " template");
+  return not_run(place, "helmfile",
+                 ShellCommand{"helmfile", "--file", path_argument(place.file), "template"}.text());
 }
 
 // These tools run the repository's own commands. nullopt for the others.
@@ -155,7 +156,9 @@ std::optional<Gap> left_to_user(const Installation& one) {
   if (one.tool != Tool::terraform && one.tool != Tool::script) return std::nullopt;
   const auto command = one.recipe->gaps.empty() ? helm_command(*one.recipe) : "";
   return not_run(one.place, one.tool == Tool::script ? "scripts" : "Terraform",
-                 command.empty() ? "helm get manifest " + shell_word(one.name) : command);
+                 command.empty()
+                     ? ShellCommand{"helm", "get", "manifest", path_argument(one.name)}.text()
+                     : command);
 }
 
 void add_files_left_to_user(Repository& repository, std::vector<Gap>& unread) {
@@ -166,11 +169,12 @@ void add_files_left_to_user(Repository& repository, std::vector<Gap>& unread) {
     if (!name.ends_with(".jsonnet") || has_any_word(name, {"vendor/"})) continue;
     const std::string file(name);
     const bool is_tankas = !repository.first_of(directory_of(file), {"spec.json"}).empty();
-    if (says_tempo(repository.documents.text(file).value_or("")))
-      unread.push_back(
-          not_run({file}, "jsonnet",
-                  is_tankas ? "tk show --dangerous-allow-redirect " + shell_word(directory_of(file))
-                            : "jsonnet " + shell_word(file)));
+    if (!says_tempo(repository.documents.text(file).value_or(""))) continue;
+    const ShellCommand command = is_tankas
+                                     ? ShellCommand{"tk", "show", "--dangerous-allow-redirect",
+                                                    path_argument(directory_of(file))}
+                                     : ShellCommand{"jsonnet", path_argument(file)};
+    unread.push_back(not_run({file}, "jsonnet", command.text()));
   }
 }
 
@@ -250,11 +254,6 @@ std::vector<Render> with_installations(std::map<RenderKey, Render> renders,
 }
 
 }  // namespace
-
-std::string shell_word(std::string_view path) {
-  const std::string start = path.empty() || path.starts_with('-') ? "./" : "";
-  return quoted_for_shell(start + std::string(path), "/.-_:");
-}
 
 void conclude_with_renders(std::vector<InstallationDraft> found, const Scopes& scopes,
                            const std::string& namespace_name, Repository& repository,

@@ -21,6 +21,7 @@
 #include "discovery/tools/local_charts.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layer.hpp"
@@ -218,30 +219,31 @@ void add_compose_run(const BuildRecipe& build, Render& render) {
 }
 
 // How a command that is shown names the chart; empty if that needs an address or a variable.
-std::string chart_arguments(const ChartRecipe& recipe) {
+std::vector<std::string> chart_arguments(const ChartRecipe& recipe) {
   const std::string& file = recipe.chart_file;
-  if (!file.empty()) return shell_word(file.ends_with(".tgz") ? file : directory_of(file));
+  if (!file.empty()) return {path_argument(file.ends_with(".tgz") ? file : directory_of(file))};
   const helm::ChartVersion& chart = recipe.chart;
   if (!chart.repository.empty() || has_any_word(chart.name + chart.version, {"://", "$"}))
     return {};
-  if (chart.version.empty()) return shell_word(chart.name);
-  return shell_word(chart.name) + " --version " + shell_word(chart.version);
+  if (chart.version.empty()) return {path_argument(chart.name)};
+  return {path_argument(chart.name), "--version", chart.version};
 }
 
 }  // namespace
 
 std::string helm_command(const ChartRecipe& recipe) {
-  const std::string chart = chart_arguments(recipe);
+  const std::vector<std::string> chart = chart_arguments(recipe);
   if (chart.empty()) return {};
-  auto command = "helm template " + release_name_of(recipe) + ' ' + chart;
-  if (is_dns_name(recipe.namespace_name)) command += " --namespace " + recipe.namespace_name;
+  ShellCommand command{"helm", "template", release_name_of(recipe)};
+  for (const std::string& argument : chart) command.add({argument});
+  if (is_dns_name(recipe.namespace_name)) command.add({"--namespace", recipe.namespace_name});
   for (const Layer& layer : recipe.release.layers) {
     // Helm reads the value of --values as a line of CSV.
     const bool has_plain_name = !has_any_word(layer.address.file, {",", "\""});
     if (!is_whole_file(layer) || layer.variables || !has_plain_name) return {};
-    command += " --values " + shell_word(layer.address.file);
+    command.add({"--values", path_argument(layer.address.file)});
   }
-  return command;
+  return command.text();
 }
 
 Result<void> add_helm_runs(const ChartRecipe& recipe, Repository& repository, Render& render) {
@@ -283,7 +285,7 @@ Result<void> add_build_runs(const BuildRecipe& build, std::span<const Installati
       is_kustomization(build.inputs[0])) {
     const std::string directory(directory_of(build.inputs[0]));
     render.runs.push_back({Renderer::kustomize, {"."}, directory});
-    render.command = "kubectl kustomize " + shell_word(directory);
+    render.command = ShellCommand{"kubectl", "kustomize", path_argument(directory)}.text();
     return {};
   }
   const auto unit_of = [](const std::string& file) {

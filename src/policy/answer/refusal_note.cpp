@@ -12,6 +12,7 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/names.hpp"
@@ -41,10 +42,10 @@ bool changes_config(const Model& model, const Question& question, const Decision
   });
 }
 
-// Empty unless the object's labels select its release, and are safe in a shell.
+// Empty unless the object's labels select its release.
 std::string selector_of_release(const kube::AdmissionRequest& request) {
   const std::string_view release = release_of(request);
-  if (release.empty() || !kube::is_dns_subdomain(request.namespace_name)) return {};
+  if (release.empty()) return {};
   return std::string(instance_label) + '=' + std::string(release);
 }
 
@@ -55,11 +56,12 @@ std::string note_on_tokens(const kube::AdmissionRequest& request, const Decision
   if (!is_update || selector.empty() ||
       !request.object.annotations().contains("tempo-admission.io/limits"))
     return {};
-  const std::string kubectl = "kubectl -n " + std::string(request.namespace_name);
+  const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
+  const ShellCommand find_declaration = kubectl.with(
+      {"get", "configmap", "-o", "name", "-l", selector + ",tempo-admission.io/tenants=true"});
   return "\n  to revoke a token meanwhile, set only its status to inactive (if it is not listed, "
          "give its name to a copy of another token); the CronJob then ends it:\n    " +
-         kubectl + " edit $(" + kubectl + " get configmap -o name -l " + selector +
-         ",tempo-admission.io/tenants=true)\n";
+         kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
 }
 
 std::string note_on_ignored_entries(const Model& model, const Decision& decision) {
@@ -134,11 +136,11 @@ std::optional<std::string> restart_advice(const Policy& policy, const Question& 
   const std::string release = selector_of_release(request);
   const std::string_view name = request.object.labels().find(name_label).value_or("");
   if (release.empty() || !kube::is_dns_subdomain(name)) return advice;
+  const std::string selector = release + ',' + std::string(name_label) + '=' + std::string(name) +
+                               ",app.kubernetes.io/component notin (gateway,memcached)";
+  const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
   return advice + ": " +
-         restart_command("kubectl", request.namespace_name,
-                         "deployment,statefulset -l '" + release + ',' + std::string(name_label) +
-                             '=' + std::string(name) +
-                             ",app.kubernetes.io/component notin (gateway,memcached)'");
+         kubectl.with({"rollout", "restart", "deployment,statefulset", "-l", selector}).text();
 }
 
 }  // namespace tempo_admission::policy

@@ -17,6 +17,7 @@
 #include "tempo_admission/base/duration_text.hpp"
 #include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
@@ -215,8 +216,8 @@ std::string how_to_keep(const LossCause& cause, std::string_view writer) {
 // Which field of a fetched tempo.yaml applies is not said either.
 std::string how_to_keep_hidden(const LossCause& cause, std::string_view writer,
                                std::string_view namespace_name) {
-  const std::string shown =
-      " (tempo-admission tenants --cluster -n " + std::string(namespace_name) + " shows it)";
+  const ShellCommand tenants{"tempo-admission", "tenants", "--cluster", "-n", namespace_name};
+  const std::string shown = " (" + tenants.text() + " shows it)";
   if (!cause.changed_block.empty())
     return "to keep them, set compaction.block_retention in the tenant's overrides to its current "
            "retention" +

@@ -21,10 +21,6 @@
 namespace tempo_admission::policy {
 namespace {
 
-std::string for_shell(std::string_view word) {
-  return quoted_for_shell(word, "-_./=:,");
-}
-
 // One `helm upgrade` prints the warnings of many Services.
 std::string of_service(const ServiceWrite& write, const Claim& claim) {
   const std::string_view name = write.review().request.name;
@@ -62,9 +58,11 @@ Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& cla
       write.stored().present() && write.author_of(key) != kube::Author::client;
   hint = is_in_no_manifest ? "" : hint + "; if it is not written there, ";
   finding.step = Step{hint.size(), is_put_back};
-  hint += "run: " + write.review().terms.kubectl + " annotate service " + for_shell(request.name) +
-          " -n " + for_shell(request.namespace_name) + " " +
-          (is_put_back ? key + "-" : "--overwrite " + for_shell(key + "=" + wanted));
+  const ShellCommand annotate = write.review().terms.kubectl.with(
+      {"annotate", "service", request.name, "-n", request.namespace_name});
+  const ShellCommand repair =
+      is_put_back ? annotate.with({key + '-'}) : annotate.with({"--overwrite", key + '=' + wanted});
+  hint += "run: " + repair.text();
   return finding;
 }
 

@@ -62,12 +62,12 @@ bool holds_files(const Policy& policy, const Question& question) {
          (request.is_core("ConfigMap") || request.is_core("Secret"));
 }
 
-// The labels that the object lacks for the rule, as " KEY=VALUE" each.
-std::string missing_labels(const ObjectFilter& filter, const kube::Object& object) {
-  std::string labels;
+// The labels that the object lacks for the rule, as "KEY=VALUE" each.
+std::vector<std::string> missing_labels(const ObjectFilter& filter, const kube::Object& object) {
+  std::vector<std::string> labels;
   for (const auto& wanted : filter.selector.requirements)
     if (wanted.op == kube::SelectorOperator::in && !matches({{wanted}}, object.labels()))
-      labels += ' ' + wanted.key + '=' + wanted.values.front();
+      labels.push_back(wanted.key + '=' + wanted.values.front());
   return labels;
 }
 

@@ -55,10 +55,8 @@ void hide_neighbour(const Review& review, Diagnostic& what) {
   const std::string name = in_quotes(review.neighbour->name);
   what.message = meaning_of(what);
   what.hint = advice_for(what.detail);
-  if (what.hint.empty()) {
-    what.hint =
-        "for details, run: tempo-admission scan -n " + std::string(review.request.namespace_name);
-  }
+  if (what.hint.empty())
+    what.hint = "for details, run: " + scan_command(review.request.namespace_name).text();
   what.edits.clear();
   what.offending_value.clear();
   if (has_config_elsewhere(review)) return;
