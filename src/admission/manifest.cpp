@@ -86,15 +86,4 @@ std::optional<std::string> manifest_of(JsonValue object, const ManifestForm& for
   return text;
 }
 
-bool are_equal(JsonValue a, JsonValue b) {
-  if (a.type() != b.type()) return false;
-  if (a.is(JsonType::string)) return a.string() == b.string();
-  auto other = b.begin();
-  for (const auto& [key, value] : a) {
-    if (other == b.end() || (*other).key != key || !are_equal(value, (*other).value)) return false;
-    ++other;
-  }
-  return other == b.end() && scalar_of(a) == scalar_of(b);
-}
-
 }  // namespace tempo_admission::admission

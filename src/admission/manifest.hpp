@@ -29,7 +29,4 @@ struct ManifestForm {
                                                      std::initializer_list<std::string_view> paths,
                                                      Effort& effort);
 
-// The same values in the same order, as the API server writes them for one content.
-[[nodiscard]] bool are_equal(kube::JsonValue a, kube::JsonValue b);
-
 }  // namespace tempo_admission::admission

@@ -24,6 +24,7 @@
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_comparison.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "admission/manifest.hpp"
 #include "admission/rollout.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_comparison.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 

@@ -9,7 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include "admission/manifest.hpp"
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
@@ -24,6 +23,7 @@
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/kube/json_comparison.hpp"
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"

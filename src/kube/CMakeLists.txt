@@ -6,6 +6,7 @@ add_room(kube
     chart_range.cpp
     config_map_request.cpp
     deletion.cpp
+    json_comparison.cpp
     json_patch.cpp
     json_text.cpp
     json_value.cpp
