@@ -14,6 +14,7 @@
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/workload_change.hpp"
 
@@ -24,7 +25,7 @@ check::CheckOptions Rollout::options() const {
   return {.phase = question.phase,
           .now = question.now.value_or(std::chrono::sys_seconds::max()),
           .namespace_name = std::string(request.namespace_name),
-          .is_review = true,
+          .tempo = {.asker = policy::Asker::rollout},
           .release = std::string(policy::release_of(request))};
 }
 

@@ -67,7 +67,7 @@ std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Wo
     if (!container.is_evident) continue;
     policy::Setup& setup = setups.emplace_back(
         policy::Setup{.image_tag = container.reader.tag, .containers = {container.reader.process}});
-    setup.version = policy::config_versions(rollout.policy, setup, policy::no_terms).front();
+    setup.version = policy::config_versions(rollout.policy, setup, rollout.question.terms).front();
   }
   return setups;
 }

@@ -22,6 +22,7 @@
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 
@@ -63,7 +64,9 @@ std::set<std::string, std::less<>> codes_of_own_review(const Rollout& rollout,
   const kube::AdmissionRequest request =
       kube::config_map_request(rollout.request.namespace_name, {}, config_map);
   std::set<std::string, std::less<>> codes;
-  for (const policy::Finding& one : decide(rollout.policy, {.request = request}).findings)
+  const policy::Terms terms{.asker = policy::Asker::rollout};
+  for (const policy::Finding& one :
+       decide(rollout.policy, {.request = request, .terms = terms}).findings)
     if (!one.what.is_of_some_versions) codes.insert(one.what.code);
   return codes;
 }

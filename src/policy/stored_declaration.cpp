@@ -55,12 +55,10 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
   kube::AdmissionRequest creation =
       kube::config_map_request(config_map.namespace_name(), {}, config_map);
   creation.dry_run = true;
-  const Question question{.request = creation, .now = now};
+  const Terms terms{.asker = Asker::command};
+  const Question question{.request = creation, .now = now, .terms = terms};
   const Decision decision = decide(policy, question);
   StoredDeclaration stored{.findings = decision.findings, .text = {}, .objects = {}};
-  // Who stored it is unknown here, and was judged by the webhook.
-  std::erase_if(stored.findings,
-                [](const Finding& each) { return each.what.cause == Cause::caller; });
   Effort effort(policy.model().text_steps);
   Readings readings({question, policy.model()}, config_map, effort);
   std::vector<tempo::DeclaredTenantsPart> parts;

@@ -57,8 +57,16 @@ struct SharedWork {
   }
 };
 
+// Who puts the question to the judge.
+enum class Asker : std::uint8_t {
+  command,     // `check` or `scan` asks about an object, and nobody is known to write it
+  api_server,  // the request is an AdmissionReview, whose user writes the object
+  rollout      // the webhook asks about a file of the workload or resource that it reviews
+};
+
 // What a caller adds to the policy.
 struct Terms {
+  Asker asker = Asker::command;
   // These three are what the user says about Tempo, which wins over the setup and the policy.
   std::optional<bool> expand_env = {};
   std::vector<std::string> targets = {};
@@ -74,7 +82,7 @@ struct Terms {
 };
 
 inline const Holder plain_object;
-inline const Terms no_terms;
+inline const Terms terms_of_api_server{.asker = Asker::api_server};
 
 // Borrows all that it refers to.
 struct Question {
@@ -84,9 +92,10 @@ struct Question {
   std::optional<std::chrono::sys_seconds> now = {};
   const Setup& setup = unknown_setup;
   const Holder& holder = plain_object;
-  const Terms& terms = no_terms;
+  const Terms& terms = terms_of_api_server;
   const Fetched& fetched = nothing_fetched;
 
+  [[nodiscard]] bool has_writer() const { return terms.asker == Asker::api_server; }
   [[nodiscard]] Write write() const { return request.dry_run ? Write::dry_run : Write::stored; }
 };
 

@@ -181,6 +181,8 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
                                std::optional<InputResult>& checked) {
   UpgradeStart start = start_of(options_, question);
   policy::Terms terms = question.terms;
+  const bool is_admission_review = std::holds_alternative<std::string>(input.subject->asked);
+  if (is_admission_review) terms.asker = policy::Asker::api_server;
   terms.upgraded_from = start.version;
   terms.assumes_namespace = lacks_namespace(input) && !options_.names_namespace();
   kube::AdmissionRequest request = question.request;
@@ -248,7 +250,7 @@ Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std:
   policy::Terms terms = options_.tempo;
   // The caller selects among the findings of a tempo.yaml, so it needs them all.
   if (std::get<LooseFile>(subject.asked).format == policy::TextFormat::config &&
-      !options_.is_review)
+      !options_.is_review())
     terms.max_findings = tempo::no_findings_cap;
   std::optional<InputResult> checked;
   evaluate(input, {.request = *request, .setup = setup, .terms = terms}, checked);

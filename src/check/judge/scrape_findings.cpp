@@ -256,7 +256,7 @@ class ScrapeChecker {
 
 void note_scrapes(const policy::Policy& policy, const CheckOptions& options,
                   std::span<BatchResult> batch_results) {
-  if (options.is_review) return;
+  if (options.is_review()) return;
   ScrapeChecker checker(policy, options);
   for (BatchResult& one : batch_results)
     if (one.batch->of == Batch::Of::object && !one.group_results.empty())

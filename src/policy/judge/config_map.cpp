@@ -179,10 +179,10 @@ void note_for_object(const Review& review, std::optional<Diagnostic> what, Decis
   findings.hand_over_suppressed(decision);
 }
 
-// A manifest that `check` reads has no user, and may be a copy of a stored object with its record.
+// A manifest that `check` reads may be a copy of a stored object with its record.
 bool records_changes(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
-  const bool is_manifest = request.username.empty() && !request.old_object.present();
+  const bool is_manifest = !review.has_writer() && !request.old_object.present();
   if (!review.model.has_strict_updates || review.model.loss_mode == Mode::off || !review.now ||
       is_manifest || !request.is_core("ConfigMap"))
     return false;

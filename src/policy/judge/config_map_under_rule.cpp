@@ -84,14 +84,15 @@ void ConfigMapUnderRule::note_lowered() {
 
 void ConfigMapUnderRule::check_diff(FileDiff& diff) {
   BindingLimits limits(*this);
-  check_changes(rule, diff, request, announced(), std::bind_front(&BindingLimits::of, &limits),
-                findings, readings.after.effort());
+  check_changes(rule, diff, request, review.terms.asker, announced(),
+                std::bind_front(&BindingLimits::of, &limits), findings, readings.after.effort());
   std::ranges::move(diff.changes, std::back_inserter(decision.changes));
 }
 
 void ConfigMapUnderRule::check_way_of_leaving(
     const WayOfLeaving& way, const std::optional<std::vector<std::string>>& tenants) {
-  findings.note_all(rule.keys.front(), check_leaving(rule, way, tenants, request, announced()));
+  findings.note_all(rule.keys.front(),
+                    check_leaving(rule, way, tenants, request, review.terms.asker, announced()));
 }
 
 }  // namespace tempo_admission::policy

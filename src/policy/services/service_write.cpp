@@ -13,10 +13,9 @@
 
 namespace tempo_admission::policy {
 
-// `scan` says so. `check` has no user, and knows the output of `kubectl get` by its
-// resourceVersion.
+// `scan` says so. `check` knows the output of `kubectl get` by its resourceVersion.
 bool ServiceWrite::is_from_cluster() const {
-  return review_.terms.is_stored || (review_.request.username.empty() && !stored().present() &&
+  return review_.terms.is_stored || (!review_.has_writer() && !stored().present() &&
                                      service().metadata()["resourceVersion"].string());
 }
 

@@ -10,6 +10,7 @@
 #include "policy/tenants/max_change.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -157,14 +158,14 @@ std::string reason_or(const TextRule& rule, const std::string& advice) {
   return rule.reason.empty() ? advice + " in the policy's rule '" + rule.name + "'" : rule.reason;
 }
 
-// `check` does not know who will apply a manifest; the API server always sends a user name.
-bool is_allowed_changer(const TextRule& rule, const kube::AdmissionRequest& request) {
-  return request.username.empty() || is_made_by(rule.allowed_changers, request);
+// Only the API server knows who writes the ConfigMap.
+bool is_allowed_changer(const TextRule& rule, const kube::AdmissionRequest& request, Asker asker) {
+  return asker != Asker::api_server || is_made_by(rule.allowed_changers, request);
 }
 
 bool may_leave(const TextRule& rule, const std::optional<std::vector<std::string>>& tenants,
-               const kube::AdmissionRequest& request, AnnouncedRemovals& announced) {
-  if (!rule.allowed_changers.empty() && is_allowed_changer(rule, request)) return true;
+               const kube::AdmissionRequest& request, Asker asker, AnnouncedRemovals& announced) {
+  if (!rule.allowed_changers.empty() && is_allowed_changer(rule, request, asker)) return true;
   const auto& annotation = rule.changes.removal_annotation;
   return !annotation.empty() && tenants && request.object.annotations().contains(annotation) &&
          are_announced(rule.changes, *tenants, announced);
@@ -265,7 +266,8 @@ Diagnostics check_deletion(const TextRule& rule, const std::vector<std::string>&
 
 // Names the protections that could not be checked, so that none lapses silently. It is a warning,
 // so that the file can be replaced, but an error for a caller who is not an allowed changer.
-Diagnostics check_unread_change(const TextRule& rule, const kube::AdmissionRequest& request) {
+Diagnostics check_unread_change(const TextRule& rule, const kube::AdmissionRequest& request,
+                                Asker asker) {
   const auto unchecked = protections_of(rule.changes);
   if (unchecked.empty()) return {};
   auto fault = tenant_fault(
@@ -273,7 +275,7 @@ Diagnostics check_unread_change(const TextRule& rule, const kube::AdmissionReque
       "the stored file could not be read within the policy's limits: " + unchecked +
           " cannot be checked for this change",
       {}, {}, "compare both files before you apply this, or raise textLimits in the policy");
-  if (check_changer(rule, request).empty())
+  if (check_changer(rule, request, asker).empty())
     fault.severity = Severity::warning;
   else
     fault.cause = Cause::caller;
@@ -295,8 +297,9 @@ Diagnostics check_unread_removal(const TextRule& rule, const kube::AdmissionRequ
 
 }  // namespace
 
-Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& request) {
-  if (rule.allowed_changers.empty() || is_allowed_changer(rule, request)) return {};
+Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& request,
+                          Asker asker) {
+  if (rule.allowed_changers.empty() || is_allowed_changer(rule, request, asker)) return {};
   if (request.operation == kube::Operation::remove && is_being_taken_down(request)) return {};
   return {caller_fault(code::tenants_changer_not_allowed,
                        "'" + std::string(request.username) + "' may not change these tenants",
@@ -304,13 +307,13 @@ Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& re
 }
 
 void check_changes(const TextRule& rule, const FileDiff& diff,
-                   const kube::AdmissionRequest& request, AnnouncedRemovals& announced,
+                   const kube::AdmissionRequest& request, Asker asker, AnnouncedRemovals& announced,
                    const FindLimits& limits_of, TenantFindings& findings, Effort& effort) {
   const auto note = [&](Diagnostics faults) { findings.note_all(diff.key, std::move(faults)); };
-  if (diff.needs_changer) note(check_changer(rule, request));
+  if (diff.needs_changer) note(check_changer(rule, request, asker));
   if (diff.unread == FileDiff::Unread::removed) note(check_unread_removal(rule, request));
   if (diff.unread == FileDiff::Unread::replaced)
-    findings.note_always(diff.key, check_unread_change(rule, request));
+    findings.note_always(diff.key, check_unread_change(rule, request, asker));
   ChangeFindings of_tenants(diff.key, findings, effort);
   check_field_changes(rule, diff.pairs, limits_of, of_tenants);
   if (diff.hides_tenants) check_hidden_changes(rule.changes, diff.pairs, of_tenants);
@@ -330,8 +333,9 @@ WayOfLeaving by_labels(const TextRule& rule) {
 
 Diagnostics check_leaving(const TextRule& rule, const WayOfLeaving& way,
                           const std::optional<std::vector<std::string>>& tenants,
-                          const kube::AdmissionRequest& request, AnnouncedRemovals& announced) {
-  if (may_leave(rule, tenants, request, announced)) return {};
+                          const kube::AdmissionRequest& request, Asker asker,
+                          AnnouncedRemovals& announced) {
+  if (may_leave(rule, tenants, request, asker, announced)) return {};
   const auto& annotation = rule.changes.removal_annotation;
   const auto way_out = tenants && !annotation.empty()
                            ? "list all of these tenants in the annotation " + annotation

@@ -14,12 +14,13 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::policy {
 
 // For a request that changes a key's value: a diagnostic if this caller may not.
-[[nodiscard]] Diagnostics check_changer(const TextRule& rule,
-                                        const kube::AdmissionRequest& request);
+[[nodiscard]] Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& request,
+                                        Asker asker);
 
 // Returns the limits of one tenant that concern a field or a section.
 using FindLimits =
@@ -27,7 +28,7 @@ using FindLimits =
 
 // Notes everything in the diff that the rule does not allow.
 void check_changes(const TextRule& rule, const FileDiff& diff,
-                   const kube::AdmissionRequest& request, AnnouncedRemovals& announced,
+                   const kube::AdmissionRequest& request, Asker asker, AnnouncedRemovals& announced,
                    const FindLimits& limits_of, TenantFindings& findings, Effort& effort);
 
 // How an update takes tenants out of a rule while the ConfigMap keeps them.
@@ -44,7 +45,7 @@ struct WayOfLeaving {
 // read.
 [[nodiscard]] Diagnostics check_leaving(const TextRule& rule, const WayOfLeaving& way,
                                         const std::optional<std::vector<std::string>>& tenants,
-                                        const kube::AdmissionRequest& request,
+                                        const kube::AdmissionRequest& request, Asker asker,
                                         AnnouncedRemovals& announced);
 
 }  // namespace tempo_admission::policy

@@ -77,8 +77,8 @@ bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                        const Diagnostic& what) {
   const Review& review = config_map.review;
-  // Only the API server names a user. `check` can be given both files.
-  if (what.code != code::overrides_legacy_format.code || review.request.username.empty() ||
+  // `check` needs no such advice, because it can be given both files.
+  if (what.code != code::overrides_legacy_format.code || !review.has_writer() ||
       review.model.tempo.legacy_overrides.has_value() || has_own_config(review))
     return std::nullopt;
   if (review.neighbour != nullptr) {

@@ -102,9 +102,7 @@ bool DefaultLimits::reach_a_tenant(const std::vector<tempo::Tenant>& tenants) co
 
 std::optional<Diagnostic> DefaultLimits::above_limits(
     const std::vector<tempo::Tenant>& tenants) const {
-  // The API server names a user, and the review of a workload brings a budget for its files.
-  const bool is_in_webhook =
-      !config_map_.request.username.empty() || config_map_.review.terms.work.effort != nullptr;
+  const bool is_in_webhook = config_map_.review.terms.asker != Asker::command;
   if (is_in_webhook || config_map_.rule.limits.empty() || !reach_a_tenant(tenants))
     return std::nullopt;
   std::vector<std::string> excesses;

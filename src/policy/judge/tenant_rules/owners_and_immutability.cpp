@@ -55,8 +55,8 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
 // immutable.
 void check_freeze(ConfigMapUnderRule& config_map) {
   TenantFindings findings(config_map.review.collector(), config_map.rule);
-  findings.note_all(config_map.rule.keys.front(),
-                    check_changer(config_map.rule, config_map.request));
+  findings.note_all(config_map.rule.keys.front(), check_changer(config_map.rule, config_map.request,
+                                                                config_map.review.terms.asker));
   add_unless_known(findings, "immutable: true blocks all later changes: ", config_map.decision);
 }
 
