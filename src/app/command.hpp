@@ -205,7 +205,7 @@ struct ServeCommand {
   bool reads_config_maps = false;
   bool records_events = false;
   client::ClusterAccess cluster;  // never through kubectl
-  std::chrono::milliseconds config_map_timeout{1'000};
+  std::chrono::milliseconds config_map_timeout{15'000};
   server::Limits limits;
   kube::JsonLimits json_limits;
   std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range

@@ -209,7 +209,7 @@ def second_pair(certs, directory):
 
 def run(seconds, sanitized, work, certs, api):
     api.texts["good-config"] = FOR_BOTH
-    reading = ["--read-configmaps", "--configmap-timeout", "15s", *api.flags]
+    reading = ["--read-configmaps", *api.flags]
     enforce = (ROOT / "src" / "policy" / "presets" / "default.yaml").read_bytes()
     audit = enforce.replace(b"mode: enforce", b"mode: audit")
     for name, text in (("enforce.yaml", enforce), ("audit.yaml", audit)):

@@ -38,7 +38,7 @@ def store(cluster, *objects):
 
 @pytest.fixture
 def cluster(certs, tmp_path, request):
-    with GuardedCluster(certs, tmp_path, RECOMMENDED + getattr(request, "param", ""), ["--configmap-timeout", "15s"]) as guarded:
+    with GuardedCluster(certs, tmp_path, RECOMMENDED + getattr(request, "param", "")) as guarded:
         store(guarded, CONFIG, COMPACTOR)
         yield guarded
 

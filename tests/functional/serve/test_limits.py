@@ -22,7 +22,7 @@ def test_the_help_names_every_limit_with_its_default():
         "--max-connections": "2048", "--max-connections-per-peer": "1024", "--handshake-timeout": "10s",
         "--header-timeout": "10s", "--body-timeout": "15s", "--write-timeout": "10s", "--idle-timeout": "150s",
         "--linger-timeout": "5s", "--linger-bytes": "64MiB", "--drain-delay": "10s", "--drain-timeout": "20s",
-        "--configmap-timeout": "1s"}
+        "--configmap-timeout": "15s"}
 
 
 class Raw:

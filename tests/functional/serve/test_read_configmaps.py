@@ -58,7 +58,7 @@ def test_each_review_sees_what_is_stored_now(reading, api):
 @pytest.mark.parametrize(("variable", "reads"), [({}, False), ({"TEMPO_ADMISSION_READ_CONFIGMAPS": "false"}, False),
                                                  ({"TEMPO_ADMISSION_READ_CONFIGMAPS": "true"}, True)])
 def test_only_the_flag_or_its_variable_turns_it_on(serve, api, variable, reads):
-    server = serve(*api.flags, "--configmap-timeout", "15s", env=variable)
+    server = serve(*api.flags, env=variable)
     assert ask(server)["allowed"] != reads
     assert (api.last_request is not None) == reads == server.lines("serving")[0]["readsConfigMaps"]
 

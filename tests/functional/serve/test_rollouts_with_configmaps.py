@@ -41,7 +41,7 @@ class Cluster:
         self.start()
 
     def start(self, *flags):
-        self.server = self.serve("--read-configmaps", *self.api.flags, "--configmap-timeout", "15s", "--drain-delay", "0s", *flags)
+        self.server = self.serve("--read-configmaps", *self.api.flags, "--drain-delay", "0s", *flags)
 
     def store(self, config=CONFIG, tenants=GOOD_TENANT):
         self.api.stored |= {"lake-config": {"tempo.yaml": config}, "lake-runtime": {"overrides.yaml": tenants}}
