@@ -12,6 +12,7 @@ add_room(admission
     test_run.cpp
     unstored_config.cpp
     workload.cpp
+    workload_limits.cpp
     workload_losses.cpp
     workload_warnings.cpp
   PUBLIC check

@@ -20,12 +20,24 @@
 #include "tempo_admission/check/mounted_config_maps.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/config_map_request.hpp"
+#include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 
 namespace tempo_admission::admission {
 namespace {
@@ -54,8 +66,36 @@ bool has_too_many_keys(const kube::Object& object) {
          max_keys;
 }
 
+bool keeps_tempo_from_starting(const Diagnostic& what) {
+  return what.tempo_rejects || what.tempo_fatal == Fatal::load || what.tempo_fatal == Fatal::start;
+}
+
 bool is_about_size(const Diagnostic& what) {
   return what.code.starts_with("yaml/too-") || what.code == code::configmap_unpacks_too_large.code;
+}
+
+MountedFinding without_quotes(const policy::Finding& finding, const std::string& config_map,
+                              std::string_view file) {
+  const Diagnostic& what = finding.what;
+  return {.config_map = config_map,
+          .file = file,
+          .line = what.position.line,
+          .code = catalog_row(what).code,
+          .meaning = policy::meaning_of(what),
+          .detail = what.detail,
+          .mode = what.from_policy ? finding.mode : policy::Mode::enforce};
+}
+
+// The identity has the demand in place of the path, because an upgrade may move the setting.
+MountedBreach breach_of(const policy::Finding& finding, const policy::BrokenLimit& limit,
+                        MountedFinding unquoted) {
+  const Diagnostic& what = finding.what;
+  policy::EvidenceSet evidence = finding.evidence;
+  evidence.add(evidence_if(what.severity == Severity::warning, policy::Evidence::advice));
+  return {.finding = std::move(unquoted),
+          .limit = limit,
+          .identity = limit.demand + '\0' + what.tenant_name + '\0' + what.offending_value,
+          .evidence = evidence};
 }
 
 // The version label of a ConfigMap matters only to its own review.
@@ -67,15 +107,15 @@ void add_findings(const check::CheckResult& result, const std::vector<Installati
     const auto file = file_at(installations, result.name, found.finding.key);
     if (info == nullptr || file.empty() || what.code == code::manifest_version_differs.code)
       continue;
-    const bool stops =
-        what.tempo_rejects || what.tempo_fatal == Fatal::load || what.tempo_fatal == Fatal::start;
+    const bool stops = keeps_tempo_from_starting(what);
+    MountedFinding unquoted = without_quotes(found.finding, result.name, file);
     if (!stops && is_about_size(what)) {
       if (verdict.unread.emplace(result.name, too_costly).second)
         verdict.too_large.insert(result.name);
+    } else if (const auto& limit = found.finding.broken_limit) {
+      verdict.breaches.push_back(breach_of(found.finding, *limit, std::move(unquoted)));
     } else {
-      (stops ? verdict.stop_tempo : verdict.others)
-          .insert({result.name, file, what.position.line, info->code, policy::meaning_of(what),
-                   what.detail});
+      (stops ? verdict.stop_tempo : verdict.others).insert(std::move(unquoted));
     }
   }
 }
@@ -108,6 +148,42 @@ void sort_unread(const policy::Fetched& fetched,
   }
 }
 
+// What is known of each Tempo in the pod without reading a ConfigMap.
+std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Workload& workload) {
+  std::vector<policy::Setup> setups;
+  for (const discovery::Container& container : workload.containers()) {
+    if (!container.is_evident) continue;
+    policy::Setup& setup = setups.emplace_back(
+        policy::Setup{.image_tag = container.reader.tag, .containers = {container.reader.process}});
+    setup.version = policy::config_versions(rollout.policy, setup, rollout.question.terms).front();
+  }
+  return setups;
+}
+
+// Flags win over a tempo.yaml that was not read, so an empty file stands in for it.
+void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
+                           MountedVerdict& verdict) {
+  const tempo::EffectiveConfig flags(
+      {.version = setup.version->version, .containers = setup.containers});
+  kube::JsonReader reader;
+  const kube::Object empty(reader.read({R"({"data": {"tempo.yaml": "{}"}})"}).value());
+  const kube::AdmissionRequest request =
+      kube::config_map_request(rollout.request.namespace_name, {}, empty);
+  const policy::Holder holder{.keys = {{policy::TextFormat::config, "tempo.yaml"}}};
+  const policy::Terms terms{.asker = policy::Asker::rollout, .is_stored = true};
+  policy::Decision decision = decide(rollout.policy, {.request = request,
+                                                      .now = rollout.question.now,
+                                                      .setup = setup,
+                                                      .holder = holder,
+                                                      .terms = terms});
+  for (policy::Finding& finding : decision.findings) {
+    const auto& limit = finding.broken_limit;
+    if (!limit || flags.flags_for(limit->field).empty()) continue;
+    finding.evidence.add(policy::Evidence::incomplete);
+    verdict.breaches.push_back(breach_of(finding, *limit, without_quotes(finding, "", "")));
+  }
+}
+
 }  // namespace
 
 std::string MountedFinding::place() const {
@@ -132,6 +208,16 @@ Result<kube::Object> MountedFiles::read(const std::string& name) {
 }
 
 MountedVerdict MountedFiles::judge(const Workload& workload) {
+  MountedVerdict verdict = rollout_.question.fetched.is_allowed
+                               ? judge_with_files(workload)
+                               : MountedVerdict{.setups = setups_without_files(rollout_, workload)};
+  if (verdict.with_config.empty() && policy::has_limits(rollout_.policy))
+    for (const policy::Setup& setup : verdict.setups)
+      add_breaches_of_flags(rollout_, setup, verdict);
+  return verdict;
+}
+
+MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
   check::ConfigMapsByName config_maps;
   std::map<std::string, std::string> unread;
   for (const std::string& name : workload.config_maps()) {

@@ -16,7 +16,10 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/parse_cache.hpp"
@@ -30,6 +33,7 @@ struct MountedFinding {
   std::string_view code;   // of the catalog
   std::string_view meaning = {};
   Detail detail = Detail::none;
+  policy::Mode mode = policy::Mode::enforce;  // A demand of the policy may have a lower one.
 
   // "ConfigMap 'tempo-config' (tempo.yaml, line 12)"
   [[nodiscard]] std::string place() const;
@@ -37,9 +41,19 @@ struct MountedFinding {
   friend std::strong_ordering operator<=>(const MountedFinding&, const MountedFinding&) = default;
 };
 
+// A finding about a setting that a flag may decide.
+struct MountedBreach {
+  MountedFinding finding;
+  policy::BrokenLimit limit;
+  // It differs if the tenant or the value does. It is compared, and never shown.
+  std::string identity;
+  policy::EvidenceSet evidence;
+};
+
 struct MountedVerdict {
   std::set<MountedFinding> stop_tempo = {};  // before it is ready
   std::set<MountedFinding> others = {};
+  std::vector<MountedBreach> breaches = {};
   // Why a ConfigMap with one of Tempo's files was not read, by its name.
   std::map<std::string, std::string> unread = {};
   std::set<std::string> absent = {};     // those of them that do not exist
@@ -60,7 +74,8 @@ class MountedFiles {
  public:
   explicit MountedFiles(const Rollout& rollout);
 
-  // Each call has the budget that the review of a ConfigMap has for its new files.
+  // Each call has the budget that the review of a ConfigMap has for its new files. If the server
+  // may read no ConfigMap, the verdict has only what the pod shows.
   [[nodiscard]] MountedVerdict judge(const Workload& workload);
   [[nodiscard]] policy::SharedWork for_comparing() { return {&for_comparing_, &cache_}; }
 
@@ -68,6 +83,8 @@ class MountedFiles {
   [[nodiscard]] Result<kube::Object> read(const std::string& name);
 
  private:
+  [[nodiscard]] MountedVerdict judge_with_files(const Workload& workload);
+
   const Rollout& rollout_;
   std::map<std::string, policy::FetchedObject> decoded_;
   tempo::ParseCache cache_;

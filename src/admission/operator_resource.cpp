@@ -29,8 +29,8 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
-#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
@@ -111,18 +111,17 @@ std::set<std::string> findings_in(const check::CheckReport& report) {
   return all;
 }
 
-// The policy has been applied to these. A loss keeps its own mode, and an error that the stored
-// resource has too is only a warning, so that it never blocks another change.
+// The engine has weighed these findings, but it knows neither `operatorMode` nor what is `old`.
 void take_findings(check::CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
-  const auto in_review = [&](policy::Finding found) {
-    if (old.contains(policy::identity_across_states(found.what))) {
-      found.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
-      rollout.collector().weigh(found);
+  const policy::FindingCollector collector = rollout.collector();
+  const auto in_review = [&](policy::Finding finding) {
+    finding.mode = collector.mode_in_rollout(finding);
+    if (old.contains(policy::identity_across_states(finding.what)) &&
+        has_ratchet_for(rollout.policy, finding)) {
+      finding.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
+      collector.weigh(finding);
     }
-    const policy::Mode mode = policy::is_about_loss(found.what) ? found.mode : rollout.rule.mode;
-    policy::Finding own = rollout.as_own(resource_field, std::move(found));
-    own.mode = mode;
-    return own;
+    return rollout.as_own(resource_field, std::move(finding));
   };
   policy::Decision& decision = rollout.decision;
   for (check::CheckResult& result : report.results) {

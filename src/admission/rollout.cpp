@@ -12,6 +12,7 @@
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -39,29 +40,26 @@ ManifestForm Rollout::form(std::size_t max_values, std::size_t max_bytes) const 
           .max_bytes = max_bytes};
 }
 
-policy::Finding Rollout::as_own(std::string_view field, policy::Finding found) const {
-  found.rule = policy.rules()[rule.rule].name;
-  found.mode = rule.mode;
-  found.key = field;
-  found.what.position = {};  // in a text that nobody has written
-  return found;
+policy::Finding Rollout::as_own(std::string_view field, policy::Finding finding) const {
+  finding.rule = policy.rules()[rule.rule].name;
+  finding.key = field;
+  finding.what.position = {};  // It is in a text that nobody has written.
+  return finding;
+}
+
+void Rollout::add(std::string_view field, policy::Finding finding,
+                  const policy::Handling& handling) {
+  collector().add(as_own(field, std::move(finding)), decision, handling);
 }
 
 void Rollout::add(std::string_view field, Diagnostic what, policy::EvidenceSet evidence) {
-  collector().add(
-      as_own(field, {.rule = {}, .key = {}, .what = std::move(what), .evidence = evidence}),
-      decision);
-}
-
-void Rollout::add_loss(std::string_view field, policy::Loss loss) {
-  const policy::Mode mode = under_ceiling(loss.finding.mode, rule.mode);
-  policy::Finding found = as_own(field, std::move(loss.finding));
-  found.mode = mode;
-  collector().add(std::move(found), decision, loss.handling);
+  add(field, policy::Finding{
+                 .mode = policy::Mode::enforce, .what = std::move(what), .evidence = evidence});
 }
 
 void Rollout::add_uncompared(std::string_view field) {
-  for (policy::Loss& loss : losses_if_too_large(policy, question)) add_loss(field, std::move(loss));
+  for (policy::Loss& loss : losses_if_too_large(policy, question))
+    add(field, std::move(loss.finding), loss.handling);
 }
 
 void Rollout::add_too_large(std::string_view field, bool may_lose) {
@@ -70,7 +68,7 @@ void Rollout::add_too_large(std::string_view field, bool may_lose) {
     for (policy::Loss& loss : losses_if_too_large(policy, question))
       if (collector().is_error(code::change_not_known) ||
           collector().severity_of(loss.finding.what, loss.finding.evidence) == Severity::error)
-        add_loss(field, std::move(loss));
+        add(field, std::move(loss.finding), loss.handling);
   }
   Diagnostic what = diagnostic(code::yaml_too_large, {}, "is too large for the webhook to check",
                                "give its manifest to tempo-admission check");

@@ -15,7 +15,6 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
-#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
@@ -35,17 +34,20 @@ struct Rollout {
     return std::ranges::any_of(decision.findings, policy::denies);
   }
   [[nodiscard]] policy::FindingCollector collector() const {
-    return {policy.model(), question.now, request.namespace_name, question.write()};
+    return policy::FindingCollector(policy.model(), question.now, request.namespace_name,
+                                    question.write())
+        .for_rollout(rule.mode);
   }
   // Whether a finding with this evidence is too weak to refuse the write.
   [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
     return collector().enforcement_of(evidence) == policy::Enforcement::warn;
   }
-  // Makes it a finding of the rule about this field of the object.
-  [[nodiscard]] policy::Finding as_own(std::string_view field, policy::Finding found) const;
-  // Adds such a finding, unless it is suppressed.
+  // Makes it a finding of the rule about this field of the object. It keeps its mode and evidence.
+  [[nodiscard]] policy::Finding as_own(std::string_view field, policy::Finding finding) const;
+  // Hands such a finding to the collector.
+  void add(std::string_view field, policy::Finding finding, const policy::Handling& handling = {});
+  // Adds a finding that no rule or limit has given a mode.
   void add(std::string_view field, Diagnostic what, policy::EvidenceSet evidence = {});
-  void add_loss(std::string_view field, policy::Loss loss);
   // Says that the update changes something that is too large to compare, and so may lose traces.
   void add_uncompared(std::string_view field);
   // Says that the object is not judged, because it is larger than any real one. If the update

@@ -13,6 +13,7 @@
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
 #include "admission/unstored_config.hpp"
+#include "admission/workload_limits.hpp"
 #include "admission/workload_losses.hpp"
 #include "admission/workload_warnings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -267,18 +268,13 @@ bool swaps_large_file(const Change& change, const MountedVerdict& stored,
 // Returns whether all files of the new workload were read, and load.
 bool check_with_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
-  const bool may_read = rollout.question.fetched.is_allowed;
   MountedFiles files(rollout);
-  const auto verdict_on = [&](const Workload& one) {
-    return may_read ? files.judge(one)
-                    : MountedVerdict{.setups = setups_without_files(rollout, one)};
-  };
-  const MountedVerdict verdict = verdict_on(after);
+  MountedVerdict verdict = files.judge(after);
   const auto config = files.read(verdict.with_config);
   if (config) check_config_is_stored(rollout, *config);
   if (rollout.is_refused()) return false;  // the stored files are not those that it is meant for
   const MountedVerdict stored =
-      change.before.runs_like(after) ? verdict : verdict_on(change.before);
+      change.before.runs_like(after) ? verdict : files.judge(change.before);
   add_unread_files(rollout, change, stored, verdict);
   const std::string command = command_for(rollout, change.before, after);
   const policy::EvidenceSet evidence = evidence_against(rollout, change, stored, verdict);
@@ -286,9 +282,10 @@ bool check_with_files(Rollout& rollout, const Change& change) {
     rollout.add(pod_field, would_not_start(reason, after, command), evidence);
   if (swaps_large_file(change, stored, verdict)) rollout.add_uncompared(pod_field);
   check_losses(rollout, stored, verdict, after, files.for_comparing());
+  verdict.others.merge(check_limited_flags(rollout, stored, verdict));
   if (config && unknown_flags_in(after).empty()) hint_at_unstored_config(rollout, *config);
   add_new_warnings(rollout, files, after, stored, verdict);
-  return may_read && verdict.loads_all_files();
+  return rollout.question.fetched.is_allowed && verdict.loads_all_files();
 }
 
 // The review of a Service sees no pods, so this is where the webhook can notice a second scrape.

@@ -13,7 +13,6 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
-#include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -61,17 +60,6 @@ void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& stored,
 
 }  // namespace
 
-std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Workload& workload) {
-  std::vector<policy::Setup> setups;
-  for (const discovery::Container& container : workload.containers()) {
-    if (!container.is_evident) continue;
-    policy::Setup& setup = setups.emplace_back(
-        policy::Setup{.image_tag = container.reader.tag, .containers = {container.reader.process}});
-    setup.version = policy::config_versions(rollout.policy, setup, rollout.question.terms).front();
-  }
-  return setups;
-}
-
 void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedVerdict& verdict,
                   const Workload& workload, policy::SharedWork work) {
   const std::vector<policy::Setup>& before = stored.setups;
@@ -83,7 +71,7 @@ void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedV
         .after = after[i],
         .pod = settings_of_pod(workload)};
     for (policy::Loss& loss : losses_of_workload(rollout.policy, rollout.question, change, work))
-      rollout.add_loss(pod_field, std::move(loss));
+      rollout.add(pod_field, std::move(loss.finding), loss.handling);
   }
   if (rollout.is_refused() && !after.empty()) warn_of_old_compactor(rollout, stored, verdict, work);
 }

@@ -91,6 +91,13 @@ std::string hint_for(const Rollout& rollout, const MountedFinding& found) {
   return "run: " + policy::scan_command(rollout.request.namespace_name).text();
 }
 
+policy::Finding warning_of(const Rollout& rollout, const MountedFinding& found) {
+  const std::string message = "in " + found.place() + ": " + std::string(found.meaning);
+  return {.mode = found.mode,
+          .what = diagnostic(*find_finding(found.code), {}, message, hint_for(rollout, found)),
+          .evidence = {policy::Evidence::advice}};
+}
+
 }  // namespace
 
 void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
@@ -99,12 +106,7 @@ void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& wor
   std::vector<MountedFinding> all(verdict.others.begin(), verdict.others.end());
   if (!rollout.request.old_object.present()) drop_what_others_say(rollout, files, workload, all);
   for (const MountedFinding& found : all)
-    if (is_news(found, workload, stored))
-      rollout.add(pod_field,
-                  diagnostic(*find_finding(found.code), {},
-                             "in " + found.place() + ": " + std::string(found.meaning),
-                             hint_for(rollout, found)),
-                  {policy::Evidence::advice});
+    if (is_news(found, workload, stored)) rollout.add(pod_field, warning_of(rollout, found));
 }
 
 }  // namespace tempo_admission::admission

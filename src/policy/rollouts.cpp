@@ -68,8 +68,21 @@ std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& qu
   return std::nullopt;
 }
 
+bool has_ratchet_for(const Policy& policy, const Finding& finding) {
+  const auto& rules = policy.model().texts;
+  const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
+  return rule == rules.end() || has_ratchet_in(finding.mode, *rule);
+}
+
 bool has_strict_updates(const Policy& policy) {
   return policy.model().has_strict_updates;
+}
+
+bool has_limits(const Policy& policy) {
+  const Model& model = policy.model();
+  return !model.retention.empty() || std::ranges::any_of(model.texts, [](const TextRule& rule) {
+    return !rule.limits.empty();
+  });
 }
 
 bool checks_secrets(const Policy& policy) {

@@ -34,16 +34,24 @@ struct Step {
   bool needs_webhook = false;  // the command works only if the webhook enforces the rule
 };
 
+// A setting of tempo.yaml, or of its flag, that breaks a limit. These words quote only the policy.
+struct BrokenLimit {
+  std::string field;   // its path in tempo.yaml
+  std::string demand;  // "the retention must be at least 10d"
+  std::string reason;
+};
+
 // A diagnostic and the rule that produced it.
 struct Finding {
-  std::string rule;       // the rule's name in the policy
+  std::string rule = {};  // the rule's name in the policy
   Mode mode = Mode::off;  // the rule's, under the ceiling
-  std::string key;        // of the ConfigMap's data, e.g. "overrides.yaml"; empty for Services
+  std::string key = {};   // of the ConfigMap's data, e.g. "overrides.yaml"; empty for Services
   Diagnostic what;        // its position is relative to the key's value
   EvidenceSet evidence = {};
   std::optional<Omitted> omitted = {};  // only in the finding that ends a capped list
   std::string missing = {};  // "key=value", if the finding is that a Service lacks this annotation
   std::optional<Step> step = {};
+  std::optional<BrokenLimit> broken_limit = {};
   // Of a loss: the entry for the policy's suppressions, and the same for the owners' ConfigMap,
   // which is empty if it has no such form.
   std::string confirmation = {};

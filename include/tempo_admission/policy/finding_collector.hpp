@@ -43,6 +43,13 @@ class FindingCollector {
                    std::string_view namespace_name = {}, Write write = Write::stored)
       : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}
 
+  // Returns the collector for a workload or a resource of the operator, whose mode is
+  // `workloadMode` or `operatorMode`.
+  [[nodiscard]] FindingCollector for_rollout(Mode mode) const;
+
+  // The mode that a finding takes in such an object. weigh() applies it.
+  [[nodiscard]] Mode mode_in_rollout(const Finding& finding) const;
+
   // Gives the finding the severity and the mode that its evidence allows, and so decides its
   // action_of(). It also decides whether the finding counts as old. add() calls this; so does
   // whoever learns more about a finding that was added.
@@ -98,6 +105,7 @@ class FindingCollector {
   std::optional<std::chrono::sys_seconds> now_;
   std::string_view namespace_name_;
   Write write_;
+  std::optional<Mode> rollout_mode_;
 };
 
 }  // namespace tempo_admission::policy

@@ -60,7 +60,11 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // Whether the review of a workload reads the ConfigMaps that it mounts, and warns its writer.
 [[nodiscard]] bool reviews_mounted_files(const Model& model, const Question& question);
 
+// Whether the rule that has made this finding tolerates it if the stored object has it too.
+[[nodiscard]] bool has_ratchet_for(const Policy& policy, const Finding& finding);
+
 [[nodiscard]] bool has_strict_updates(const Policy& policy);
+[[nodiscard]] bool has_limits(const Policy& policy);
 // Whether some rule checks a tempo.yaml in a Secret.
 [[nodiscard]] bool checks_secrets(const Policy& policy);
 

@@ -63,6 +63,8 @@ class EffectiveConfig {
 
   // A field of tempo.yaml. Of the containers that use the field, the first with its flag decides.
   [[nodiscard]] Setting value(std::string_view field) const;
+  // The field's flag in each container that has it, and uses the field.
+  [[nodiscard]] std::vector<Setting> flags_for(std::string_view field) const;
   // A limit ("ingestion.rate_limit_bytes") of a tenant with this block, or with none. For how long
   // traces stay, ask retentions().
   [[nodiscard]] Setting limit(const Tenant* block, std::string_view field) const;

@@ -155,7 +155,7 @@ Result<InputResult> InputChecker::by_rules(const CheckInput& input, const LooseF
   if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
   if (!input.subject->made.empty()) checked->result.becomes = file.key;
   if (!is_charts) forget_variables(*checked, input.setup.gaps);
-  if (is_config) set_mode(options_.ceiling, is_charts, checked->result);
+  if (is_config && !options_.is_review()) set_mode(options_.ceiling, is_charts, checked->result);
   downgrade_uncertain(checked->result, input.setup.gaps);
   return checked;
 }

@@ -68,7 +68,10 @@ struct ConfigMapUnderRule {
     return earlier_rule != nullptr ? *earlier_rule : rule;
   }
   [[nodiscard]] bool checks_only_changes() const { return later_rule != nullptr; }
-  [[nodiscard]] bool has_ratchet() const { return rule.ratchet && earlier_rule == nullptr; }
+  [[nodiscard]] bool has_ratchet() const { return has_ratchet_in(rule.mode); }
+  [[nodiscard]] bool has_ratchet_in(Mode mode) const {
+    return policy::has_ratchet_in(mode, rule) && earlier_rule == nullptr;
+  }
   // The label, the key or the whole object was removed: in each case its tenants are lost.
   [[nodiscard]] bool is_removed() const { return was_selected && !is_selected; }
   // The update takes an existing object out of the rule. What it writes under the rule's keys is

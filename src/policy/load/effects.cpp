@@ -236,8 +236,11 @@ class EffectList {
 
   void add_rollouts(const std::string& name, const std::string& what) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
-    add("rollouts/" + name, rule == model_.rollouts.end() ? Mode::off : rule->mode, {}, refusing,
-        what);
+    const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
+    const bool lowers_losses =
+        mode < Mode::warn && mode < model_.loss_mode && !model_.texts.empty();
+    add("rollouts/" + name, mode, {}, refusing,
+        what + (lowers_losses ? ", and also its losses" : ""));
   }
 
   void add(const std::string& name, Mode mode, const Globs& namespaces, const Verbs& verbs,

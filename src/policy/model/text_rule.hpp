@@ -155,6 +155,12 @@ struct TextRule : Rule {
   tempo::DeclaredTenantsSettings declared;  // for declared tenants
 };
 
+// Whether an old finding in this mode is tolerated. A rule in a lower mode is only being tried, so
+// its `ratchet: false` does not reach that finding.
+[[nodiscard]] inline bool has_ratchet_in(Mode mode, const TextRule& rule) {
+  return rule.ratchet || rule.mode < mode;
+}
+
 // Only these keys concern a deletion: the first two may refuse it, the last records it. Without
 // them it is not judged, and DELETE need not be registered.
 [[nodiscard]] inline bool judges_deletion(const TextRule& rule) {

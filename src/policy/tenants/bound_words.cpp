@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "policy/model/limit_value.hpp"
 #include "policy/model/model.hpp"
@@ -16,6 +17,8 @@
 #include "policy/tenants/broken_bounds.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/field.hpp"
 
 namespace tempo_admission::policy {
@@ -49,6 +52,19 @@ void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic&
     if (one.tenants.empty() || matches_any(one.tenants, tenant))
       last_day = std::max(last_day.value_or(one.last_day), one.last_day);
   if (last_day) fault.message += "; its exception ended on " + text_of_day(*last_day);
+}
+
+BrokenLimit broken_limit(const Limit& limit, std::string_view subject, std::string_view field) {
+  std::vector<std::string> demands;
+  if (limit.min) demands.push_back("at least " + limit.min->text);
+  if (limit.max) demands.push_back("at most " + limit.max->text);
+  std::vector<std::string> allowed(limit.allowed.size());
+  std::ranges::transform(limit.allowed, allowed.begin(), &tempo::FieldValue::text);
+  if (!allowed.empty()) demands.push_back(joined(allowed, " or "));
+  if (demands.empty()) demands.emplace_back("within its limit");
+  return {.field = std::string(field),
+          .demand = std::string(subject) + " must be " + joined(demands, " and "),
+          .reason = limit.reason};
 }
 
 }  // namespace tempo_admission::policy

@@ -6,6 +6,7 @@
 
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/field.hpp"
 
 namespace tempo_admission::policy {
@@ -18,5 +19,10 @@ namespace tempo_admission::policy {
 // For a finding about `min` or `max`: says if the bound is only for some namespaces, and if an
 // exception for this tenant has ended.
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault);
+
+// Says what the limit's `min`, `max` and `allowed` demand of the `subject`, such as "the
+// retention".
+[[nodiscard]] BrokenLimit broken_limit(const Limit& limit, std::string_view subject,
+                                       std::string_view field);
 
 }  // namespace tempo_admission::policy

@@ -101,6 +101,20 @@ std::string_view path_without_tenant(const Diagnostic& what) {
 
 }  // namespace
 
+FindingCollector FindingCollector::for_rollout(Mode mode) const {
+  FindingCollector collector = *this;
+  collector.rollout_mode_ = mode;
+  return collector;
+}
+
+// A rollout starts pods, so what stops Tempo does harm even if the file's own rule only warns.
+Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
+  if (!rollout_mode_) return finding.mode;
+  if (finding.what.stops_tempo()) return *rollout_mode_;
+  if (is_about_loss(finding.what) && *rollout_mode_ >= Mode::warn) return finding.mode;
+  return under_ceiling(finding.mode, *rollout_mode_);
+}
+
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& what = finding.what;
   const Outcomes outcomes(finding.evidence, model_, write_);
@@ -113,7 +127,7 @@ void FindingCollector::weigh(Finding& finding) const {
     what.is_old = true;
     what.is_tolerated |= severity_of(what) == Severity::error;
   }
-  finding.mode = mode_of(finding.mode, finding.evidence);
+  finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
   what.severity = is_old ? Severity::warning : severity;
   if (outcomes.has(Outcome::warns)) lower_to_warning(what);
 }

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 #include <variant>
+#include <vector>
 #include "tempo/effective/field_flags.hpp"
 #include "tempo/effective/literal_variables.hpp"
 #include "tempo/effective/written_settings.hpp"
@@ -160,12 +161,18 @@ Setting EffectiveConfig::value_in(const TempoContainer& process, std::string_vie
 }
 
 Setting EffectiveConfig::value(std::string_view field) const {
+  std::vector<Setting> flags = flags_for(field);
+  return flags.empty() ? from_file_or_default(field) : std::move(flags.front());
+}
+
+std::vector<Setting> EffectiveConfig::flags_for(std::string_view field) const {
+  std::vector<Setting> flags;
   for (const TempoContainer& process : sources_.containers) {
     auto setting = from_flag(process, field);
     if (setting && (modules_in(process) & flag_of_field(field)->used_by) != 0)
-      return *std::move(setting);
+      flags.push_back(*std::move(setting));
   }
-  return from_file_or_default(field);
+  return flags;
 }
 
 std::span<const TempoContainer> EffectiveConfig::processes() const {

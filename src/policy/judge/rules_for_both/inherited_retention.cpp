@@ -85,7 +85,7 @@ class InheritedRetention {
 
   // Returns whether more are wanted. Their number would tell of tenants that were fetched.
   bool note(Mode mode, RetentionFinding found) {
-    if (found.is_old && own_.has_ratchet()) return true;
+    if (found.is_old && own_.has_ratchet_in(mode)) return true;
     EvidenceSet evidence{Evidence::retention_limit, Evidence::inherited};
     evidence.add(evidence_if(fetched_.has_value(), Evidence::stored_file));
     found.what.tenant_name = found.tenant;

@@ -15,6 +15,7 @@
 #include "policy/judge/rules_for_both/retention_limits.hpp"
 #include "policy/judge/tenant_rules/tenant_diff.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/bound_words.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
@@ -173,12 +174,13 @@ class RetentionJudge {
     Diagnostic& what = found.what;
     what.tenant_name = found.tenant;
     EvidenceSet evidence{Evidence::retention_limit};
-    evidence.add(evidence_if(found.is_old, Evidence::old));
+    evidence.add(evidence_if(found.is_old && judged_.has_ratchet_in(limit_.mode), Evidence::old));
     evidence.add(evidence_if(found.is_advice, Evidence::advice));
     Decision& decision = judged_.decision;
-    if (!judged_.findings.collector().add(
-            judged_.findings.finding(limit_.mode, key_, std::move(what), evidence), decision,
-            {.path = retention_path}))
+    Finding finding = judged_.findings.finding(limit_.mode, key_, std::move(what), evidence);
+    if (!found.field.empty())
+      finding.broken_limit = broken_limit(limit_, "the retention", found.field);
+    if (!judged_.findings.collector().add(std::move(finding), decision, {.path = retention_path}))
       return true;
     const bool is_error = decision.findings.back().what.severity == Severity::error;
     if ((is_error ? errors_ : warnings_)++ >= cap_) decision.findings.pop_back();
@@ -193,7 +195,7 @@ class RetentionJudge {
   std::size_t warnings_ = 0;
 };
 
-// `old` is the stored file that `text` replaces, if the ratchet has one.
+// `old` is the stored file that `text` replaces, if there is one.
 void note_retention_in(ConfigMapUnderRule& judged, const ConfigMapText& text,
                        const ConfigMapText* old) {
   const RetentionFiles files(judged, judged.readings.after, judged.new_version, text);
@@ -221,7 +223,7 @@ void note_retention(ConfigMapUnderRule& config_map) {
   for (const std::string& key : rule.keys)
     for (const ConfigMapText& text : config_map.new_texts(key)) {
       const ConfigMapText* old = read_as(text.key, config_map.stored_texts(key));
-      note_retention_in(config_map, text, config_map.has_ratchet() ? old : nullptr);
+      note_retention_in(config_map, text, old);
     }
 }
 

@@ -183,7 +183,10 @@ class RetentionCheck {
       if (!are_blocks_known)
         add_advice(*what,
                    "change it here, even if the overrides give every tenant another retention");
-      report_({*std::move(what), all_unlisted, is_old(fallback_, all_unlisted)});
+      report_({.what = *std::move(what),
+               .tenant = all_unlisted,
+               .is_old = is_old(fallback_, all_unlisted),
+               .field = fallback_.field});
     }
     if (!are_blocks_known) warn_of_process();
   }
@@ -226,7 +229,8 @@ class RetentionCheck {
       report_({.what = *std::move(what),
                .tenant = all_unlisted,
                .is_old = stored_ != nullptr && stored_->of_process.is_same(of_process),
-               .is_advice = true});
+               .is_advice = true,
+               .field = of_process.field});
     }
   }
 
@@ -260,7 +264,11 @@ class RetentionCheck {
       what->position = block.position;
       add_advice(*what, how_to_set(block.tenant, retentions_));
     }
-    return report_({*std::move(what), block.tenant, is_old(retention, block.tenant), is_advice});
+    return report_({.what = *std::move(what),
+                    .tenant = block.tenant,
+                    .is_old = is_old(retention, block.tenant),
+                    .is_advice = is_advice,
+                    .field = retention.field});
   }
 
   const Limit& limit_;

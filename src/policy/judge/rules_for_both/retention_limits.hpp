@@ -16,9 +16,10 @@ namespace tempo_admission::policy {
 
 struct RetentionFinding {
   Diagnostic what;
-  std::string_view tenant;  // "*" for all that have no block of their own
-  bool is_old = false;      // the stored object gives them the same retention
-  bool is_advice = false;   // nothing shows that a tenant gets such a retention
+  std::string_view tenant;      // "*" for all that have no block of their own
+  bool is_old = false;          // the stored object gives them the same retention
+  bool is_advice = false;       // nothing shows that a tenant gets such a retention
+  std::string_view field = {};  // of tempo.yaml, if the retention is from there or from its flag
 };
 
 // Takes one finding; returns false if no more are wanted.

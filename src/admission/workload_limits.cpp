@@ -1,0 +1,89 @@
+#include "admission/workload_limits.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "admission/mounted_files.hpp"
+#include "admission/pod_template.hpp"
+#include "admission/rollout.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+
+namespace tempo_admission::admission {
+namespace {
+
+using Flags = std::vector<tempo::Setting>;
+
+Flags flags_for(std::string_view field, const MountedVerdict& verdict) {
+  Flags flags;
+  for (const policy::Setup& setup : verdict.setups) {
+    const tempo::EffectiveConfig config(
+        {.version = setup.version->version, .containers = setup.containers});
+    std::ranges::move(config.flags_for(field), std::back_inserter(flags));
+  }
+  return flags;
+}
+
+// One of the two workloads must have the flag.
+Diagnostic describe_breach(const MountedBreach& breach, const Flags& before, const Flags& after) {
+  const policy::BrokenLimit& limit = breach.limit;
+  const bool is_removed = after.empty();
+  const std::string flag = "the flag -" + std::string((is_removed ? before : after).front().flag);
+  Diagnostic what =
+      diagnostic(*find_finding(breach.finding.code), {},
+                 (is_removed ? "removing " : "") + flag + " breaks a limit: " + limit.demand,
+                 is_removed ? "keep the flag, or first set " + limit.field + " in tempo.yaml"
+                            : "change the flag");
+  if (!limit.reason.empty()) what.hint += "; " + limit.reason;
+  what.from_policy = true;
+  return what;
+}
+
+bool was_reported(const policy::Finding& finding, const policy::Decision& decision) {
+  return std::ranges::any_of(decision.findings, [&](const policy::Finding& earlier) {
+    return earlier.what.message == finding.what.message && earlier.mode >= finding.mode &&
+           earlier.what.severity >= finding.what.severity;
+  });
+}
+
+// Refusing a new workload would leave an upgrade to Tempo 3, which creates some, half applied.
+void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic what) {
+  policy::Finding finding{
+      .mode = breach.finding.mode, .what = std::move(what), .evidence = breach.evidence};
+  finding.evidence.add(rollout.request.old_object.present() ? policy::Evidence::workload
+                                                            : policy::Evidence::advice);
+  rollout.collector().weigh(finding);
+  // One flag may break a limit for many tenants, whose number the answer must not show.
+  if (!was_reported(finding, rollout.decision)) rollout.add(pod_field, std::move(finding));
+}
+
+}  // namespace
+
+std::set<MountedFinding> check_limited_flags(Rollout& rollout, const MountedVerdict& stored,
+                                             const MountedVerdict& verdict) {
+  std::set<std::string_view> old;
+  for (const MountedBreach& breach : stored.breaches) old.insert(breach.identity);
+  std::set<MountedFinding> of_files;
+  for (const MountedBreach& breach : verdict.breaches) {
+    if (old.contains(breach.identity)) continue;
+    const Flags before = flags_for(breach.limit.field, stored);
+    const Flags after = flags_for(breach.limit.field, verdict);
+    if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
+      report_breach(rollout, breach, describe_breach(breach, before, after));
+    else if (!breach.finding.config_map.empty())
+      of_files.insert(breach.finding);
+  }
+  return of_files;
+}
+
+}  // namespace tempo_admission::admission

@@ -1,0 +1,17 @@
+// The policy's limits, as far as the flags of a workload decide whether Tempo meets them.
+#pragma once
+
+#include <set>
+
+#include "admission/mounted_files.hpp"
+#include "admission/rollout.hpp"
+
+namespace tempo_admission::admission {
+
+// Reports the breaches that this write causes by setting, changing or removing a flag. `stored` is
+// the verdict on the stored workload. Returns the other new breaches, which are the files' own.
+[[nodiscard]] std::set<MountedFinding> check_limited_flags(Rollout& rollout,
+                                                           const MountedVerdict& stored,
+                                                           const MountedVerdict& verdict);
+
+}  // namespace tempo_admission::admission
