@@ -86,6 +86,10 @@ class FindingCollector {
   [[nodiscard]] bool suppresses(const Diagnostic& what) const;
   [[nodiscard]] bool suppresses(const tempo::UnlistedFinding& what, std::string_view tenant) const;
 
+  // False if a severity or a suppression waives this code for the tenant's field.
+  [[nodiscard]] bool is_error_for(const FindingInfo& info, std::string_view tenant,
+                                  std::string_view path = {}) const;
+
   // True if the finding about a tenant's name stands for this warning: a block named `defaults` is
   // probably no tenant at all. A policy that suppresses that finding says that it is one.
   [[nodiscard]] bool follows_from_name(const Diagnostic& what) const;

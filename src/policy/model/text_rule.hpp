@@ -19,6 +19,7 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/value_template.hpp"
 #include "tempo_admission/base/position.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -76,18 +77,29 @@ struct Limit {
 // A key by which a limit demands something of a value.
 struct Demand {
   std::string_view key;
+  const FindingInfo* breach;  // what a written value gets that does not meet it
   bool (*is_made_by)(const Limit& limit);
+  void (*remove_from)(Limit& limit);
 };
 
 // tests/functional/policy/test_every_key.py holds each of these to the schema, to a refusal, and to
 // a row of `policy validate`.
 inline constexpr auto limit_demands = std::to_array<Demand>({
-    {"min", [](const Limit& limit) { return limit.min.has_value(); }},
-    {"max", [](const Limit& limit) { return limit.max.has_value(); }},
-    {"allowed", [](const Limit& limit) { return !limit.allowed.empty(); }},
-    {"required", [](const Limit& limit) { return limit.required; }},
-    {"forbidden", [](const Limit& limit) { return limit.forbidden; }},
-    {"pattern", [](const Limit& limit) { return limit.pattern != nullptr; }},
+    {"min", &code::tenants_below_minimum, [](const Limit& limit) { return limit.min.has_value(); },
+     [](Limit& limit) { limit.min.reset(); }},
+    {"max", &code::tenants_above_maximum, [](const Limit& limit) { return limit.max.has_value(); },
+     [](Limit& limit) { limit.max.reset(); }},
+    {"allowed", &code::tenants_value_not_allowed,
+     [](const Limit& limit) { return !limit.allowed.empty(); },
+     [](Limit& limit) { limit.allowed.clear(); }},
+    {"required", &code::tenants_required_field, [](const Limit& limit) { return limit.required; },
+     [](Limit& limit) { limit.required = false; }},
+    {"forbidden", &code::tenants_forbidden_field,
+     [](const Limit& limit) { return limit.forbidden; },
+     [](Limit& limit) { limit.forbidden = false; }},
+    {"pattern", &code::tenants_pattern_mismatch,
+     [](const Limit& limit) { return limit.pattern != nullptr; },
+     [](Limit& limit) { limit.pattern.reset(); }},
 });
 
 [[nodiscard]] inline bool demands_something(const Limit& limit) {

@@ -129,7 +129,7 @@ Diagnostic changed_immutable(const std::string& path, const FieldsPair& pair,
                              const tempo::Tenant& stored, const FindLimits& limits_of) {
   Diagnostic what = change_fault(code::tenants_immutable_field, pair, path, "must not change");
   const auto is_broken = [&](const Limit* limit) { return breaks(*limit, stored, pair.before); };
-  if (std::ranges::any_of(limits_of(stored, path), is_broken))
+  if (std::ranges::any_of(limits_of(stored, path).refusing, is_broken))
     what.hint = "the stored value breaks a limit, so remove the entry, and then add it again";
   return what;
 }

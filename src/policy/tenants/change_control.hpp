@@ -9,6 +9,7 @@
 
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/announced_removals.hpp"
+#include "policy/tenants/max_change.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -23,8 +24,7 @@ namespace tempo_admission::policy {
                                         Asker asker);
 
 // Returns the limits of one tenant that concern a field or a section.
-using FindLimits =
-    std::function<std::vector<const Limit*>(const tempo::Tenant& tenant, std::string_view path)>;
+using FindLimits = std::function<FieldLimits(const tempo::Tenant& tenant, std::string_view path)>;
 
 // Notes everything in the diff that the rule does not allow.
 void check_changes(const TextRule& rule, const FileDiff& diff,

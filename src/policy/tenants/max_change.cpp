@@ -74,8 +74,14 @@ constexpr const char* ask_for_suppression =
     "have tenants/change-too-large suppressed for this tenant in the policy";
 
 // No percentage of 0 is defined. Without a cap, a writer could reach any value by way of 0.
-std::optional<std::string> step_from_zero(long double amount, const LimitsOnField& limits) {
-  if (std::ranges::none_of(limits, [](const Limit* limit) { return limit->max.has_value(); }))
+// A waived cap serves too, or the tenant would have no way back.
+std::optional<std::string> step_from_zero(long double amount, const FieldLimits& field_limits) {
+  const auto has_cap = [](const LimitsOnField& limits) {
+    return std::ranges::any_of(limits, [](const Limit* limit) { return limit->max.has_value(); });
+  };
+  const LimitsOnField& limits =
+      has_cap(field_limits.refusing) ? field_limits.refusing : field_limits.written;
+  if (!has_cap(limits))
     return std::string(
                "a value can rise from 0 only under a limit with max, and the policy has none; ") +
            ask_for_suppression;
@@ -119,7 +125,8 @@ bool exceeds_percentage(const MaximumChange& most, const TenantFields& before,
 
 std::optional<std::string> step_in_place_of(const MaximumChange& most, const TenantFields& before,
                                             const TenantFields& after,
-                                            const std::vector<const Limit*>& limits) {
+                                            const FieldLimits& field_limits) {
+  const LimitsOnField& limits = field_limits.refusing;
   const bool is_literal = after.placeholders_of(most.path).empty();
   if (std::ranges::any_of(limits, [&](const Limit* limit) { return forbids(*limit, most.path); })) {
     if (is_literal && after.find(most.path) == nullptr) return std::nullopt;
@@ -130,8 +137,8 @@ std::optional<std::string> step_in_place_of(const MaximumChange& most, const Ten
   const auto now = is_literal ? amount_at(most.path, after) : std::nullopt;
   std::optional<std::string> hint = "set it to " + as_in_entry(stored) + ", or near that";
   if (now)
-    hint =
-        old == 0 ? step_from_zero(*now, limits) : next_of_several_steps(most, stored, *now, limits);
+    hint = old == 0 ? step_from_zero(*now, field_limits)
+                    : next_of_several_steps(most, stored, *now, limits);
   const tempo::FieldValue* nearest =
       meets_all(limits, old) ? nullptr : nearest_admitted(limits, old);
   if (!hint || nearest == nullptr) return hint;

@@ -11,15 +11,22 @@
 
 namespace tempo_admission::policy {
 
+// The limits of one tenant that concern one field.
+struct FieldLimits {
+  std::vector<const Limit*> written;
+  // These are the same limits without the demands that a suppression or a severity waives.
+  std::vector<const Limit*> refusing;
+};
+
 // By the percentage alone.
 [[nodiscard]] bool exceeds_percentage(const MaximumChange& most, const TenantFields& before,
                                       const TenantFields& after);
 
 // Requires exceeds_percentage(). Returns the hint for the refusal, or nullopt if the change passes
-// because of the `limits`, which are those of this tenant on this field.
+// because of a limit.
 [[nodiscard]] std::optional<std::string> step_in_place_of(const MaximumChange& most,
                                                           const TenantFields& before,
                                                           const TenantFields& after,
-                                                          const std::vector<const Limit*>& limits);
+                                                          const FieldLimits& field_limits);
 
 }  // namespace tempo_admission::policy

@@ -189,6 +189,13 @@ bool FindingCollector::suppresses(const tempo::UnlistedFinding& what,
          find_suppression(model_.suppressions, what.code, concern, now_) != nullptr;
 }
 
+bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view tenant,
+                                    std::string_view path) const {
+  const Concern concern{.tenant = tenant, .path = path, .namespace_name = namespace_name_};
+  return is_error(info) &&
+         find_suppression(model_.suppressions, info.code, concern, now_) == nullptr;
+}
+
 bool FindingCollector::follows_from_name(const Diagnostic& what) const {
   if (what.tenant_name != "defaults" || severity_of(what) == Severity::error) return false;
   const bool concerns_spans = what.code == code::overrides_no_rate_limit.code ||

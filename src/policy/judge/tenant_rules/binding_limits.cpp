@@ -5,7 +5,6 @@
 #include <iterator>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "policy/judge/files/selecting_rules.hpp"
@@ -13,12 +12,22 @@
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/max_change.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
+namespace {
+
+std::string_view field_in_entry(const Limit& limit) {
+  return limit.path == retention_path ? retention_field : limit.path;
+}
+
+}  // namespace
 
 std::vector<Limit> BindingLimits::of_all_tenants() const {
   const TextRule& own = config_map_.rule;
@@ -32,30 +41,51 @@ std::vector<Limit> BindingLimits::of_all_tenants() const {
     if (checks_file && rule.mode >= own.mode)
       std::ranges::move(config_map_.limits_here(rule.limits), std::back_inserter(all));
   }
-  for (Limit& limit : config_map_.limits_here(config_map_.model.retention))
-    all.emplace_back(std::move(limit)).path = retention_field;
+  std::ranges::move(config_map_.limits_here(config_map_.model.retention), std::back_inserter(all));
   std::erase_if(all, [&](const Limit& limit) { return limit.mode < own.mode; });
   config_map_.readings.after.effort().spend(steps_of(all.size() * for_tenant), comparing);
   return all;
 }
 
-std::vector<const Limit*> BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
+Limit BindingLimits::without_waived_demands(Limit limit, std::string_view tenant,
+                                            std::string_view path) const {
+  const FindingCollector& collector = config_map_.findings.collector();
+  const auto is_waived = [&](const FindingInfo& breach) {
+    return !collector.is_error_for(breach, tenant,
+                                   limit.path == retention_path ? retention_path : path);
+  };
+  for (const Demand& demand : limit_demands)
+    if (demand.is_made_by(limit) && is_waived(*demand.breach)) demand.remove_from(limit);
+  if (!limit.allowed_fields.empty() && is_waived(code::tenants_forbidden_field))
+    limit.allowed_fields.clear();
+  limit.path = std::string(field_in_entry(limit));
+  return limit;
+}
+
+FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
   constexpr std::uint64_t for_pair_of_values = 60;  // instructions
   if (!all_) all_ = of_all_tenants();
   Effort& effort = config_map_.readings.after.effort();
-  std::vector<const Limit*> found;
   if (!effort.spend(steps_for_limits(*all_, {&tenant, 1}) + steps_of(for_finding), comparing))
-    return found;
+    return {};
+  const std::uint64_t for_waivers =
+      for_finding + (limit_demands.size() * config_map_.findings.collector().instructions());
+  FieldLimits limits;
   std::uint64_t values = 0;
+  refusing_.clear();
   for (const Limit& limit : *all_) {
-    const bool is_about_path = forbids(limit, path) || is_at_or_below(path, limit.path) ||
-                               is_at_or_below(limit.path, path);
+    const std::string_view field = field_in_entry(limit);
+    const bool is_about_path =
+        forbids(limit, path) || is_at_or_below(path, field) || is_at_or_below(field, path);
     if (!is_about_path || !is_for(limit, tenant)) continue;
-    found.push_back(&limit);
+    if (!effort.spend(steps_of(for_waivers), comparing)) return {};
+    limits.written.push_back(&limit);
+    limits.refusing.push_back(
+        &refusing_.emplace_back(without_waived_demands(limit, tenant.name, path)));
     values += limit.allowed.size() + 2;
   }
-  if (!effort.spend(steps_of(values * values * for_pair_of_values), comparing)) found.clear();
-  return found;
+  if (!effort.spend(steps_of(values * values * for_pair_of_values), comparing)) return {};
+  return limits;
 }
 
 }  // namespace tempo_admission::policy

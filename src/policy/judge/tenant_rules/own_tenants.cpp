@@ -46,11 +46,9 @@ bool is_foreign_entry(const ConfigMapUnderRule& config_map, std::string_view ten
   const bool is_wildcard = tenant == "*";
   const bool is_allowed = is_wildcard ? rule.names.wildcard != WildcardTenant::forbidden
                                       : matches_any(allowed_names(rule.names, owner), tenant);
-  Diagnostic refusal = diagnostic(
-      is_wildcard ? code::tenants_wildcard_forbidden : code::tenants_name_not_allowed, {}, "");
-  refusal.tenant_name = std::string(tenant);
-  return !is_allowed && collector.severity_of(refusal) == Severity::error &&
-         !collector.suppresses(refusal);
+  const FindingInfo& refusal =
+      is_wildcard ? code::tenants_wildcard_forbidden : code::tenants_name_not_allowed;
+  return !is_allowed && collector.is_error_for(refusal, tenant);
 }
 
 }  // namespace tempo_admission::policy
