@@ -1,6 +1,5 @@
 #include "admission/reading_cost.hpp"
 
-#include <cstddef>
 #include <string_view>
 #include <vector>
 
@@ -15,9 +14,6 @@ namespace tempo_admission::admission {
 namespace {
 
 using helm::Packing;
-
-// A shorter string cannot hold enough aliases to matter, and most strings are that short.
-constexpr std::size_t least_costly_bytes = 48;
 
 class TrialReader {
  public:

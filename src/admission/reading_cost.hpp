@@ -2,11 +2,15 @@
 // review pays for the most that it could read before it hands a manifest over.
 #pragma once
 
+#include <cstddef>
 #include <string_view>
 
 #include "tempo_admission/base/effort.hpp"
 
 namespace tempo_admission::admission {
+
+// A shorter string cannot hold enough aliases to matter, and most strings are that short.
+inline constexpr std::size_t least_costly_bytes = 48;
 
 // Reads the manifest and the YAML in its strings once, with aliases expanded. False if that takes
 // more than `effort` has left.

@@ -69,21 +69,27 @@ bool deletes_claims(const kube::AdmissionRequest& request) {
          replicas_of(request.object) < replicas_of(request.old_object);
 }
 
-// nullopt if the workload does not run Tempo, or its update is of no concern. With strict updates a
-// restart is, because new pods read the tempo.yaml that is stored now. The match condition
-// `changes-pods` makes the same choice in the API server.
+// With strict updates a restart is judged too, because new pods read the files that are stored now.
+bool checks_restarts(const Rollout& rollout) {
+  return policy::has_strict_updates(rollout.policy) && rollout.question.fetched.is_allowed;
+}
+
+// The match condition `changes-pods` makes the same choice in the API server.
+bool is_of_concern(const Rollout& rollout) {
+  const kube::AdmissionRequest& request = rollout.request;
+  return checks_restarts(rollout) ? starts_pods(request) || deletes_claims(request)
+                                  : changes_pod_spec(request);
+}
+
+// Returns nullopt if the workload does not run Tempo, or its update is of no concern.
 std::optional<Change> change_in(const Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
-  const bool checks_restarts =
-      policy::has_strict_updates(rollout.policy) && rollout.question.fetched.is_allowed;
-  const bool is_of_concern =
-      checks_restarts ? starts_pods(request) || deletes_claims(request) : changes_pod_spec(request);
-  if (!is_of_concern) return std::nullopt;
+  if (!is_of_concern(rollout)) return std::nullopt;
   auto before = read_workload(rollout, request.old_object);
   auto after = read_workload(rollout, request.object);
   const bool is_comparable = before && after;
   if (after && after->containers().empty()) return std::nullopt;
-  if (is_comparable && !checks_restarts && before->runs_like(*after)) return std::nullopt;
+  if (is_comparable && !checks_restarts(rollout) && before->runs_like(*after)) return std::nullopt;
   return Change{std::move(before).value_or(Workload()), std::move(after), is_comparable};
 }
 

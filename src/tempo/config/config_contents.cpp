@@ -219,18 +219,29 @@ bool is_section(const FieldRow& row) {
   return own == nullptr || own->read == nullptr;
 }
 
-// Calls `visit` with each field and the names that lead to it.
-template <class Visit>
-void for_each_field(const Visit& visit) {
+// Calls `visit` with each field and the names that lead to it. A row that is not wanted is skipped
+// with all rows below it.
+template <class IsWanted, class Visit>
+void for_each_field(const IsWanted& is_wanted, const Visit& visit) {
   std::vector<std::string_view> names;
   const auto rows = config_fields().root().rows;
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    names.resize(rows[i].depth);
-    names.push_back(rows[i].name);
-    if (is_section(rows[i])) continue;
-    visit(rows[i], names);
+    if (is_wanted(rows[i])) {
+      names.resize(rows[i].depth);
+      names.push_back(rows[i].name);
+      if (is_section(rows[i])) continue;
+      visit(rows[i], names);
+    }
     i += rows[i].below;
   }
+}
+
+// A file sets few of Tempo's fields, so most sections need no visit.
+auto leads_to_one_of(const std::map<const FieldRow*, GoNode>& written) {
+  return [&written](const FieldRow& row) {
+    const auto next = written.lower_bound(&row);
+    return next != written.end() && next->first <= &row + row.below;
+  };
 }
 
 void add_forwarders(GoNode list, ConfigContents& contents) {
@@ -301,7 +312,8 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
                 ConfigContents& contents) {
   Effort& effort = *settings.yaml.effort;
   const auto values = last_values(stored);
-  for_each_field([&](const FieldRow& row, const std::vector<std::string_view>& names) {
+  for_each_field(leads_to_one_of(values), [&](const FieldRow& row,
+                                              const std::vector<std::string_view>& names) {
     const auto found = values.find(&row);
     if (found == values.end() || effort.is_spent()) return;
     const GoType& type = config_fields().type_of(row);
@@ -336,15 +348,15 @@ void add_zeroed(const std::vector<Stored>& stored, Effort& effort, ConfigContent
     if (!effort.spend(steps_of((row->below + 1U) * for_zeroed_field), reading_values)) return;
     for (const auto* below = row; below <= row + row->below; ++below) nulls[below] = node;
   }
-  if (nulls.empty()) return;
-  for_each_field([&](const FieldRow& row, const std::vector<std::string_view>& names) {
-    const auto null = nulls.find(&row);
-    if (null == nulls.end() || !row.known_to(contents.version)) return;
-    auto zero = zero_of(row);
-    if (!zero) return;
-    zero->position = position_of(null->second);
-    contents.zeroed.push_back({path_of(names), *std::move(zero)});
-  });
+  for_each_field(leads_to_one_of(nulls),
+                 [&](const FieldRow& row, const std::vector<std::string_view>& names) {
+                   const auto null = nulls.find(&row);
+                   if (null == nulls.end() || !row.known_to(contents.version)) return;
+                   auto zero = zero_of(row);
+                   if (!zero) return;
+                   zero->position = position_of(null->second);
+                   contents.zeroed.push_back({path_of(names), *std::move(zero)});
+                 });
 }
 
 std::uint64_t digest_of_text(std::string_view text) {
@@ -496,11 +508,14 @@ bool is_config_section(std::string_view path) {
 
 std::vector<std::string> config_paths() {
   std::vector<std::string> paths;
-  for_each_field([&](const FieldRow& /*row*/, const std::vector<std::string_view>& names) {
-    const bool is_named = std::none_of(names.begin(), names.end(),
-                                       [](std::string_view name) { return name.starts_with('<'); });
-    if (is_named) paths.push_back(path_of(names));
-  });
+  const auto every_row = [](const FieldRow& /*row*/) { return true; };
+  for_each_field(
+      every_row, [&](const FieldRow& /*row*/, const std::vector<std::string_view>& names) {
+        const bool is_named = std::none_of(names.begin(), names.end(), [](std::string_view name) {
+          return name.starts_with('<');
+        });
+        if (is_named) paths.push_back(path_of(names));
+      });
   paths.erase(std::unique(paths.begin(), paths.end()), paths.end());
   return paths;
 }
