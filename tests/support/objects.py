@@ -46,6 +46,12 @@ def workload(*modifiers: Modifier) -> Tree:
     return manifest("apps/v1", "Deployment", selecting(TEMPO), mounting({"conf": "tempo"}), *modifiers, spec=spec)
 
 
+def tempo_stack(*modifiers: Modifier) -> Tree:
+    """Returns a TempoStack that sets only its storage."""
+    spec = {"storage": {"secret": {"name": "bucket", "type": "s3"}}}
+    return manifest("tempo.grafana.com/v1alpha1", "TempoStack", with_metadata(labels=None), *modifiers, spec=spec)
+
+
 def pod_of(one: Tree) -> Tree:
     """Returns the spec of a workload's pods, which is a part of the workload and no copy."""
     return one["spec"]["template"]["spec"]

@@ -213,3 +213,41 @@ def removed_beyond_their_limits(policy, stored, config_map):
     after, rule = tenants_of(config_map), rule_for(policy, config_map)
     return {tenant for tenant in tenants_of(stored).keys() - after.keys()
             if WILDCARD in after and limit_breaches(rule, tenant, after[WILDCARD], config_map)}
+
+
+MODES = ["off", "audit", "warn", "enforce"]
+CONFIG_MAP, WORKLOAD, TEMPO_STACK = "ConfigMap", "workload", "TempoStack"
+
+
+def mode_of_kind(policy, kind):
+    return {CONFIG_MAP: "enforce", WORKLOAD: policy["workloadMode"], TEMPO_STACK: policy["operatorMode"]}[kind]
+
+
+def refuses_breach(policy, kind, limit_mode, rule, stored, written):
+    """Whether a value that breaks a limit is refused. `stored` is None in a creation.
+
+    The differences between the kinds are those of "The same change in another kind of object" in docs/policy-modes.md.
+    """
+    if {limit_mode, mode_of_kind(policy, kind)} != {"enforce"}:
+        return False
+    if kind == WORKLOAD:
+        return stored not in (None, written)
+    return stored != written or (not rule["ratchet"] and rule["mode"] == "enforce")
+
+
+def refuses_retention(policy, kind, stored, written):
+    """The two retentions are in days, and are those of all tenants."""
+    is_loss = stored is not None and written < stored
+    if is_loss and policy["lossMode"] == "enforce" and mode_of_kind(policy, kind) in ("warn", "enforce"):
+        return True
+    return any(side in limit and is_beyond(written, side, days(limit[side]))
+               and refuses_breach(policy, kind, limit["mode"], policy["configs"][0], stored, written)
+               for limit in policy["retention"] for side in ("min", "max"))
+
+
+def refuses_rate(policy, kind, stored, written):
+    """The two rates are those of one tenant's entry."""
+    rule = policy["tenants"][0]
+    return any(written > limit["max"]
+               and refuses_breach(policy, kind, min(limit["mode"], rule["mode"], key=MODES.index), rule, stored, written)
+               for limit in rule["limits"])

@@ -15,9 +15,10 @@ namespace tempo_admission::policy {
   return std::tie(what.position, what.path, what.code, what.message, finding.key);
 }
 
-// Equal if a second pass of one rule over the same text has repeated the finding.
+// Equal if a second pass of one rule over the same text has repeated the finding. Two limits may
+// have the same words, and one that is only tried must not stand for one that refuses.
 [[nodiscard]] inline auto identity_in_text(const Finding& finding) {
-  return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule));
+  return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule, finding.mode));
 }
 
 // Equal if the same value of the same field has the same problem in two states of a file. It leaves

@@ -56,4 +56,4 @@ def test_the_name_of_a_file_or_a_branch_stays_text(tmp_path, paste):
     for name in NAMES:
         assert paste(command_in(run("check", ".", "--base", name, cwd=tmp_path).stderr.decode()))[-1] == name
         (tmp_path / name).write_text("kind: Service\n")
-        assert paste(command_in(run("review", name, cwd=tmp_path).stderr.decode())) == ["check", name]
+        assert paste(command_in(run("review", "--phase", "mutate", name, cwd=tmp_path).stderr.decode())) == ["check", name]

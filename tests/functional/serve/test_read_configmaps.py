@@ -48,6 +48,13 @@ def test_it_gets_the_mounted_configmap_and_counts_the_review_once(reading, api):
     assert server.metric(READS, result="read") == server.metric("tempo_admission_requests_total") == 1
 
 
+def test_a_slow_read_gets_the_time_of_the_review(serve, api):
+    server = serve("--read-configmaps", *api.flags)
+    api.is_answering.clear()
+    threading.Timer(1.3, api.is_answering.set).start()
+    assert not ask(server)["allowed"]
+
+
 def test_each_review_sees_what_is_stored_now(reading, api):
     server = reading()
     for text in (ONLY_FOR_2, FOR_BOTH, ONLY_FOR_2):
