@@ -17,6 +17,9 @@
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_comparison.hpp"
+#include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::admission {
@@ -47,6 +50,20 @@ bool run_alike(const Container& a, const Container& b) {
 }
 
 }  // namespace
+
+bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
+  const kube::JsonValue before = pod_of(request.old_object)["spec"];
+  const kube::JsonValue after = pod_of(request.object)["spec"];
+  const kube::JsonValue old_containers = before["containers"];
+  auto old = old_containers.begin();
+  for (const auto& [index, container] : after["containers"]) {
+    if (old == old_containers.end()) return false;
+    for (const std::string_view key : {"command", "args", "volumeMounts"})
+      if (!are_equal((*old).value[key], container[key])) return false;
+    ++old;
+  }
+  return old == old_containers.end() && are_equal(before["volumes"], after["volumes"]);
+}
 
 std::string config_map_in(std::string_view source) {
   constexpr std::string_view config_map_prefix = "ConfigMap/";

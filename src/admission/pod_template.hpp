@@ -25,6 +25,9 @@ inline constexpr std::string_view pod_field = "spec.template";
   return !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
 }
 
+// Whether each container keeps its command line and its mounts, as with a new image.
+[[nodiscard]] bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request);
+
 // "a" of "ConfigMap/a" and of "ConfigMap/a/KEY"; empty for other sources.
 [[nodiscard]] std::string config_map_in(std::string_view source);
 

@@ -368,6 +368,10 @@ void check_change(Rollout& rollout, const Change& change) {
 }  // namespace
 
 std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
+  if (!is_of_concern(rollout)) return {};
+  // The stored workload then mounts nothing else, and need not be read yet.
+  if (checks_restarts(rollout) && keeps_arguments_and_mounts(rollout.request))
+    return read_workload(rollout, rollout.request.object).value_or(Workload()).config_maps();
   const auto change = change_in(rollout);
   if (!change || !change->after) return {};
   std::vector<std::string> names = change->after->config_maps();

@@ -362,8 +362,11 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
                   .defaults = &default_limits};
   Effort unbounded(std::numeric_limits<std::uint64_t>::max());
   Effort& effort = settings.yaml.effort != nullptr ? *settings.yaml.effort : unbounded;
+  // The review of a rollout has judged tempo.yaml itself, so decoding it says enough here.
+  const bool needs_judging = review.terms.asker != Asker::rollout || !config.contents.is_decoded;
   if (text->is_whole &&
-      tempo::judge_config_of_any(text->bytes, settings, version.others).tempo_accepts != false)
+      (!needs_judging ||
+       tempo::judge_config_of_any(text->bytes, settings, version.others).tempo_accepts != false))
     return check_both_files(files, effort);
   files.defaults = nullptr;  // The part that is not known may set any of them.
   Diagnostics found;
