@@ -75,7 +75,7 @@ bench: ## Measure the pure path, and load over TLS next to the limit server (BEN
 	@bench/unrelated.py build/bench/tempo-admission
 	@bench/scan.py build/bench/tempo-admission
 	@bench/provision.py build/bench/tempo-admission
-	@bench/burst.py build/bench/tempo-admission # last, because it fails where the chart's CPU request is too little
+	@bench/burst.py build/bench/tempo-admission
 
 docs: ## Write what is generated from the sources: pages about findings, the manifests' webhooks, the chart's schema and README
 	@scripts/setup.sh build chart

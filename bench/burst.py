@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """Many workloads get an image at once with which Tempo would not start: bench/burst.py PROGRAM
 
-One replica of the chart answers a real API server. Each burst must be refused whole. On a full node, a pod gets only the CPU that it
-requests, so the replica is throttled for the second burst.
+The chart's two replicas answer a real API server. Each burst must be refused whole. On a full node, a pod gets only the CPU that it
+requests, so the replicas are throttled for the second burst.
 """
 
 import os
@@ -12,7 +12,7 @@ import tempfile
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import rollouts
@@ -29,8 +29,8 @@ def threads_of(pid: int) -> list[Path]:
     return list(Path(f"/proc/{pid}/task").iterdir())
 
 
-def cpu_seconds(pid: int) -> float:
-    return sum(int((thread / "schedstat").read_text().split()[0]) for thread in threads_of(pid)) / 1e9
+def cpu_seconds(pids: list[int]) -> float:
+    return sum(int((thread / "schedstat").read_text().split()[0]) for pid in pids for thread in threads_of(pid)) / 1e9
 
 
 @contextmanager
@@ -63,15 +63,21 @@ def install_tempo(cluster: ControlPlane) -> str:
     return namespace
 
 
-def burst(cluster: ControlPlane, namespace: str, pid: int, name: str) -> None:
+def image_of(cluster: ControlPlane, namespace: str, name: str) -> str:
+    return str(cluster.api.get("Deployment", namespace, name).body["spec"]["template"]["spec"]["containers"][0]["image"])
+
+
+def burst(cluster: ControlPlane, namespace: str, pids: list[int], name: str) -> None:
     patch = {"spec": rollouts.deployment("3.0.3", TENANTS)["spec"]}
-    start, used = time.monotonic(), cpu_seconds(pid)
+    start, used = time.monotonic(), cpu_seconds(pids)
     with ThreadPoolExecutor(WORKLOADS) as pool:
         answers = list(pool.map(lambda number: cluster.api.merge("Deployment", namespace, f"tempo-{number}", patch), range(WORKLOADS)))
     refused = sum("manifest/would-not-start" in answer.message for answer in answers)
-    print(f"{name}: {refused} of {WORKLOADS} refused in {time.monotonic() - start:.1f} s, with {cpu_seconds(pid) - used:.2f} s of CPU")
-    if refused < WORKLOADS:
-        sys.exit("a workload was admitted")
+    seconds, used = time.monotonic() - start, cpu_seconds(pids) - used
+    stored = sum(image_of(cluster, namespace, f"tempo-{number}").endswith(":3.0.3") for number in range(WORKLOADS))
+    print(f"{name}: {refused} of {WORKLOADS} refused and {stored} stored in {seconds:.1f} s, with {used:.2f} s of CPU")
+    if stored or refused < WORKLOADS:
+        sys.exit("a workload was not refused for its image")
 
 
 def main(folder: Path) -> None:
@@ -79,13 +85,15 @@ def main(folder: Path) -> None:
     try:
         cluster.start()
         namespace = install_tempo(cluster)
-        release = Release(cluster, folder / "release", *GUARDED, replicas=1)
+        release = Release(cluster, folder / "release", *GUARDED, replicas=2)
         try:
             release.start()
-            (replica,) = release.replicas
-            burst(cluster, namespace, replica.process.pid, "an idle node")
-            with tenth_of_a_core(replica.process.pid):
-                burst(cluster, namespace, replica.process.pid, "a tenth of a core")
+            pids = [replica.process.pid for replica in release.replicas]
+            burst(cluster, namespace, pids, "an idle node")
+            with ExitStack() as throttles:
+                for pid in pids:
+                    throttles.enter_context(tenth_of_a_core(pid))
+                burst(cluster, namespace, pids, "a tenth of a core each")
         finally:
             release.stop()
     finally:
