@@ -28,6 +28,7 @@ add_room(policy
     judge/config_map.cpp
     judge/config_map_under_rule.cpp
     judge/config_rules/config.cpp
+    judge/config_rules/limited_fields.cpp
     judge/files/change_record.cpp
     judge/files/chart_upgrade.cpp
     judge/files/config_map_text.cpp

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "policy/judge/config_rules/limited_fields.hpp"
 #include "policy/judge/files/config_map_text.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
@@ -17,29 +18,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Instructions to judge by one limit, rounded up.
-constexpr std::uint64_t for_config_limit = 50'000;
-
-using Fields = std::vector<const tempo::Field*>;
-
-// Of a field, or of a section all that is set in it.
-Fields fields_at(const tempo::Tenant& contents, std::string_view path) {
-  Fields found;
-  for (const auto& field : contents.fields)
-    if (is_at_or_below(field.path, path)) found.push_back(&field);
-  return found;
-}
-
-// Where the environment may set the field, or any field of the section.
-Fields open_places_at(const tempo::Tenant& contents, std::string_view path) {
-  Fields found;
-  for (const auto& open : contents.placeholders)
-    if (open.path.empty() || is_at_or_below(path, open.path) || is_at_or_below(open.path, path))
-      found.push_back(&open);
-  return found;
-}
-
-bool are_same(const Fields& old, const Fields& now) {
+bool are_same(const ConfigFields& old, const ConfigFields& now) {
   return std::ranges::equal(old, now, [](const auto* a, const auto* b) {
     return a->path == b->path && a->value.value == b->value.value;
   });
@@ -48,22 +27,6 @@ bool are_same(const Fields& old, const Fields& now) {
 bool is_unchanged(const tempo::Tenant& before, const tempo::Tenant& after, std::string_view path) {
   return are_same(fields_at(before, path), fields_at(after, path)) &&
          are_same(open_places_at(before, path), open_places_at(after, path));
-}
-
-// What Tempo holds where the file sets no value: zero after a null, else the default.
-std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
-                                          std::string_view path) {
-  for (const auto& field : contents.zeroed)
-    if (field.path == path) return tempo::Field{field.path, shown_as_null(field.value)};
-  auto field = tempo::config_default(path, contents.version);
-  if (!field) return field;
-  auto& text = field->value.text;
-  text = text.empty() ? "not set" : text + " (the default)";
-  return field;
-}
-
-bool asks_whether_set(const Limit& limit) {
-  return limit.is_section || limit.required || limit.forbidden;
 }
 
 // tempo-operator writes its file for the Tempo that it runs, and nobody can change the form.
@@ -173,9 +136,8 @@ class ConfigJudge {
     };
     for (const auto& limit : config_map_.limits_in(mode)) {
       if (!limit.versions.contains(new_config().contents.version)) continue;
-      const auto one = asked_by(limit);
-      if (!effort.spend(steps_of(for_config_limit) + steps_for_limits({limit}, {&one, 1}),
-                        "checking the limits")) {
+      const auto one = part_under(limit, new_config(), after_.variables());
+      if (!effort.spend(steps_for_config_limit(limit, one), "checking the limits")) {
         report(yaml::too_costly(effort, {}), is_same_text_ && config_map_.keeps_version());
         return;
       }
@@ -192,26 +154,6 @@ class ConfigJudge {
       what.from_policy = true;
       note(what, is_old(what));
     }
-  }
-
-  // The part of the file that the limit is about.
-  tempo::Tenant asked_by(const Limit& limit) {
-    tempo::Tenant one;
-    one.name = text_->key;
-    for (const auto* field : fields_at(contents(), limit.path)) {
-      const bool is_from_env = field->value.has_placeholder && after_.expands_variables();
-      auto& found = (is_from_env ? one.placeholders : one.fields).emplace_back(*field);
-      found.value.has_placeholder = is_from_env;
-    }
-    if (const auto open = open_places_at(contents(), limit.path); !open.empty())
-      one.placeholders.push_back(*open.front());
-    // Sections of tenants have other names: what is in this one counts as the section itself.
-    for (auto& found : one.placeholders)
-      if (limit.is_section && is_at_or_below(found.path, limit.path)) found.path = limit.path;
-    if (one.fields.empty() && one.placeholders.empty() && !asks_whether_set(limit))
-      if (auto field = implied_field(new_config().contents, limit.path))
-        one.fields.push_back(*std::move(field));
-    return one;
   }
 
   // Several rules may compare the same files.

@@ -80,6 +80,7 @@ class Readings {
   Readings& operator=(const Readings&) = delete;
 
   [[nodiscard]] Effort& effort() const { return *left_.effort; }
+  [[nodiscard]] Variables variables() const { return variables_; }
   [[nodiscard]] bool expands_variables() const { return variables_ == Variables::expanded; }
   // True once a text was read that expansion may change: it has a reference or an escape.
   [[nodiscard]] bool depends_on_variables() const { return depends_on_variables_; }

@@ -1,0 +1,71 @@
+#include "policy/judge/config_rules/limited_fields.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "policy/judge/files/readings.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+
+namespace tempo_admission::policy {
+
+ConfigFields fields_at(const tempo::Tenant& contents, std::string_view path) {
+  ConfigFields fields;
+  for (const auto& field : contents.fields)
+    if (is_at_or_below(field.path, path)) fields.push_back(&field);
+  return fields;
+}
+
+ConfigFields open_places_at(const tempo::Tenant& contents, std::string_view path) {
+  ConfigFields places;
+  for (const auto& open : contents.placeholders)
+    if (open.path.empty() || is_at_or_below(path, open.path) || is_at_or_below(open.path, path))
+      places.push_back(&open);
+  return places;
+}
+
+std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
+                                          std::string_view path) {
+  for (const auto& field : contents.zeroed)
+    if (field.path == path) return tempo::Field{field.path, shown_as_null(field.value)};
+  auto field = tempo::config_default(path, contents.version);
+  if (!field) return field;
+  auto& text = field->value.text;
+  text = text.empty() ? "not set" : text + " (the default)";
+  return field;
+}
+
+tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables variables) {
+  tempo::Tenant part;
+  part.name = config.as_tenant.name;
+  for (const auto* field : fields_at(config.as_tenant, limit.path)) {
+    const bool is_from_env = field->value.has_placeholder && variables == Variables::expanded;
+    auto& copy = (is_from_env ? part.placeholders : part.fields).emplace_back(*field);
+    copy.value.has_placeholder = is_from_env;
+  }
+  if (const auto open = open_places_at(config.as_tenant, limit.path); !open.empty())
+    part.placeholders.push_back(*open.front());
+  // Sections of tenants have other names, so what is in this one counts as the section itself.
+  for (auto& placeholder : part.placeholders)
+    if (limit.is_section && is_at_or_below(placeholder.path, limit.path))
+      placeholder.path = limit.path;
+  const bool asks_whether_set = limit.is_section || limit.required || limit.forbidden;
+  if (part.fields.empty() && part.placeholders.empty() && !asks_whether_set)
+    if (auto field = implied_field(config.contents, limit.path))
+      part.fields.push_back(*std::move(field));
+  return part;
+}
+
+std::uint64_t steps_for_config_limit(const Limit& limit, const tempo::Tenant& part) {
+  constexpr std::uint64_t for_config_limit = 50'000;  // instructions, rounded up
+  return steps_of(for_config_limit) + steps_for_limits({limit}, {&part, 1});
+}
+
+}  // namespace tempo_admission::policy
