@@ -49,6 +49,26 @@ Diagnostic describe_breach(const MountedBreach& breach, const Flags& before, con
   return what;
 }
 
+bool is_refused_default(const MountedBreach& breach) {
+  return breach.finding.code == code::configmap_defaults_above_limit.code &&
+         !breach.evidence.has(policy::Evidence::advice);
+}
+
+// Then only the image or a variable can have changed a value of that file.
+bool reads_same_config(const MountedVerdict& stored, const MountedVerdict& verdict) {
+  return !verdict.with_config.empty() && stored.with_config == verdict.with_config &&
+         stored.stop_tempo.empty();
+}
+
+Diagnostic describe_raised_default(const MountedBreach& breach) {
+  Diagnostic what =
+      diagnostic(code::configmap_defaults_above_limit, {},
+                 "in the new pods, the default breaks a limit: " + breach.limit.demand,
+                 "first set " + breach.limit.field + " in " + breach.finding.place());
+  what.from_policy = true;
+  return what;
+}
+
 bool was_reported(const policy::Finding& finding, const policy::Decision& decision) {
   return std::ranges::any_of(decision.findings, [&](const policy::Finding& earlier) {
     return earlier.what.message == finding.what.message && earlier.mode >= finding.mode &&
@@ -80,6 +100,8 @@ std::set<MountedFinding> check_limited_flags(Rollout& rollout, const MountedVerd
     const Flags after = flags_for(breach.limit.field, verdict);
     if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
       report_breach(rollout, breach, describe_breach(breach, before, after));
+    else if (is_refused_default(breach) && reads_same_config(stored, verdict))
+      report_breach(rollout, breach, describe_raised_default(breach));
     else if (!breach.finding.config_map.empty())
       of_files.insert(breach.finding);
   }

@@ -1,4 +1,4 @@
-// The policy's limits, as far as the flags of a workload decide whether Tempo meets them.
+// The policy's limits, as far as a workload decides whether Tempo meets them.
 #pragma once
 
 #include <set>
@@ -8,8 +8,9 @@
 
 namespace tempo_admission::admission {
 
-// Reports the breaches that this write causes by setting, changing or removing a flag. `stored` is
-// the verdict on the stored workload. Returns the other new breaches, which are the files' own.
+// Reports the breaches that this write causes by setting, changing or removing a flag, and the
+// refusal of an image with a higher default. `stored` is the verdict on the stored workload.
+// Returns the other new breaches, which are the files' own.
 [[nodiscard]] std::set<MountedFinding> check_limited_flags(Rollout& rollout,
                                                            const MountedVerdict& stored,
                                                            const MountedVerdict& verdict);

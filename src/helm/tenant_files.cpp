@@ -59,12 +59,26 @@ class Renderer {
     add_config(installation_, releases_, texts_, settings_, result_);
     for (PossibleConfigs& forms : std::span(result_.configs).subspan(of_others))
       for (TenantFile& config : forms) config.object = object_in_tempo_chart(installation_, config);
+    if (result_.configs.size() > of_others) add_unwritten_overrides(result_.newest_config());
     add_extra_objects(installation_, releases_.back(), texts_, result_);
     if (auto gateway = check_gateway_values(installation_, texts_))
       result_.gateways.push_back(*std::move(gateway));
   }
 
  private:
+  void add_unwritten_overrides(const TenantFile& config) {
+    if (!config.is_whole ||
+        std::ranges::count(result_.files, TenantFile::Kind::overrides, &TenantFile::kind) > 0)
+      return;
+    TenantFile& file = result_.unwritten_overrides.emplace();
+    file.text = "overrides: {}\n";
+    file.is_empty = true;
+    file.path = config.path;
+    file.chart = config.chart;
+    file.position = config.position;
+    file.object = object_in_tempo_chart(installation_, file);
+  }
+
   void render_key(const Found& found, const RunningTempo& tempo) {
     const Value& value = found.member->value;
     const ChartKey* const row = found.row;

@@ -28,6 +28,7 @@ add_room(policy
     judge/config_map.cpp
     judge/config_map_under_rule.cpp
     judge/config_rules/config.cpp
+    judge/config_rules/effective_limits.cpp
     judge/config_rules/limited_fields.cpp
     judge/files/change_record.cpp
     judge/files/chart_upgrade.cpp
@@ -40,11 +41,13 @@ add_room(policy
     judge/files/neighbour.cpp
     judge/files/not_judged.cpp
     judge/files/readings.cpp
+    judge/files/rules_of_tempo.cpp
     judge/files/selecting_rules.cpp
     judge/files/tempo_version.cpp
     judge/files/unlabelled.cpp
     judge/files/wanted_config_maps.cpp
     judge/rules_for_both/both_files.cpp
+    judge/rules_for_both/built_in_defaults.cpp
     judge/rules_for_both/config_beside.cpp
     judge/rules_for_both/default_limits.cpp
     judge/rules_for_both/inherited_retention.cpp
@@ -52,6 +55,7 @@ add_room(policy
     judge/rules_for_both/neighbour_warnings.cpp
     judge/rules_for_both/retention.cpp
     judge/rules_for_both/retention_limits.cpp
+    judge/rules_for_both/tempo_states.cpp
     judge/tenant_rules/binding_limits.cpp
     judge/tenant_rules/declared_tenants.cpp
     judge/tenant_rules/kept_elsewhere.cpp

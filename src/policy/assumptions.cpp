@@ -38,21 +38,11 @@ std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const 
   return expands_env(policy.model(), setup, terms);
 }
 
-std::vector<std::string> limited_fields(const Policy& policy, std::string_view namespace_name) {
-  std::vector<std::string> paths;
-  for (const TextRule& rule : policy.model().texts) {
-    const auto is_here = [&](const auto& namespaces) {
-      return namespace_name.empty() || namespaces.empty() ||
-             matches_any(namespaces, namespace_name);
-    };
-    if (rule.format != TextFormat::overrides || rule.mode == Mode::off ||
-        !is_here(rule.filter.namespaces))
-      continue;
-    for (const auto& limit : rule.limits)
-      if (limit.mode != Mode::off && is_here(limit.namespaces) && !limit.path.empty())
-        paths.push_back(limit.path);
-  }
-  return paths;
+bool requires_an_entry(const Policy& policy) {
+  return std::ranges::any_of(policy.model().texts, [](const TextRule& rule) {
+    return rule.format == TextFormat::overrides && rule.mode != Mode::off &&
+           rule.names.wildcard == WildcardTenant::required;
+  });
 }
 
 std::vector<std::string> keys_for(const Policy& policy, TextFormat format) {

@@ -366,7 +366,7 @@ FINDING(configmap_missing_forwarder, "configmap/missing-forwarder", warning,
 FINDING(configmap_defaults_lost, "configmap/defaults-lost", warning,
         "a tenant that lacks limits which the defaults set: tenants do not inherit defaults")
 FINDING(configmap_defaults_above_limit, "configmap/defaults-above-limit", warning,
-        "`check`, `scan`: tenants without an entry get more than a limit of the policy allows")
+        "a default for tenants, or a flag, that breaks a limit of the policy")
 FINDING(configmap_plaintext_credential, "configmap/plaintext-credential", warning,
         "a plaintext credential in tempo.yaml, readable by anyone who can read ConfigMaps")
 FINDING(configmap_leaves_rule, "configmap/leaves-rule", error,

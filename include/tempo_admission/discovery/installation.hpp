@@ -101,7 +101,8 @@ struct TempoFile {
   bool is_config_map = false;  // kustomize makes a ConfigMap of the file
   // Its labels and the file's key there are those by which the webhook knows Tempo's files.
   bool is_labelled_tempo = false;
-  std::string version_label = {};  // that kustomize gives it
+  std::string version_label = {};                  // that kustomize gives it
+  std::map<std::string, std::string> labels = {};  // of `object`
 
   friend bool operator==(const TempoFile&, const TempoFile&) = default;
 };

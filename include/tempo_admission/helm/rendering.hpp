@@ -38,6 +38,8 @@ struct Settings {
 
 struct TenantFiles {
   std::vector<TenantFile> files;
+  // The empty overrides file that a chart renders if the values do not mention tenants.
+  std::optional<TenantFile> unwritten_overrides;
   std::vector<PossibleConfigs> configs;
   std::vector<TenantFile> gateways;
   std::vector<ExtraObject> objects;

@@ -29,9 +29,8 @@ namespace tempo_admission::policy {
 // The first key of each rule for this format that is not off, in policy order.
 [[nodiscard]] std::vector<std::string> keys_for(const Policy& policy, TextFormat format);
 
-// The fields of a tenant on which a rule has a limit in this namespace, or in any if it is empty.
-[[nodiscard]] std::vector<std::string> limited_fields(const Policy& policy,
-                                                      std::string_view namespace_name);
+// Whether some rule refuses an overrides file that has no entry.
+[[nodiscard]] bool requires_an_entry(const Policy& policy);
 
 // False if every namespace that is not exempt gets the same answer.
 [[nodiscard]] bool tells_namespaces_apart(const Policy& policy);

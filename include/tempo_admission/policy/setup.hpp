@@ -12,6 +12,7 @@
 
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/text.hpp"
@@ -39,6 +40,8 @@ struct Setup {
   std::vector<TempoContainer> containers = {};
   // Paths, in those containers, of overrides files that are known to be empty.
   std::vector<std::string> files_without_tenants = {};
+  // What holds the overrides file, for the rules that select it; nullopt if no such file is known.
+  std::optional<kube::PlannedObject> overrides_object = {};
   std::string bundled_store = {};  // an object store that is installed and removed with Tempo
   std::map<std::string, std::string> tenant_ids = {};  // by name, if a gateway replaces names
 

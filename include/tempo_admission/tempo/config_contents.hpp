@@ -45,9 +45,13 @@ struct ConfigContents {
   std::set<std::string> forwarders;  // the names in distributor.forwarders
   bool hides_forwarders = false;     // the environment may give that list other names
   std::vector<PlainCredential> credentials;
+  bool has_flat_defaults = false;  // Tempo refuses `overrides.defaults` beside them
   // By the path in a tenant: its flat name, if that differs, and the value as one line of YAML.
   std::map<std::string, std::pair<std::string, std::string>, std::less<>> defaults;
 };
+
+// Where this file sets a limit for all tenants: below `overrides.defaults`, or by its flat name.
+[[nodiscard]] std::string path_of_default(std::string_view limit, const ConfigContents& contents);
 
 // Of the tree that judge_config() judges. Empty if the file cannot be decoded; incomplete if the
 // effort is spent. If older versions may run too (`others`, ascending), it is read as the newest of

@@ -72,6 +72,8 @@ class EffectiveConfig {
   [[nodiscard]] bool inherits_default(std::string_view field) const;
   // Whether this limit is the same for all tenants, whatever their blocks say.
   [[nodiscard]] static bool ignores_blocks(std::string_view field);
+  // Whether Tempo's API for overrides can replace this limit.
+  [[nodiscard]] static bool is_user_configurable(std::string_view limit);
   [[nodiscard]] Retentions retentions() const;
 
   // Whether some process runs one of these. Without containers, the file's target decides.

@@ -1,7 +1,6 @@
 #include "check/judge/provisioning.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <string>
@@ -25,15 +24,6 @@ namespace tempo_admission::check {
 namespace {
 
 using discovery::ProvisioningFlaw;
-
-// The starts of their paths. Source: modules/overrides/userconfigurable/client/limits.go of Tempo.
-constexpr auto user_configurable_fields = std::to_array<std::string_view>(
-    {"forwarders", "cost_attribution.dimensions", "metrics_generator.processors",
-     "metrics_generator.processor.service_graphs", "metrics_generator.processor.span_metrics",
-     "metrics_generator.processor.host_info", "metrics_generator.disable_collection",
-     "metrics_generator.collection_interval", "metrics_generator.trace_id_label_name",
-     "metrics_generator.ingestion_time_range_slack", "metrics_generator.generate_native_histograms",
-     "metrics_generator.native_histogram_"});
 
 constexpr const char* retry_field = "ingestion.retry_info_enabled";
 
@@ -91,20 +81,6 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
       break;
   }
   return check::unread_limits(flaw.name);
-}
-
-void check_user_overrides(const std::vector<std::string>& limited, Diagnostics& found) {
-  for (const std::string& path : limited) {
-    const auto covers = [&](std::string_view start) { return path.starts_with(start); };
-    if (std::ranges::any_of(user_configurable_fields, covers))
-      found.push_back(diagnostic(
-          code::manifest_user_configurable_limit, {},
-          "the policy limits " + path +
-              ", but whoever reaches the query frontend can replace it through /api/overrides",
-          "copy what that API has stored into the tenants' limits, and turn off "
-          "overrides.user_configurable_overrides",
-          path));
-  }
 }
 
 // The cause is one, so one finding names all teams for which it is not suppressed.
@@ -182,8 +158,6 @@ std::vector<InstallationFinding> provisioning_findings(const policy::Policy& pol
     }
     if (provisioning.declarations.empty()) continue;
     Diagnostics found;
-    if (limits.has_user_overrides)
-      check_user_overrides(policy::limited_fields(policy, space), found);
     check_teams(declared_tenants(one, all), limits, {policy.model(), options.now, space}, found);
     for (Diagnostic& what : found) add(provisioning.declarations.front(), std::move(what));
   }

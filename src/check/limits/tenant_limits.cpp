@@ -183,7 +183,6 @@ TenantLimits limits_of_installation(const policy::Policy& policy, const policy::
   unknown.are_all |= !configs.does_tempo_run();
   add_shared_limits(configs, unknown, table);
   table.sends_retry_hints = configs.sets("distributor.retry_after_on_resource_exhausted");
-  table.has_user_overrides = configs.sets("overrides.user_configurable_overrides.enabled");
   for (const tempo::Tenant& block : configs.overrides().tenants)
     table.tenants[block.name] = limits_of_block(block, configs, unknown, table.omitted);
   for (const std::string& name : one.setup.replaced_names())

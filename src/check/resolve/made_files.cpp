@@ -16,6 +16,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/pinned_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -76,6 +77,11 @@ policy::Setup setup_of_config(const TenantFile& file, const helm::TenantFiles& m
     setup.files_without_tenants = {overrides_paths_of_charts.begin(),
                                    overrides_paths_of_charts.end()};
   setup.texts = overrides_of(made);
+  if (made.unwritten_overrides) setup.overrides_object = made.unwritten_overrides->object;
+  for (const TenantFile& tenants : made.files)
+    if (format_of(tenants) == TextFormat::overrides && !tenants.is_replaced &&
+        !tenants.is_of_operator)
+      setup.overrides_object = tenants.object;
   return setup;
 }
 
@@ -88,6 +94,8 @@ class MadeFiles {
   void add_all() {
     group_.made = &made_;
     for (const TenantFile& file : made_.files) add_file({&file, 1});
+    if (made_.unwritten_overrides && policy::requires_an_entry(policy_))
+      add_file({&*made_.unwritten_overrides, 1});
     for (const helm::PossibleConfigs& renderings : made_.configs) add_file(renderings);
     for (const TenantFile& gateway : made_.gateways) {
       Subject subject = subject_of_renderings({&gateway, 1}, options_);

@@ -15,6 +15,7 @@
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -26,6 +27,13 @@ namespace {
 using discovery::Content;
 using discovery::Installation;
 using policy::TextFormat;
+
+kube::PlannedObject holder_of(const discovery::TempoFile& file) {
+  return {.name = file.object.substr(file.object.find('/') + 1),
+          .key = file.key,
+          .labels = file.labels,
+          .has_more_labels = file.object.empty()};
+}
 
 // What is the same for all containers of the installation.
 policy::Setup common_setup(const Installation& installation) {
@@ -40,6 +48,8 @@ policy::Setup common_setup(const Installation& installation) {
   }
   if (!installation.overrides.empty() && !is_encrypted(installation.overrides))
     setup.texts.push_back({.format = TextFormat::overrides, .bytes = installation.overrides});
+  for (const discovery::TempoFile& file : installation.files)
+    if (file.kind == Content::overrides) setup.overrides_object = holder_of(file);
   if (installation.has_variables) setup.likely_expand_env = true;
   setup.containers = running_containers(installation);
   return setup;
@@ -86,7 +96,8 @@ void add_use(const discovery::TempoFile& file, InputGroup& group) {
 void forget_container(InputGroup& group) {
   CheckInput& input = group.inputs.front();
   group.gaps.clear();
-  input = {.setup = {.texts = std::move(input.setup.texts)},
+  input = {.setup = {.texts = std::move(input.setup.texts),
+                     .overrides_object = std::move(input.setup.overrides_object)},
            .namespace_name = std::move(input.namespace_name)};
 }
 

@@ -48,6 +48,8 @@ void locate(const Object& object, std::string_view section, const Member& member
                    .object = object.kind + '/' + text_at(*manifest->tree, "metadata.name"),
                    .namespace_name = text_at(*manifest->tree, "metadata.namespace"),
                    .key = member.key};
+  for (const Member& label : members_at(*object.tree, "metadata.labels"))
+    entry.written.labels.emplace(label.key, text_at(label.value, ""));
 }
 
 Layer::Holder secret_holder(bool is_packed) {
@@ -157,6 +159,8 @@ FileFacts facts_of_config_map(const Place& place, const std::string& name,
                      .object = store.name,
                      .namespace_name = place.namespace_name,
                      .key = entry.key};
+    for (const auto& [label, value] : config_map.labels().entries())
+      entry.written.labels.emplace(label, value.string_or_empty());
     entry.fingerprint = helm::fingerprint_of(text);
     keep_if_tempos(text, entry);
   };

@@ -89,7 +89,8 @@ void redact(Finding& finding) {
 }  // namespace
 
 void append_part(Decision& part, Decision& decision) {
-  decision.rules.push_back(part.rules.front());
+  if (std::ranges::count(decision.rules, part.rules.front().rule, &RuleHit::rule) == 0)
+    decision.rules.push_back(part.rules.front());
   for (Finding& finding : part.findings) say_if_old(finding);
   for (SuppressedFinding& one : part.suppressed) say_if_old(one.finding);
   // That Tempo is newer concerns the object, whatever the number of its files.

@@ -15,6 +15,7 @@
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/selecting_rules.hpp"
 #include "policy/judge/files/unlabelled.hpp"
+#include "policy/judge/rules_for_both/default_limits.hpp"
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
@@ -129,10 +130,15 @@ bool is_last_reading(const Review& review, const ReviewReadings& readings) {
          expands_env(review.model, review.setup, review.terms).has_value();
 }
 
-void apply_rules_for_both_files(const Review& review, JudgedByRule& by_rule) {
+std::vector<ConfigMapUnderRule*> with_judged_files(JudgedByRule& by_rule) {
   std::vector<ConfigMapUnderRule*> judged;
   for (auto& [i, one] : by_rule)
     if (!one.checks_only_changes()) judged.push_back(&one);
+  return judged;
+}
+
+void apply_rules_for_both_files(const Review& review, JudgedByRule& by_rule) {
+  const std::vector<ConfigMapUnderRule*> judged = with_judged_files(by_rule);
   if (review.request.old_object.present()) note_lost_traces(judged);
   note_inherited_retention(judged);
   warn_beside_neighbour(judged);
@@ -149,7 +155,9 @@ bool check_reading(const Review& review, TextEffort& effort, Variables variables
   apply_rules_to_unlabelled(review, readings, by_rule);
   const bool is_last = is_last_reading(review, readings);
   if (is_last) apply_rules_for_both_files(review, by_rule);
+  std::vector<Decision> of_defaults = check_default_limits(with_judged_files(by_rule));
   for (auto& [i, judged] : by_rule) append_part(judged.decision, decision);
+  for (Decision& part : of_defaults) append_part(part, decision);
   add_verdicts(by_rule, decision);
   return !is_last;
 }

@@ -157,8 +157,32 @@ class EffectList {
             (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names, shown_names)) +
             when);
     for (const Limit& limit : rule.limits) add_limit(name, &rule, {namespaces}, limit);
+    if (rule.format == TextFormat::overrides) add_defaults(name, rule);
     add_refusals(name, rule, refusals_of_names(rule));
     add_refusals(name, rule, refusals_of_changes(rule));
+  }
+
+  // Limits with the same mode and namespaces share a row.
+  void add_defaults(const std::string& name, const TextRule& rule) {
+    std::map<std::pair<Mode, Globs>, std::vector<std::string>> fields_by_scope;
+    for (const Limit& limit : rule.limits) {
+      const auto namespaces = common_globs(rule.filter.namespaces, limit.namespaces);
+      const Mode mode = under_ceiling(limit.mode, rule.mode);
+      if (binds_defaults(limit) && !limit.is_exception && namespaces && mode != Mode::off)
+        fields_by_scope[{mode, *namespaces}].push_back(limit.path);
+    }
+    const FindingInfo& breach = code::configmap_defaults_above_limit;
+    const auto reach = reach_of(TextFormat::config, model_);
+    const Mode ceiling = !reach ? Mode::off : is_error(breach) ? Mode::enforce : Mode::warn;
+    for (const auto& [scope, fields] : fields_by_scope) {
+      const auto& [mode, namespaces] = scope;
+      const Weakening weakening =
+          weakening_of({.finding = &breach, .what = "", .operations = writes},
+                       {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
+      add(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
+          "defaults beyond the limit on " + first_few(fields, shown_names) +
+              (reach ? reach->words : ", because no rule checks tempo.yaml") + weakening.words);
+    }
   }
 
   void add_refusals(const std::string& name, const Rule& rule, const std::vector<Refusal>& all) {

@@ -115,6 +115,13 @@ inline constexpr auto limit_demands = std::to_array<Demand>({
          !matches_any(limit.except, tenant);
 }
 
+// Whether a limit on tenants also holds for the defaults of tempo.yaml. Its other demands say how
+// to write an entry: `forbidden` often means "use the defaults".
+[[nodiscard]] inline bool binds_defaults(const Limit& limit) {
+  return (limit.max || !limit.allowed.empty()) && limit.tenants.empty() &&
+         !matches_any(limit.except, "*");
+}
+
 // The path of the entries of `retention`, which limit how long tenants keep their traces, wherever
 // Tempo takes that from.
 inline constexpr std::string_view retention_path = "retention";

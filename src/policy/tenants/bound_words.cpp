@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "policy/model/limit_value.hpp"
@@ -42,6 +43,13 @@ std::string in_unit_of(const tempo::FieldValue& bound, long double number,
   decimals.erase(decimals.find_last_not_of(".0") + 1);
   return (rounded == thousandths ? "" : "about ") + std::to_string(whole / 1000) + decimals +
          std::string(unit) + text.substr(std::min(text.find(' '), text.size()));
+}
+
+std::string as_in_entry(const tempo::FieldValue& value) {
+  const auto* whole = std::get_if<std::int64_t>(&value.value);
+  return whole == nullptr || value.unit == tempo::FieldValue::Unit::duration
+             ? value.text
+             : std::to_string(*whole);
 }
 
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault) {

@@ -16,6 +16,9 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::string in_unit_of(const tempo::FieldValue& bound, long double number,
                                      const std::string& text);
 
+// Returns a value of the policy as Tempo reads it in its files, where a size has no unit.
+[[nodiscard]] std::string as_in_entry(const tempo::FieldValue& value);
+
 // For a finding about `min` or `max`: says if the bound is only for some namespaces, and if an
 // exception for this tenant has ended.
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault);

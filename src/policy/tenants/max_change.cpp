@@ -11,6 +11,7 @@
 
 #include "policy/model/limit_value.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/bound_words.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/duration_text.hpp"
@@ -60,14 +61,6 @@ const tempo::FieldValue* nearest_admitted(const LimitsOnField& limits, long doub
     std::ranges::for_each(limit->allowed, consider);
   }
   return nearest;
-}
-
-// As Tempo reads it in an overrides file, where a size has no unit.
-std::string as_in_entry(const tempo::FieldValue& value) {
-  const auto* whole = std::get_if<std::int64_t>(&value.value);
-  return whole == nullptr || value.unit == tempo::FieldValue::Unit::duration
-             ? value.text
-             : std::to_string(*whole);
 }
 
 constexpr const char* ask_for_suppression =

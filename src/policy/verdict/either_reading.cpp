@@ -113,6 +113,9 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
     literal.suppressed = std::move(expanded.suppressed);
     literal.suppressed_count = expanded.suppressed_count;
   }
+  for (const RuleHit& hit : expanded.rules)
+    if (std::ranges::count(literal.rules, hit.rule, &RuleHit::rule) == 0)
+      literal.rules.push_back(hit);
   join_verdicts(literal, expanded);
   return literal;
 }

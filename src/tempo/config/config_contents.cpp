@@ -318,6 +318,8 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
     if (found == values.end() || effort.is_spent()) return;
     const GoType& type = config_fields().type_of(row);
     auto path = path_of(names);
+    contents.has_flat_defaults |=
+        path.starts_with(defaults_prefix) && is_one_of(legacy_overrides, names);
     const GoNode node = found->second;
     auto value = has_env_reference(node)
                      ? hidden_value(std::string(node.as_string()), position_of(node))
@@ -456,6 +458,13 @@ ConfigContents config_contents(std::string_view text, const ConfigSettings& give
   add_open_places(best.open, text, *settings.yaml.effort, contents);
   relocate(expanded, contents);
   return contents;
+}
+
+std::string path_of_default(std::string_view limit, const ConfigContents& contents) {
+  const auto* const spec = Schema::compiled_in().find(limit);
+  if (!contents.has_flat_defaults || spec == nullptr)
+    return std::string(defaults_prefix).append(limit);
+  return "overrides." + std::string(spec->legacy_path.empty() ? limit : spec->legacy_path);
 }
 
 std::optional<Field> config_default(std::string_view path, Version version) {

@@ -64,14 +64,6 @@ std::string fallback_of_limit(std::string_view limit, const EffectiveConfig& con
   return {};
 }
 
-bool is_user_configurable(std::string_view limit) {
-  constexpr std::array not_of_users = {"generator.max_", ".forwarder.", "ring_size", "_headers",
-                                       "local_blocks"};
-  const auto has = [limit](const char* part) { return limit.find(part) != limit.npos; };
-  return is_one_of(limit, {"forwarders", "cost_attribution.dimensions"}) ||
-         (has("metrics_generator") && std::ranges::none_of(not_of_users, has));
-}
-
 // All switches but one are pointers, for which Tempo can tell `false` from a missing value.
 bool counts_as_missing(const Setting& setting, std::string_view limit) {
   if (!setting.is_known()) return false;
@@ -101,6 +93,14 @@ Setting EffectiveConfig::value_for_limit(const std::string& field) const {
   if (setting.origin == Setting::Origin::flag)
     setting.missing = "a flag sets it, and only for its own component";
   return setting;
+}
+
+bool EffectiveConfig::is_user_configurable(std::string_view limit) {
+  constexpr std::array not_of_users = {"generator.max_", ".forwarder.", "ring_size", "_headers",
+                                       "local_blocks"};
+  const auto has = [limit](const char* part) { return limit.find(part) != limit.npos; };
+  return limit == "forwarders" || has("cost_attribution.dimensions") ||
+         (has("metrics_generator") && std::ranges::none_of(not_of_users, has));
 }
 
 bool EffectiveConfig::ignores_blocks(std::string_view field) {

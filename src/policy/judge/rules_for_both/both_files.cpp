@@ -8,7 +8,7 @@
 #include <utility>
 
 #include <limits>
-#include "policy/judge/rules_for_both/default_limits.hpp"
+#include "policy/judge/rules_for_both/built_in_defaults.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
@@ -259,7 +259,7 @@ void request_copy(const BothFiles& files, const WrittenDefault& lost, const temp
 std::vector<WrittenDefault> built_in_defaults_for(const tempo::Tenant& tenant,
                                                   const BothFiles& files) {
   if (files.defaults == nullptr || !has_forgotten_its_rate(tenant)) return {};
-  std::vector<WrittenDefault> lost = files.defaults->built_in();
+  std::vector<WrittenDefault> lost = files.defaults->for_entry();
   std::erase_if(lost, [&](const WrittenDefault& one) { return sets(tenant, one.path); });
   return lost;
 }
@@ -287,11 +287,6 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
     if (is_one_of(path, lost)) copied.push_back({path, written.first, written.second});
   std::ranges::sort(copied, {}, &WrittenDefault::path);
   for (const WrittenDefault& one : copied) request_copy(files, one, tenant, found.back());
-}
-
-void check_unlisted_tenants(const BothFiles& files, Diagnostics& found) {
-  if (files.defaults == nullptr) return;
-  if (auto what = files.defaults->above_limits(files.tenants)) found.push_back(*std::move(what));
 }
 
 // Instructions to look up the tenant's forwarders.
@@ -329,7 +324,6 @@ Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
   if (is_read) check_processors(files, found);
   if (is_read) check_trace_sizes(files, found);
   check_multitenancy(files, found);
-  check_unlisted_tenants(files, found);
   const bool knows_forwarders = are_forwarders_known(files.config);
   for (const auto& tenant : files.tenants) {
     if (tenant.is_null) continue;  // an error of its own
@@ -351,7 +345,7 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
   config.as_tenant.fields = std::move(config.contents.fields);
   config.as_tenant.placeholders = std::move(config.contents.placeholders);
-  const DefaultLimits default_limits(config_map, config, text);
+  const BuiltInDefaults built_in(config_map, config, text);
   BothFiles files{.collector = config_map.findings.collector(),
                   .config = config,
                   .tenants = tenants,
@@ -359,7 +353,7 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
                   .containers = review.setup.containers,
                   .is_mounted = review.holder.is_mounted,
                   .max_named = config.as_tenant.fields.size(),
-                  .defaults = &default_limits};
+                  .defaults = &built_in};
   Effort unbounded(std::numeric_limits<std::uint64_t>::max());
   Effort& effort = settings.yaml.effort != nullptr ? *settings.yaml.effort : unbounded;
   // The review of a rollout has judged tempo.yaml itself, so decoding it says enough here.

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "policy/judge/config_map_under_rule.hpp"
-#include "policy/judge/rules_for_both/default_limits.hpp"
+#include "policy/judge/rules_for_both/built_in_defaults.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
@@ -21,9 +21,9 @@ struct BothFiles {
   const std::vector<tempo::Tenant>& tenants;
   std::string_view key;                             // of the overrides file
   std::span<const TempoContainer> containers = {};  // with their flags
-  bool is_mounted = false;                  // Tempo is known to read that file, whatever its key
-  std::size_t max_named = 3;                // fields in one message
-  const DefaultLimits* defaults = nullptr;  // null: only what tempo.yaml spells out is compared
+  bool is_mounted = false;                    // Tempo is known to read that file, whatever its key
+  std::size_t max_named = 3;                  // fields in one message
+  const BuiltInDefaults* defaults = nullptr;  // null: only what tempo.yaml spells out is compared
 };
 
 // Warnings, with positions in the overrides file; at most one for each tenant and kind. What

@@ -12,7 +12,7 @@
 #include "policy/judge/files/legacy_setting.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/rules_for_both/both_files.hpp"
-#include "policy/judge/rules_for_both/default_limits.hpp"
+#include "policy/judge/rules_for_both/built_in_defaults.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -186,13 +186,13 @@ bool neighbour_names_key(const ConfigMapUnderRule& config_map, const std::string
 
 Diagnostics check_in_one_object(const ConfigMapUnderRule& config_map, const ReadConfig& config,
                                 const std::string& key, const std::vector<tempo::Tenant>& tenants) {
-  const DefaultLimits default_limits(config_map, config);
+  const BuiltInDefaults built_in(config_map, config);
   return check_both_files({.collector = config_map.findings.collector(),
                            .config = config,
                            .tenants = tenants,
                            .key = key,
                            .containers = config_map.review.setup.containers,
-                           .defaults = &default_limits},
+                           .defaults = &built_in},
                           config_map.readings.after.effort());
 }
 

@@ -1,128 +1,256 @@
 #include "policy/judge/rules_for_both/default_limits.hpp"
 
 #include <algorithm>
-#include <array>
+#include <cstddef>
+#include <map>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/config_rules/effective_limits.hpp"
+#include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/rules_of_tempo.hpp"
+#include "policy/judge/review.hpp"
+#include "policy/judge/rules_for_both/tempo_states.hpp"
 #include "policy/model/limit_value.hpp"
+#include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
-#include "policy/tenants/bound_words.hpp"
-#include "policy/tenants/field_limits.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
-#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/setting.hpp"
-#include "tempo_admission/tempo/tenant.hpp"
-#include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
-// With their flat names. Source: RegisterFlagsAndApplyDefaults in modules/overrides/config.go of
-// Tempo.
-constexpr auto ingestion_defaults = std::to_array<std::pair<std::string_view, std::string_view>>({
-    {"ingestion.rate_limit_bytes", "ingestion_rate_limit_bytes"},
-    {"ingestion.burst_size_bytes", "ingestion_burst_size_bytes"},
-    {"ingestion.max_traces_per_user", "max_traces_per_user"},
-    {"global.max_bytes_per_trace", "max_bytes_per_trace"},
-});
+constexpr std::string_view overrides_api_switch = "overrides.user_configurable_overrides.enabled";
 
-std::string below_defaults(std::string_view path) {
-  return "overrides.defaults." + std::string(path);
+// Of several limits on one field only the first is reported, so that its hint meets them all.
+std::vector<Limit> strictest_first(std::vector<Limit> limits) {
+  std::ranges::stable_sort(limits, {}, [](const Limit& limit) {
+    return limit.max ? number_in(*limit.max) : std::nullopt;
+  });
+  return limits;
 }
 
-// "15MB" or "unlimited"; nullopt if the value meets the maximum, or is not known.
-std::optional<std::string> excess_over(const tempo::FieldValue& max, std::string_view path,
-                                       const tempo::Setting& value) {
-  if (!value.is_known()) return std::nullopt;
-  if (value.number <= 0 && zero_means(path) == ZeroMeans::unlimited) return "unlimited";
-  const auto number = static_cast<long double>(value.number);
-  if (number <= number_in(max).value_or(number)) return std::nullopt;
-  return in_unit_of(max, number, std::to_string(value.number));
+bool is_on_in_namespace(const TextRule& rule, const Review& review) {
+  const auto name = review.known_namespace();
+  return rule.mode != Mode::off &&
+         (!name || rule.filter.namespaces.empty() || matches_any(rule.filter.namespaces, *name));
+}
+
+class DefaultsJudge {
+ public:
+  DefaultsJudge(TempoStates& states, const ReadConfig& config)
+      : states_(states), written_(config, variables_, review_.setup) {
+    if (const ReadConfig* stored = states.config(Side::stored))
+      stored_.emplace(*stored, variables_, review_.setup);
+  }
+
+  // A rule that the object leaves still counts, or one write could drop a label and raise a
+  // default.
+  void check_tenant_rules() {
+    const std::string path = written_.settings().value(tempo::overrides_path_field).text;
+    std::set<std::size_t> places;
+    for (const auto* object : {&review_.request.object, &review_.request.old_object})
+      if (object->present())
+        for (const std::size_t place : tenant_rules_of_tempo(review_, *object, path))
+          places.insert(place);
+    for (const std::size_t place : places) check_defaults(place);
+  }
+
+  void check_flags_under(const ConfigMapUnderRule& judged) {
+    if (review_.setup.containers.empty()) return;
+    const std::size_t place = judged.decision.rules.front().rule - review_.model.services.size();
+    for (const Limit& limit : judged.limits_here(judged.rule.limits)) {
+      const Mode mode = under_ceiling(limit.mode, judged.rule.mode);
+      if (auto breach = written_.check_flags(limit, effort_for(mode)))
+        add(place, {.mode = mode,
+                    .what = std::move(breach->diagnostic),
+                    .broken_limit = std::move(breach->limit)});
+    }
+  }
+
+  // The API reaches every tenant, so the limits of all rules in the namespace count.
+  void check_overrides_api() {
+    const tempo::Setting api = written_.settings().value(overrides_api_switch);
+    if (!api.is_on()) return;
+    const bool was_on = stored_ && stored_->settings().value(overrides_api_switch).is_on();
+    for (std::size_t place = 0; place < review_.model.texts.size(); ++place) {
+      const TextRule& rule = review_.model.texts[place];
+      if (rule.format != TextFormat::overrides || !is_on_in_namespace(rule, review_)) continue;
+      for (const Limit& limit : subject_.limits_here(rule.limits))
+        if (tempo::EffectiveConfig::is_user_configurable(limit.path))
+          return add(place, {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
+                             .what = replaceable_limit(limit, api),
+                             .evidence = evidence_if(was_on, Evidence::old)});
+    }
+  }
+
+  [[nodiscard]] std::vector<Decision> take_parts() {
+    std::vector<Decision> parts;
+    for (auto& [place, part] : parts_) parts.push_back(std::move(part));
+    return parts;
+  }
+
+ private:
+  static Diagnostic replaceable_limit(const Limit& limit, const tempo::Setting& api) {
+    return diagnostic(
+        code::manifest_user_configurable_limit, api.position,
+        "the policy limits " + limit.path +
+            ", but whoever reaches the query frontend can replace it through /api/overrides",
+        "copy what that API has stored into the tenants' limits, and turn off "
+        "overrides.user_configurable_overrides",
+        limit.path);
+  }
+
+  void check_defaults(std::size_t place) {
+    const TextRule& rule = review_.model.texts[place];
+    std::set<std::pair<Mode, std::string>> reported;
+    for (const Limit& limit : strictest_first(subject_.limits_here(rule.limits))) {
+      const Mode mode = under_ceiling(limit.mode, rule.mode);
+      if (!binds_defaults(limit) || reported.contains({mode, limit.path})) continue;
+      Effort& effort = effort_for(mode);
+      auto breach = breach_on(Side::written, limit, effort);
+      if (effort.is_spent())
+        return add(place, {.mode = mode,
+                           .what = yaml::too_costly(effort, {}),
+                           .evidence = evidence_if(!is_error_, Evidence::advice)});
+      if (!breach) continue;
+      reported.emplace(mode, limit.path);
+      const auto stored = breach_on(Side::stored, limit, spare_effort_);
+      const bool is_old =
+          stored && stored->diagnostic.offending_value == breach->diagnostic.offending_value;
+      add(place,
+          {.mode = mode,
+           .what = std::move(breach->diagnostic),
+           .evidence = evidence_if(is_old, rule.ratchet ? Evidence::old : Evidence::kept_by_edit),
+           .broken_limit = std::move(breach->limit)});
+    }
+  }
+
+  // An error holds whatever the entries and the image are, so that a change of those is safe.
+  std::optional<LimitBreach> breach_on(Side side, const Limit& limit, Effort& effort) {
+    if (side == Side::stored && !stored_) return std::nullopt;
+    const EffectiveLimits& limits = side == Side::written ? written_ : *stored_;
+    auto breach = limits.check_default(limit, effort);
+    if (!breach || is_error_) return breach;
+    const bool is_harmless = limits.is_replaced_by(states_.entries(side), limit.path) ||
+                             is_met_by_other_version(limit, breach->limit.field);
+    return is_harmless ? std::nullopt : breach;
+  }
+
+  // Where the version is not known, the newest one has supplied the default.
+  [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
+    if (!limit.max || written_.settings().value(field).origin != tempo::Setting::Origin::builtin)
+      return false;
+    return std::ranges::any_of(subject_.new_version.others, [&](tempo::Version version) {
+      const auto built_in = tempo::config_default(field, version);
+      return subject_.verdict.loaded_by.contains(version) && built_in &&
+             number_in(built_in->value) > 0 && compare(built_in->value, *limit.max) <= 0;
+    });
+  }
+
+  // What cannot refuse must not use up the effort that the verdict needs.
+  Effort& effort_for(Mode mode) {
+    return is_error_ && mode == Mode::enforce ? subject_.readings.after.effort() : spare_effort_;
+  }
+
+  void add(std::size_t place, Finding finding) {
+    const TextRule& rule = review_.model.texts[place];
+    finding.rule = rule.name;
+    finding.key = states_.key();
+    finding.evidence.add(evidence_if(subject_.is_unlabelled, Evidence::unlabelled));
+    if (!states_.holds_config()) {
+      if (finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit))
+        return;
+      hide_config(finding);
+    }
+    Decision& part = parts_[place];
+    part.rules = {{.rule = review_.model.services.size() + place, .mode = rule.mode}};
+    collector_.add(std::move(finding), part);
+  }
+
+  // The finding stands at the tenants then, and has only the policy's words.
+  void hide_config(Finding& finding) const {
+    Diagnostic& diagnostic = finding.what;
+    if (const auto& limit = finding.broken_limit)
+      diagnostic.message = "tenants without an entry get too much: " + limit->demand;
+    diagnostic.position = {};
+    diagnostic.path.clear();
+    finding.evidence.add(evidence_if(has_config_elsewhere(review_), Evidence::advice));
+  }
+
+  TempoStates& states_;
+  const ConfigMapUnderRule& subject_ = states_.subject();
+  const Review& review_ = subject_.review;
+  const FindingCollector collector_ = review_.collector();
+  // No write of the tenants is refused for the defaults of its neighbour.
+  const bool is_error_ =
+      collector_.is_error(code::configmap_defaults_above_limit) && !has_config_elsewhere(review_);
+  const Variables variables_ = subject_.readings.after.variables();
+  Effort spare_effort_ = subject_.spare_effort();
+  EffectiveLimits written_;
+  std::optional<EffectiveLimits> stored_;
+  std::map<std::size_t, Decision> parts_;  // by the place of the rule
+};
+
+// The defaults are the concern of tempo.yaml's own review. That of the tenants speaks only if it
+// may uncover them by removing an entry, or if no rule gives tempo.yaml a review.
+bool must_speak_for_config(const ConfigMapUnderRule& of_tenants) {
+  const Review& review = of_tenants.review;
+  if (has_config_elsewhere(review))
+    return std::ranges::count(of_tenants.decision.changes, TenantChange::What::removed,
+                              &TenantChange::what) > 0;
+  const auto reviews_config = [&](const TextRule& rule) {
+    return rule.format == TextFormat::config && is_on_in_namespace(rule, review);
+  };
+  return review.holder.is == Holder::Is::object &&
+         std::ranges::none_of(review.model.texts, reviews_config);
+}
+
+const ConfigMapUnderRule* first_with_file(TextFormat format,
+                                          std::span<ConfigMapUnderRule* const> judged) {
+  for (const ConfigMapUnderRule* config_map : judged)
+    if (config_map->rule.format == format && config_map->judges_new()) return config_map;
+  return nullptr;
 }
 
 }  // namespace
 
-DefaultLimits::DefaultLimits(const ConfigMapUnderRule& config_map, const ReadConfig& config,
-                             const tempo::Text* text)
-    : config_map_(config_map),
-      text_(text),
-      config_(effective_config({.version = config.contents.version,
-                                .has_known_defaults = !config_map.new_version.is_newer &&
-                                                      !config_map.new_version.is_older,
-                                .layers = {config.layer()}},
-                               config_map.review.setup)) {}
-
-// Tempo's own default is known only if all versions that may run have the same.
-tempo::Setting DefaultLimits::value_of(std::string_view path) const {
-  if (text_ != nullptr && text_->is_secret) return {.missing = "it is in a Secret"};
-  tempo::Setting value = config_.limit(nullptr, path);
-  if (value.origin != tempo::Setting::Origin::builtin) return value;
-  const auto differs = [&](tempo::Version version) {
-    const auto other = tempo::config_default(below_defaults(path), version);
-    return other && value.value != other->value.value;
-  };
-  const auto& chosen = config_map_.new_version;
-  if (differs(chosen.version) || std::ranges::any_of(chosen.others, differs))
-    value.missing = "the version is not known";
-  return value;
-}
-
-std::vector<WrittenDefault> DefaultLimits::built_in() const {
-  std::vector<WrittenDefault> all;
-  if (!config_map_.review.terms.keeps_defaults) return all;
-  for (const auto& [path, flat_name] : ingestion_defaults) {
-    const tempo::Setting value = value_of(path);
-    if (value.origin == tempo::Setting::Origin::file) continue;
-    if (!value.is_known()) return {};
-    if (value.number > 0) all.push_back({path, flat_name, std::to_string(value.number)});
-  }
-  return all;
-}
-
-bool DefaultLimits::reach_a_tenant(const std::vector<tempo::Tenant>& tenants) const {
-  const auto has_entry = [&](std::string_view name) {
-    return std::ranges::count(tenants, name, &tempo::Tenant::name) > 0;
-  };
-  const bool are_all_listed =
-      has_entry("*") || (!config_.multitenancy().may_be_on() && has_entry("single-tenant"));
-  return !are_all_listed && value_of("ingestion.burst_size_bytes").may_be_on() &&
-         value_of("ingestion.rate_limit_bytes").may_be_on();
-}
-
-std::optional<Diagnostic> DefaultLimits::above_limits(
-    const std::vector<tempo::Tenant>& tenants) const {
-  const bool is_in_webhook = config_map_.review.terms.asker != Asker::command;
-  if (is_in_webhook || config_map_.rule.limits.empty() || !reach_a_tenant(tenants))
-    return std::nullopt;
-  std::vector<std::string> excesses;
-  std::vector<std::string> fields;
-  for (const Limit& limit : config_map_.tenant_limits_in(config_map_.rule.mode)) {
-    if (!limit.max || !limit.tenants.empty() || is_one_of(below_defaults(limit.path), fields))
-      continue;
-    const auto excess = excess_over(*limit.max, limit.path, value_of(limit.path));
-    if (!excess) continue;
-    excesses.push_back(limit.path + " is " + *excess + " (at most " + limit.max->text + ")");
-    fields.push_back(below_defaults(limit.path));
-  }
-  if (fields.empty()) return std::nullopt;
-  Diagnostic what =
-      diagnostic(code::configmap_defaults_above_limit, {},
-                 "tenants without an entry get more than the policy allows: " + joined(excesses),
-                 "set '" + joined(fields, "' and '") + "' within the limit");
-  what.offending_value = joined(excesses);
-  what.hint_paths = std::move(fields);
-  return what;
+std::vector<Decision> check_default_limits(std::span<ConfigMapUnderRule* const> judged) {
+  const ConfigMapUnderRule* of_config = first_with_file(TextFormat::config, judged);
+  const ConfigMapUnderRule* of_tenants = first_with_file(TextFormat::overrides, judged);
+  if (of_config == nullptr && (of_tenants == nullptr || !must_speak_for_config(*of_tenants)))
+    return {};
+  TempoStates states(of_config, of_tenants);
+  const auto has_no_limits = [](const TextRule& rule) { return rule.limits.empty(); };
+  if (std::ranges::all_of(states.subject().model.texts, has_no_limits)) return {};
+  const ReadConfig* config = states.config(Side::written);
+  if (config == nullptr) return {};
+  DefaultsJudge judge(states, *config);
+  judge.check_tenant_rules();
+  judge.check_overrides_api();
+  for (const ConfigMapUnderRule* config_map : judged)
+    if (config_map->rule.format == TextFormat::config) judge.check_flags_under(*config_map);
+  return judge.take_parts();
 }
 
 }  // namespace tempo_admission::policy

@@ -1,0 +1,162 @@
+#include "policy/judge/config_rules/effective_limits.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "policy/judge/config_rules/limited_fields.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/bound_words.hpp"
+#include "policy/tenants/field_limits.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr std::string_view defaults_section = "overrides.defaults.";
+
+std::string in_defaults(std::string_view field) {
+  return std::string(defaults_section).append(field);
+}
+
+Limit moved_to_defaults(Limit limit) {
+  for (const Demand& demand : limit_demands)
+    if (!is_one_of(demand.key, {"max", "allowed"})) demand.remove_from(limit);
+  limit.path = in_defaults(limit.path);
+  limit.except.clear();
+  return limit;
+}
+
+// The value of a flag, or of a variable that the pod spells out.
+tempo::Tenant part_with(const tempo::Setting& setting, const Limit& limit) {
+  tempo::FieldValue value{
+      .value = setting.value.value_or(setting.text),
+      .has_placeholder = !setting.is_known(),
+      .text = setting.text.empty() ? std::to_string(setting.number) : setting.text,
+      .position = setting.position};
+  tempo::Tenant part;
+  (setting.is_known() ? part.fields : part.placeholders).push_back({limit.path, std::move(value)});
+  return part;
+}
+
+std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& part,
+                                       const tempo::Setting& setting, Effort& effort) {
+  std::optional<Diagnostic> breach;
+  if (!effort.spend(steps_for_config_limit(limit, part), "checking the limits")) return breach;
+  check_limits({limit}, part, effort, [&](Diagnostic fault) {
+    breach = diagnostic(code::configmap_defaults_above_limit, fault.position,
+                        std::move(fault.message), "", limit.path);
+    breach->from_policy = true;
+    breach->offending_value = setting.text + ' ' + std::to_string(setting.number);
+    return false;
+  });
+  return breach;
+}
+
+// The words are short, so that a warning has room for its hint.
+BrokenLimit demand_of(const Limit& limit) {
+  std::string_view subject = limit.path;
+  if (subject.starts_with(defaults_section)) subject.remove_prefix(defaults_section.size());
+  return broken_limit(limit, subject, limit.path);
+}
+
+std::string with_reason(const std::string& hint, const Limit& limit) {
+  return limit.reason.empty() ? hint : hint + "; " + limit.reason;
+}
+
+bool is_zero_or_empty(const tempo::Setting& setting) {
+  return setting.is_known() && setting.number == 0 && is_one_of(setting.text, {"", "0"});
+}
+
+}  // namespace
+
+EffectiveLimits::EffectiveLimits(const ReadConfig& config, Variables variables, const Setup& setup)
+    : config_(config), variables_(variables), settings_(config.effective(setup.containers)) {}
+
+// An unwritten zero is judged only where it lifts a cap, as it is in an entry.
+bool EffectiveLimits::has_no_effect(std::string_view field) const {
+  const auto is_unset = [&](std::string_view limit) {
+    return is_zero_or_empty(settings_.value(in_defaults(limit)));
+  };
+  const bool refuses_all_spans =
+      is_unset("ingestion.rate_limit_bytes") || is_unset("ingestion.burst_size_bytes");
+  if (refuses_all_spans && !settings_.inherits_default(field)) return true;
+  if (settings_.value(in_defaults(field)).origin != tempo::Setting::Origin::builtin) return false;
+  if (field.starts_with("metrics_generator.") && is_unset("metrics_generator.processors"))
+    return true;
+  return is_unset(field) && zero_means(field) != ZeroMeans::unlimited;
+}
+
+std::optional<LimitBreach> EffectiveLimits::check_default(const Limit& limit,
+                                                          Effort& effort) const {
+  constexpr std::uint64_t for_lookups = 400'000;  // instructions, rounded up
+  if (!limit.versions.contains(settings_.version()) ||
+      !effort.spend(steps_of(for_lookups), "checking the limits") || has_no_effect(limit.path))
+    return std::nullopt;
+  const Limit on_defaults = moved_to_defaults(limit);
+  return settings_.flags_for(on_defaults.path).empty() ? check_file(on_defaults, limit.path, effort)
+                                                       : check_flags(on_defaults, effort);
+}
+
+std::optional<LimitBreach> EffectiveLimits::check_file(const Limit& limit, std::string_view field,
+                                                       Effort& effort) const {
+  const tempo::Setting setting = settings_.value(limit.path);
+  tempo::Tenant part =
+      setting.is_from_literal ? part_with(setting, limit) : part_under(limit, config_, variables_);
+  // Other lists of tempo.yaml may hold credentials, but these are shown in an entry too.
+  for (tempo::Field& written : part.fields)
+    if (std::holds_alternative<std::vector<std::string>>(written.value.value))
+      written.value.secret = false;
+  auto breach = first_breach(limit, part, setting, effort);
+  if (!breach) return std::nullopt;
+  const std::string path = tempo::path_of_default(field, config_.contents);
+  const std::string value =
+      limit.allowed.empty() ? as_in_entry(limit.max.value()) : "what is allowed";
+  breach->hint = with_reason("set " + in_quotes(path) + " to " + value, limit);
+  breach->hint_paths = {path};
+  if (setting.origin == tempo::Setting::Origin::builtin) breach->cause = Cause::missing;
+  return LimitBreach{.diagnostic = *std::move(breach), .limit = demand_of(limit)};
+}
+
+// The value is not shown, because it may be a misplaced credential.
+std::optional<LimitBreach> EffectiveLimits::check_flags(const Limit& limit, Effort& effort) const {
+  for (const tempo::Setting& flag : settings_.flags_for(limit.path)) {
+    auto breach = first_breach(limit, part_with(flag, limit), flag, effort);
+    if (!breach) continue;
+    const BrokenLimit broken = demand_of(limit);
+    breach->path = '-' + std::string(flag.flag);
+    breach->message = "the flag " + breach->path + (flag.is_known() ? " breaks" : " may break") +
+                      " a limit: " + broken.demand;
+    breach->hint = with_reason("change the flag", limit);
+    return LimitBreach{.diagnostic = *std::move(breach), .limit = broken};
+  }
+  return std::nullopt;
+}
+
+bool EffectiveLimits::is_replaced_by(const std::vector<tempo::Tenant>& entries,
+                                     std::string_view field) const {
+  const auto has_entry = [&](std::string_view name) {
+    return std::ranges::count(entries, name, &tempo::Tenant::name) > 0;
+  };
+  const bool reads_entries = !settings_.value(tempo::overrides_path_field).text.empty();
+  return reads_entries && !settings_.inherits_default(field) &&
+         (has_entry("*") || (!settings_.multitenancy().may_be_on() && has_entry("single-tenant")));
+}
+
+}  // namespace tempo_admission::policy

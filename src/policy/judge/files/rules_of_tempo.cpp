@@ -1,0 +1,71 @@
+#include "policy/judge/files/rules_of_tempo.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+#include <vector>
+
+#include "policy/judge/files/held_files.hpp"
+#include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/review.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// A file that a container or a chart shows to be Tempo's needs no label to say so.
+bool selects_holder(const TextRule& rule, const Review& review, const kube::Object& object) {
+  if (review.holder.keys.empty()) return selects(rule.filter, object, review.request);
+  ObjectFilter filter = rule.filter;
+  filter.drop_name_requirement();
+  if (!review.holder.has_namespace) filter.namespaces.clear();
+  return selects(filter, object, review.request);
+}
+
+// A neighbour that is not stored yet will have the labels of its release, and its own name.
+bool selects_neighbour(const TextRule& rule, const Review& review, const kube::Object& object) {
+  if (review.neighbour == nullptr) return false;
+  const kube::Object& stored = review.neighbour->stored.object();
+  if (!rule.filter.names.empty() && !matches_any(rule.filter.names, review.neighbour->name))
+    return false;
+  ObjectFilter filter = rule.filter;
+  filter.names.clear();
+  return selects(filter, stored.present() ? stored : object, review.request);
+}
+
+// A rule with a key of its own may be for files that no Tempo reads.
+bool is_for_file_at(std::string_view path, const TextRule& rule) {
+  return is_one_of("overrides.yaml", rule.keys) ||
+         is_one_of(path.substr(path.rfind('/') + 1), rule.keys);
+}
+
+}  // namespace
+
+std::vector<std::size_t> tenant_rules_of_tempo(const Review& review, const kube::Object& object,
+                                               std::string_view overrides_path) {
+  std::vector<std::size_t> places;
+  if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request)) return places;
+  std::vector<std::size_t> of_overrides;
+  if (const auto& holder = review.setup.overrides_object)
+    of_overrides = rules_selecting(review.model, TextFormat::overrides, *holder,
+                                   review.known_namespace().value_or(""));
+  for (std::size_t place = 0; place < review.model.texts.size(); ++place) {
+    const TextRule& rule = review.model.texts[place];
+    if (rule.format != TextFormat::overrides || rule.mode == Mode::off || rule.limits.empty() ||
+        !review.is_covered_by(rule.filter))
+      continue;
+    const bool selects_an_object =
+        selects_holder(rule, review, object) || selects_neighbour(rule, review, object);
+    if (std::ranges::count(of_overrides, place) > 0 ||
+        (selects_an_object && is_for_file_at(overrides_path, rule)))
+      places.push_back(place);
+  }
+  return places;
+}
+
+}  // namespace tempo_admission::policy
