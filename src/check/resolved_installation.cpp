@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "tempo_admission/base/chart_paths.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/charts.hpp"
@@ -91,13 +93,13 @@ void add_no_tenants(ResolvedInstallation& one) {
 }
 
 // As path_of_tenants(), for the newest tempo.yaml.
-std::optional<std::string> newest_path_of_tenants(const ResolvedInstallation& one,
-                                                  bool expands_env) {
+std::optional<std::string> newest_path_of_tenants(const ResolvedInstallation& one, bool expands_env,
+                                                  std::span<const TempoContainer> containers) {
   const auto& texts = one.setup.texts;
   const auto config = std::find_if(texts.rbegin(), texts.rend(), [](const policy::Text& text) {
     return text.format == TextFormat::config && text.is_whole;
   });
-  return path_of_tenants(config->bytes, expands_env);
+  return path_of_tenants(config->bytes, expands_env, containers);
 }
 
 bool has_tenants_at(const std::string& path, const ResolvedInstallation& one) {
@@ -106,9 +108,24 @@ bool has_tenants_at(const std::string& path, const ResolvedInstallation& one) {
   return !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1));
 }
 
+// Their overrides file decides how long traces stay.
+std::vector<TempoContainer> compacting_containers(const policy::Setup& setup) {
+  std::vector<TempoContainer> containers = setup.containers;
+  std::erase_if(containers, [](const TempoContainer& container) {
+    return !is_one_of(container.value_of("target"),
+                      {"", "all", "scalable-single-binary", "compactor", "backend-worker"});
+  });
+  return containers;
+}
+
 // A ConfigMap or a chart may hold tenants that its tempo.yaml does not name.
 void keep_named_tenants(ResolvedInstallation& one, bool expands_env) {
-  const auto path = newest_path_of_tenants(one, expands_env);
+  const auto path = newest_path_of_tenants(one, expands_env, compacting_containers(one.setup));
+  if (path != newest_path_of_tenants(one, expands_env, one.setup.containers))
+    one.setup.gaps.push_back(
+        {.place = one.installation.place,
+         .reason = "a flag gives one component another overrides file, which is not known",
+         .kind = GapKind::file});
   if (!path) return remove_tenants(one);
   const bool is_of_chart = one.installation.release && is_one_of(*path, overrides_paths_of_charts);
   if (!is_of_chart && !has_tenants_at(*path, one)) remove_tenants(one);
@@ -191,12 +208,14 @@ std::vector<ResolvedInstallation> with_their_tenants(
 
 }  // namespace
 
-std::optional<std::string> path_of_tenants(std::string_view config, bool expands_env) {
+std::optional<std::string> path_of_tenants(std::string_view config, bool expands_env,
+                                           std::span<const TempoContainer> containers) {
   tempo::ConfigSettings settings;
   settings.expand_env = expands_env;
   const tempo::ConfigContents contents = tempo::config_contents(config, settings);
   const tempo::Setting path =
-      tempo::EffectiveConfig({.layers = {layer_of(contents)}}).value(tempo::overrides_path_field);
+      tempo::EffectiveConfig({.layers = {layer_of(contents)}, .containers = containers})
+          .value(tempo::overrides_path_field);
   return path.is_known() ? std::optional(path.text) : std::nullopt;
 }
 

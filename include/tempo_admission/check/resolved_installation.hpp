@@ -5,11 +5,13 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -73,8 +75,9 @@ struct ResolvedInstallations {
     const ResolvedInstallation& one, const ResolvedInstallations& all);
 
 // The path from which a tempo.yaml reads its tenants: empty for none, and nullopt if the
-// environment decides.
-[[nodiscard]] std::optional<std::string> path_of_tenants(std::string_view config, bool expands_env);
+// environment decides. The flag of one of the containers wins over the file.
+[[nodiscard]] std::optional<std::string> path_of_tenants(
+    std::string_view config, bool expands_env, std::span<const TempoContainer> containers);
 
 // Joins the parts of each installation. The survey has said which files belong together.
 [[nodiscard]] ResolvedInstallations join_parts(const policy::Policy& policy,

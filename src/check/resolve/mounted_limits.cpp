@@ -81,7 +81,8 @@ void add_to_reader(const RenderedLimits& limits, const std::string& path, MadeRe
 void read_mounted(const discovery::MountedLimits& mounted, RenderedLimits& limits,
                   MadeRelease& reader) {
   TenantFile& config = reader.made->configs.back().back();
-  const auto path = path_of_tenants(config.text, config.tempo.some_expand_env);
+  const auto path =
+      path_of_tenants(config.text, config.tempo.some_expand_env, config.tempo.containers);
   if (path == mounted.path) {
     replace_own_tenants(mounted, *reader.made);
     add_to_reader(limits, mounted.path, reader);
