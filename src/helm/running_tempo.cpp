@@ -1,6 +1,7 @@
 // The image and the flags that Tempo's charts give their pods. Knows nothing of Tempo's versions.
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -35,10 +36,11 @@ std::string as_printed(const Value& value, const Texts& texts) {
 // which includes false and 0.
 void add_arguments(const Value& written, const Texts& texts, std::vector<std::string>& arguments) {
   for (const Value& item : written.items) arguments.push_back(text_at(item, ""));
-  for (const Member& member : written.members) {
-    const std::string value = is_true(&member.value) ? as_printed(member.value, texts) : "";
-    arguments.push_back('-' + member.key + (value.empty() ? "" : '=' + value));
-  }
+  std::map<std::string, std::string> by_key;  // Helm sorts them.
+  for (const Member& member : written.members)
+    by_key[member.key] = is_true(&member.value) ? as_printed(member.value, texts) : "";
+  for (const auto& [key, value] : by_key)
+    arguments.push_back('-' + key + (value.empty() ? "" : '=' + value));
 }
 
 std::optional<std::int64_t> number_of(const Value* value) {

@@ -478,6 +478,8 @@ FINDING(manifest_unfinished_fix, "manifest/unfinished-fix", warning,
         "`check`: a setting that `--fix` commented out and left to you")
 FINDING(manifest_unknown_flag, "manifest/unknown-flag", fatal_start,
         "a flag that the container's Tempo lacks, or whose value it cannot read")
+FINDING(manifest_swallowed_flag, "manifest/swallowed-flag", warning,
+        "a flag that Tempo ignores, because the flag before it lacks `=true`")
 FINDING(manifest_read_only_path, "manifest/read-only-path", fatal_start,
         "`check`: a path that Tempo writes, and that no writable volume covers",
         .otherwise = "warning if Tempo may start without writing there")

@@ -506,7 +506,8 @@ Diagnostic PlainCredential::in_config_map() const {
   return diagnostic(
       code::configmap_plaintext_credential, position,
       "plaintext credential in '" + path + "', readable by anyone who can read ConfigMaps",
-      "write ${NAME} and run Tempo with -config.expand-env, name a file, or use workload identity",
+      "write ${NAME} and run Tempo with -config.expand-env=true, name a file, or use workload "
+      "identity",
       path);
 }
 

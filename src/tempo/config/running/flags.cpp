@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,6 +48,7 @@ struct TempoFlag {
 
 struct PassedFlag : TempoFlag {
   std::string_view value;  // empty if the command line ends before it
+  enum class From : std::uint8_t { own_argument, next_argument, nowhere } from = From::own_argument;
 };
 
 const std::vector<TempoFlag>& tempo_flags() {
@@ -78,8 +80,10 @@ std::vector<PassedFlag> flags_passed(const std::vector<std::string>& words) {
       flag.value = std::string_view(words[i]).substr(equals + 1);
     else if (flag.type == FlagType::boolean)
       flag.value = "true";
-    else if (++i < words.size())
-      flag.value = words[i];
+    else
+      flag.from =
+          i + 1 < words.size() ? PassedFlag::From::next_argument : PassedFlag::From::nowhere;
+    if (flag.from == PassedFlag::From::next_argument) flag.value = words[++i];
   }
   return flags;
 }
@@ -145,8 +149,23 @@ std::string wanted_by(FlagType type) {
   return "a value";
 }
 
+// These two look like switches, but Tempo registers them with dskit's IgnoredFlag, which takes a
+// value. Source: loadConfig in cmd/tempo/main.go.
+bool only_looks_boolean(const PassedFlag& flag) {
+  return is_one_of(flag.name, {"config.expand-env", "config.verify"});
+}
+
+// Tempo reads the three flags below in an earlier pass, so they work even as another flag's value.
+bool swallows_a_flag(const PassedFlag& flag, Version version) {
+  const std::string_view next = go_flag_name(flag.value);
+  return only_looks_boolean(flag) && flag.from == PassedFlag::From::next_argument &&
+         flag_named(next).versions.contains(version) &&
+         !is_one_of(next, {"config.file", "config.expand-env", "config.verify"});
+}
+
 // Only a number is shown: any other value may be a misplaced credential.
 std::string advice_on_value(const PassedFlag& flag) {
+  if (only_looks_boolean(flag)) return "write -" + std::string(flag.name) + "=true";
   const bool takes_whole =
       flag.type == FlagType::integer || flag.type == FlagType::unsigned_integer;
   const bool is_number = yaml::parse_go_float(flag.value).has_value();
@@ -160,7 +179,8 @@ std::string advice_on_value(const PassedFlag& flag) {
 
 bool has_invalid_value(const PassedFlag& flag, Version version) {
   const bool has_variable = flag.value.find_first_of("${") != std::string_view::npos;
-  return flag.versions.contains(version) && !has_variable && !can_read(flag.type, flag.value);
+  return flag.versions.contains(version) && !has_variable &&
+         (flag.from == PassedFlag::From::nowhere || !can_read(flag.type, flag.value));
 }
 
 struct FlagError {
@@ -217,6 +237,20 @@ std::vector<std::string_view> unknown_flags(const std::vector<std::string>& word
 void check_flags(const StartReport& report) {
   for (const auto& [flag, message] : flag_errors(report.reading().settings()))
     report_at(code::manifest_unknown_flag, flag, message, report);
+  std::set<std::string_view> swallowed;
+  for (const TempoContainer& container : report.reading().settings().containers)
+    for (const PassedFlag& flag : flags_passed(container.arguments)) {
+      const std::string_view next = go_flag_name(flag.value);
+      if (container.has_own_image || !swallows_a_flag(flag, report.reading().version()) ||
+          !swallowed.insert(next).second)
+        continue;
+      const std::string shown = '-' + std::string(next);
+      report_at(code::manifest_swallowed_flag, shown,
+                {"Tempo ignores " + in_quotes(shown) + " in " + container.name +
+                     ": it is taken for the value of -" + std::string(flag.name),
+                 advice_on_value(flag)},
+                report);
+    }
 }
 
 FileResult judge_flags(const ConfigSettings& settings) {
