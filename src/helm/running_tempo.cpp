@@ -60,12 +60,24 @@ std::optional<std::int64_t> default_http_port(const Installation& installation,
                                                    : "server.httpListenPort"));
 }
 
+// The name of the chart's Service for spans; empty if it is headless.
+std::string cluster_ip_name_for_spans(const Installation& installation,
+                                      const ChartRelease& release) {
+  const bool is_single = release.name == "tempo";
+  const char* cluster_ip = is_single ? "service.clusterIP" : "distributor.service.clusterIP";
+  if (text_at(*installation.values, cluster_ip) == "None") return {};
+  return full_name_of(installation) + (is_single ? "" : "-distributor");
+}
+
 // The charts' Services target the default of the HTTP port, whatever the values make of it.
 std::vector<ExposedPort> ports_of(const Installation& installation, const ChartValues& values) {
   const bool is_single = values.release->name == "tempo";
   std::vector<ExposedPort> ports;
   const auto add = [&](std::int64_t number) {
-    ports.push_back({.number = number, .by = "a Service of the chart", .is_of_chart = true});
+    ports.push_back({.number = number,
+                     .by = "a Service of the chart",
+                     .is_of_chart = true,
+                     .cluster_ip_name = cluster_ip_name_for_spans(installation, *values.release)});
   };
   if (const auto http = default_http_port(installation, *values.release)) add(*http);
   if (is_single || values.hold({"traces.otlp.grpc.enabled"})) add(4317);
@@ -88,6 +100,9 @@ std::optional<std::int64_t> replicas_of(const ChartContainer& container, const V
   if (container.name == "ingester" && !values.hold({"ingester.autoscaling.enabled"}) &&
       !values.hold({"ingester.zoneAwareReplication.enabled"}))
     return number_of(find_path(written, "ingester.replicas"));
+  if (container.name == "distributor" &&
+      !is_true(find_path(written, "distributor.autoscaling.enabled")))
+    return number_of(find_path(written, "distributor.replicas"));
   if (!is_one_of(container.name, {"live-store", "block-builder"})) return std::nullopt;
   const auto own = container.arguments.back();
   const Value* number = find_path(written, std::string(own.substr(0, own.find('.'))) + ".replicas");

@@ -45,6 +45,7 @@ struct ExposedPort {
   std::int64_t number = 0;
   std::string by;            // the subject of a sentence: "Service 'tempo'", "a published port"
   bool is_of_chart = false;  // a Service of the chart itself targets it
+  std::string cluster_ip_name = {};  // that of the Service, if it is known to have a cluster IP
 
   friend bool operator==(const ExposedPort&, const ExposedPort&) = default;
 };

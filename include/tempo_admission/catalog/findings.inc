@@ -189,7 +189,7 @@ FINDING(config_native_aws_auth, "config/native-aws-auth", warning,
         "`native_aws_auth_enabled`, which Tempo ignores")
 FINDING(config_legacy_cache, "config/legacy-cache", warning, "the deprecated `storage.trace.cache`")
 FINDING(config_metrics_window, "config/metrics-window", warning,
-        "metrics queries ask live-stores for more than they keep")
+        "metrics queries ask live-stores or generators for more than they keep")
 FINDING(config_span_logging, "config/span-logging", warning, "received or discarded spans are logged")
 FINDING(config_mcp_server, "config/mcp-server", warning,
         "the MCP server is enabled: traces may reach a language model")

@@ -125,7 +125,10 @@ class ServicePorts {
       endpoint.targets[own_number] = target_number;
       if (target_number != 0) reached.insert(target_number);
     }
-    for (const auto number : reached) ports.push_back({number, "Service " + in_quotes(name)});
+    for (const auto number : reached)
+      ports.push_back({.number = number,
+                       .by = "Service " + in_quotes(name),
+                       .cluster_ip_name = service.is_headless ? "" : endpoint.name});
     return endpoint;
   }
 

@@ -26,19 +26,36 @@ void check_above_poll(const ConfigReading& reading, const FindingInfo& code, std
                 "write " + duration_text(*least) + " or more"});
 }
 
-// modules/livestore/instance_search.go, QueryRange().
+bool uses_local_blocks(const ConfigReading& reading) {
+  for (const char* path : {"overrides.defaults.metrics_generator.processors",
+                           "overrides.<legacy>.metrics_generator_processors"}) {
+    const auto list = reading.node(path);
+    if (!list || list.kind() != yaml::NodeKind::sequence) continue;
+    for (std::size_t i = 0; i < list.size(); ++i)
+      if (list.item(i).as_string() == "local-blocks") return true;
+  }
+  return false;
+}
+
+// Sources: QueryRange() in modules/livestore/instance_search.go, and before Tempo 3 in
+// modules/generator/processor/localblocks.
 void check_metrics_window(const ConfigReading& reading) {
   constexpr std::int64_t tolerance = 300'000'000'000;  // five minutes
   constexpr std::string_view after = "query_frontend.metrics.query_backend_after";
-  constexpr std::string_view timeout = "live_store.complete_block_timeout";
+  const bool is_2_x = reading.version() < Version::v3_0;
+  if (is_2_x && !uses_local_blocks(reading)) return;
+  const std::string_view timeout =
+      is_2_x ? "metrics_generator.processor.local_blocks.complete_block_timeout"
+             : "live_store.complete_block_timeout";
+  const std::string keepers = is_2_x ? "metrics-generators" : "live-stores";
   const auto asked = reading.duration(after);
   const auto kept = reading.duration(timeout);
   if (!asked || !kept) return;
   if (*asked < tolerance || *asked - tolerance < *kept) return;
   reading.warn(
       code::config_metrics_window, {after, timeout},
-      Message{"metrics queries fail: they ask live-stores for the last " + duration_text(*asked) +
-                  ", but live-stores keep only " + duration_text(*kept),
+      Message{"metrics queries fail: they ask " + keepers + " for the last " +
+                  duration_text(*asked) + ", but " + keepers + " keep only " + duration_text(*kept),
               "set " + in_quotes(timeout) + " to " + duration_text(*asked) + " or more, or " +
                   in_quotes(after) + " to " + duration_text(*kept) + " or less"}
           .about({timeout, after}));
@@ -158,7 +175,7 @@ void check_storage_values(const ConfigReading& reading) {
   check_above_poll(reading, code::config_block_timeout,
                    is_2_x ? "ingester.complete_block_timeout" : "live_store.complete_block_timeout",
                    "flushed traces are not found for a while");
-  if (!is_2_x) check_metrics_window(reading);
+  check_metrics_window(reading);
   check_block_retention(reading, compaction + "block_retention");
   check_not_zero(reading, compaction + "retention_concurrency");
   check_not_zero(reading, "storage.trace.blocklist_poll_concurrency");

@@ -69,7 +69,10 @@ class PortCheck {
   explicit PortCheck(const StartReport& report) : report_(report), reading_(report.reading()) {
     for (const TempoContainer& container : reading_.settings().containers)
       if (runs(container, "distributor", reading_))
-        for (const ExposedPort& port : container.ports) exposed_.emplace(port.number, port.by);
+        for (const ExposedPort& port : container.ports) {
+          exposed_.emplace(port.number, port.by);
+          cluster_ip_names_.insert(port.cluster_ip_name);
+        }
     for (const auto& [path, flag] :
          {std::pair(http_port_path, http_port_flag), std::pair(grpc_port_path, grpc_port_flag)})
       if (const auto port = reading_.number(path); port && !may_have_flag(flag, reading_))
@@ -137,6 +140,7 @@ class PortCheck {
                   "turn it off, and send to OTLP, grpc or thrift_http with that header"});
     if (address.is == Address::Is::known) {
       check_shared_port(listener, address);
+      check_host(listener, address);
       return check_loopback(listener, address);
     }
     knows_receivers_ = false;
@@ -161,6 +165,20 @@ class PortCheck {
             "port " + std::to_string(address.port) + " is taken: the distributor does not start",
             "write another port here, or in '" + other->second.path + "'"}
             .about({other->second.path}));
+  }
+
+  // Under Compose, the name of a service is the container's own address. A cluster IP is no pod's.
+  void check_host(const Listener& listener, const Address& address) const {
+    const auto labels = names_in_path(address.host);
+    if (address.host.empty() || address.is_loopback() ||
+        !cluster_ip_names_.contains(labels.front()) || (labels.size() > 2 && labels[2] != "svc"))
+      return;
+    const auto open = "0.0.0.0:" + std::to_string(address.port);
+    Message words{"the receiver cannot listen on the cluster IP of Service " +
+                      in_quotes(labels.front()) + ": the distributor does not start",
+                  "write endpoint: " + open};
+    words.fix = {std::string(listener.endpoint.as_string()), '"' + open + '"'};
+    add(code::config_unreachable_receiver, listener, words);
   }
 
   // Whoever writes "localhost", or gives a single binary no receiver, may mean it, unless clients
@@ -303,6 +321,7 @@ class PortCheck {
   std::map<std::int64_t, std::string> exposed_;  // of distributors, with who exposes each
   std::map<std::int64_t, Owner> taken_;          // TCP ports that Tempo listens on
   std::set<std::int64_t> probed_in_vain_;
+  std::set<std::string_view> cluster_ip_names_;  // of the Services of distributors
   bool is_udp_unasked_ = false;
   bool knows_receivers_ = true;
 };

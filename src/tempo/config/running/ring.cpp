@@ -122,6 +122,29 @@ Message block_builders_message(std::int64_t stores, std::int64_t needed, std::in
       .detail = Detail::advises_replicas};
 }
 
+// Source: Validate in modules/blockbuilder/config.go, since Tempo 2.10.
+void check_builder_has_partitions(const StartReport& report) {
+  constexpr std::string_view per_instance = "block_builder.partitions_per_instance";
+  const auto& reading = report.reading();
+  const auto is_builder = [&](const TempoContainer& container) {
+    return target_of(container, reading) == "block-builder" && container.replicas != 0;
+  };
+  const auto assigned = reading.node("block_builder.assigned_partitions");
+  if (reading.version() < Version::v2_10 || reading.number(per_instance).value_or(1) > 0 ||
+      (assigned && (assigned.size() > 0 || has_env_syntax(assigned))) ||
+      std::ranges::none_of(reading.settings().containers, is_builder) ||
+      may_have_flag("block-builder.partitions-per-instance", reading) ||
+      may_have_flag("block-builder.assigned-partitions", reading))
+    return;
+  report_at(code::config_kafka_partitions, per_instance,
+            Message{"the block-builder has no partitions: it does not start, and no trace reaches "
+                    "the storage",
+                    "set " + in_quotes(per_instance) +
+                        " to 1, and run a block-builder for each live-store"}
+                .about({per_instance}),
+            report);
+}
+
 // A live-store reads the partition of its ordinal, so those of several zones count once. A
 // block-builder reads partitions_per_instance of them (modules/blockbuilder/config.go).
 void check_partitions(const StartReport& report) {
@@ -163,6 +186,7 @@ void check_ring(const StartReport& report) {
   check_quorum(report);
   check_single_binary(report);
   check_partitions(report);
+  check_builder_has_partitions(report);
 }
 
 }  // namespace tempo_admission::tempo
