@@ -143,6 +143,10 @@ std::string key_for_field_like(const IgnoredKey& key, const KeyReader& reader) {
 // For the first key at or below `key` that is written as a field of tempo.yaml.
 std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
   const std::string path = key.path();
+  // Only these values also give the distributor's Service a port for spans.
+  if (as_field_of_config(key) == "distributor.receivers" && reader.values.release->name != "tempo")
+    return "turn each receiver on below '" + reader.root + "traces', as with '" + reader.root +
+           "traces.otlp.grpc.enabled'";
   const std::string meant = key_for_field_like(key, reader);
   if (!meant.empty()) return "move '" + reader.root + path + "' to '" + reader.root + meant + "'";
   for (const Member& below : key.member->value.members)

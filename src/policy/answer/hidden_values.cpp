@@ -34,7 +34,7 @@ constexpr auto case_words = std::to_array<CaseWords>({
      "add one; in tempo-distributed, set traces.otlp.grpc.enabled"},
     {Detail::probes_closed_port,
      "a probe asks a port on which Tempo does not listen, so new pods fail",
-     "give the probes and server.http_listen_port the same port"},
+     "give server.http_listen_port and probes the Services' port"},
 });
 
 // A position is always in the new file, so the path of a finding that has one is the copy's.

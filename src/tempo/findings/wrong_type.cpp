@@ -194,7 +194,10 @@ std::string section_hint(const FieldSpec& section, GoNode found) {
   if (found.kind() == NodeKind::sequence) return list_for_section_hint(section, found);
   if (found.kind() != NodeKind::scalar) return "";
   const auto colon = found.text().find(':');
-  return colon == std::string_view::npos || colon == 0 ? "" : "write a space after the ':'";
+  if (colon == std::string_view::npos || colon == 0) return "";
+  return found.text().substr(colon).starts_with("://")
+             ? "write the name of its field before the address"
+             : "write a space after the ':'";
 }
 
 std::string whole_hint(const FieldSpec& spec, GoNode found) {

@@ -30,11 +30,11 @@ std::optional<Diagnostic> check_fewer_live_stores(std::span<const TempoContainer
   const auto old = count_live_stores(before);
   const auto now = count_live_stores(after);
   if (!old || !now || *now >= *old) return std::nullopt;
-  return diagnostic(code::config_kafka_partitions, {},
-                    "live-stores go from " + std::to_string(*old) + " to " + std::to_string(*now) +
-                        ", but active partitions still get traces",
-                    "first make theirs inactive (POST /live-store/prepare-partition-downscale), "
-                    "and let the block-builders finish");
+  return diagnostic(
+      code::config_kafka_partitions, {},
+      "live-stores go from " + std::to_string(*old) + " to " + std::to_string(*now) +
+          ", but active partitions still get traces",
+      "queries fail too, so first follow the steps of check --explain config/kafka-partitions");
 }
 
 }  // namespace tempo_admission::tempo

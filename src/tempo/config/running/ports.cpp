@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
@@ -62,6 +63,39 @@ bool is_usual_http_port(std::int64_t port) {
 
 bool is_udp(const Listener& listener) {
   return listener.default_port == 6831 || listener.default_port == 6832;
+}
+
+bool has_port(const std::vector<ExposedPort>& ports, std::int64_t number) {
+  return std::ranges::count(ports, number, &ExposedPort::number) > 0;
+}
+
+// The port on which Tempo, its probes and its Services can agree. No value moves the Services of a
+// chart, and a rendered chart is known by their port 3200.
+std::optional<std::int64_t> fixed_http_port(const TempoContainer& container) {
+  constexpr std::int64_t of_charts = 3200;
+  for (const ExposedPort& port : container.ports)
+    if (port.is_of_chart && is_usual_http_port(port.number)) return port.number;
+  return has_port(container.ports, of_charts) ? std::optional(of_charts) : std::nullopt;
+}
+
+// Returns all steps that bring Tempo, which listens on `http`, its probes and its Services to
+// `goal`.
+std::string steps_to_port(std::int64_t goal, std::int64_t http, const TempoContainer& container) {
+  const auto is_astray = [&](const ExposedPort& port) {
+    return port.number != goal && (port.number == http || is_usual_http_port(port.number));
+  };
+  const std::string number = std::to_string(goal);
+  std::vector<std::string> steps;
+  if (http != goal)
+    steps.push_back("set " +
+                    in_quotes(container.may_set(http_port_flag) ? http_port_flag : http_port_path) +
+                    " to " + number);
+  const auto service = std::ranges::find_if(container.ports, is_astray);
+  if (service != container.ports.end())
+    steps.push_back("target port " + number + " in " + service->by);
+  if (steps.empty() || std::ranges::any_of(container.probed_ports, is_astray))
+    steps.push_back("give every probe the port " + number);
+  return joined(steps, ", and ");
 }
 
 class PortCheck {
@@ -244,8 +278,7 @@ class PortCheck {
     report_at(code::config_closed_port, http_port_path,
               Message{port.by + " targets port " + wanted + ", but Tempo listens on " +
                           std::to_string(*http) + ": queries and scrapes are refused",
-                      "target port " + std::to_string(*http) + ", or set " +
-                          in_quotes(has_flag ? http_port_flag : http_port_path) + " to " + wanted}
+                      steps_to_port(fixed_http_port(container).value_or(*http), *http, container)}
                   .about({has_flag ? "" : http_port_path}),
               report_);
   }
@@ -277,24 +310,22 @@ class PortCheck {
       for (const ExposedPort& port : container.probed_ports) {
         if (may_listen_on(port.number, container) || !probed_in_vain_.insert(port.number).second)
           continue;
-        const auto http =
-            std::to_string(port_of(container, http_port_flag, http_port_path).value_or(0));
+        const auto http = port_of(container, http_port_flag, http_port_path).value_or(0);
         const auto asked = std::to_string(port.number);
         const auto exposed = std::ranges::find(container.ports, port.number, &ExposedPort::number);
         const std::string too = exposed == container.ports.end()
                                     ? ""
                                     : "; " + exposed->by + " targets port " + asked + " too";
         const bool has_flag = container.may_set(http_port_flag);
-        report_at(
-            code::config_closed_port, http_port_path,
-            Message{.message = "the " + port.by + " of " + container.name + " asks port " + asked +
-                               ", but Tempo listens on " + http +
-                               ": the pod never gets ready, or keeps restarting" + too,
-                    .hint = "give every probe the port " + http + ", or set " +
-                            in_quotes(has_flag ? http_port_flag : http_port_path) + " to " + asked,
-                    .detail = Detail::probes_closed_port}
-                .about({has_flag ? "" : http_port_path}),
-            report_);
+        report_at(code::config_closed_port, http_port_path,
+                  Message{.message = "the " + port.by + " of " + container.name + " asks port " +
+                                     asked + ", but Tempo listens on " + std::to_string(http) +
+                                     ": the pod never gets ready, or keeps restarting" + too,
+                          .hint = steps_to_port(fixed_http_port(container).value_or(http), http,
+                                                container),
+                          .detail = Detail::probes_closed_port}
+                      .about({has_flag ? "" : http_port_path}),
+                  report_);
       }
   }
 
@@ -312,7 +343,8 @@ class PortCheck {
                    ", where no receiver listens: traces sent there are refused",
                std::string("add otlp.protocols.") +
                    (port.number == default_otlp_grpc_port ? "grpc" : "http") +
-                   " with endpoint: 0.0.0.0:" + number + ", or remove the port"},
+                   " with endpoint: 0.0.0.0:" + number +
+                   (port.is_of_chart ? "" : ", or remove the port")},
               report_);
   }
 
