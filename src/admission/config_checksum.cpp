@@ -7,10 +7,12 @@
 #include <string_view>
 #include <vector>
 
+#include "admission/pod_template.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
@@ -119,12 +121,20 @@ std::string data_as_helms_yaml(const kube::Object& config_map) {
   return yaml;
 }
 
-}  // namespace
-
 std::string_view checksum_annotation_of(const kube::Object& pod) {
   for (const std::string_view name : {policy::chart_checksum, policy::operator_checksum})
     if (pod.annotations().contains(name)) return name;
   return {};
+}
+
+}  // namespace
+
+ChecksumChange checksum_change_in(const kube::AdmissionRequest& request) {
+  const std::string_view annotation = checksum_annotation_of(kube::Object(pod_of(request.object)));
+  const auto value_in = [&](const kube::Object& workload) {
+    return kube::Object(pod_of(workload)).annotations().find(annotation).value_or("");
+  };
+  return {annotation, value_in(request.old_object), value_in(request.object)};
 }
 
 // The operator hashes tempo.yaml alone. Source: its internal/manifests/config/configmap.go.

@@ -6,12 +6,19 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::admission {
 
-// The annotation's name on this pod template; empty if it has none.
-[[nodiscard]] std::string_view checksum_annotation_of(const kube::Object& pod);
+// Borrows from the request. All members are empty if the new pods have no such annotation.
+struct ChecksumChange {
+  std::string_view annotation;
+  std::string_view old;  // empty for a new workload
+  std::string_view now;
+};
+
+[[nodiscard]] ChecksumChange checksum_change_in(const kube::AdmissionRequest& request);
 
 // The API server keeps no layout, so there are several candidates. A workload that has one of them
 // proves that its annotation covers this ConfigMap.

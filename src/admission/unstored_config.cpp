@@ -33,20 +33,6 @@ bool is_allowed_by(const kube::Object& workload, std::string_view checksum) {
          kube::Object(pod_of(workload)).annotations().find(allowing_annotation) == word;
 }
 
-struct ChecksumChange {
-  std::string_view annotation;
-  std::string_view old;  // empty for a new workload
-  std::string_view now;
-};
-
-ChecksumChange checksum_change_in(const kube::AdmissionRequest& request) {
-  const std::string_view annotation = checksum_annotation_of(kube::Object(pod_of(request.object)));
-  const auto value_in = [&](const kube::Object& workload) {
-    return kube::Object(pod_of(workload)).annotations().find(annotation).value_or("");
-  };
-  return {annotation, value_in(request.old_object), value_in(request.object)};
-}
-
 // A restart is meant for the stored file. A dry run stores no ConfigMap, so it would be warned of
 // each harmless upgrade.
 bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& change) {

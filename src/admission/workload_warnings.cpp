@@ -1,29 +1,36 @@
 #include "admission/workload_warnings.hpp"
 
 #include <algorithm>
+#include <chrono>
+#include <cstddef>
 #include <functional>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
-#include <vector>
+#include <utility>
 
+#include "admission/config_checksum.hpp"
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/config_map_request.hpp"
+#include "tempo_admission/kube/managed_fields.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 
 namespace tempo_admission::admission {
@@ -39,7 +46,8 @@ bool speaks_for_release(const Workload& workload) {
 
 bool is_about_own_pod(std::string_view code) {
   return is_one_of(code, {code::config_unkept_path.code, code::config_unwritable_path.code,
-                          code::config_closed_port.code, code::manifest_health_check.code});
+                          code::config_closed_port.code, code::manifest_health_check.code,
+                          code::manifest_swallowed_flag.code});
 }
 
 // A chart gives all its components the same ports, and probes that ask those.
@@ -50,12 +58,38 @@ bool has_probes_of_release(const discovery::Container& container) {
          std::ranges::all_of(process.probed_ports, is_declared);
 }
 
-// The stored workload is judged with today's files, too. Its pods may have started with another
-// port, so a failing probe is news to every rollout.
-bool is_news(const MountedFinding& found, const Workload& workload, const MountedVerdict& stored) {
-  if (found.detail != Detail::probes_closed_port) return !stored.others.contains(found);
-  return speaks_for_release(workload) ||
-         !std::ranges::all_of(workload.containers(), has_probes_of_release);
+// These keep spans or queries from working, so an edit of tempo.yaml may repeat them.
+bool is_outage(const MountedFinding& finding) {
+  return is_one_of(finding.code,
+                   {code::config_unexpanded_env.code, code::config_unreachable_receiver.code,
+                    code::config_closed_port.code, code::config_broken_ring.code,
+                    code::config_kafka_partitions.code, code::config_metrics_window.code});
+}
+
+// Lines and hashed names change with any edit, so they do not tell two causes apart.
+using FindingKind = std::pair<std::string_view, Detail>;
+
+FindingKind kind_of(const MountedFinding& finding) {
+  return {finding.code, finding.detail};
+}
+
+std::ptrdiff_t count_like(const MountedFinding& finding, const MountedVerdict& verdict) {
+  return std::ranges::count_if(verdict.others, [&](const MountedFinding& other) {
+    return kind_of(other) == kind_of(finding);
+  });
+}
+
+bool have_same_arguments(const policy::Setup& before, const policy::Setup& after) {
+  return std::ranges::equal(before.containers, after.containers, {}, &TempoContainer::arguments,
+                            &TempoContainer::arguments);
+}
+
+// A ConfigMap that was created minutes ago, and never updated, belongs to a first install.
+bool is_just_created(const kube::Object& config_map, const policy::Question& question) {
+  constexpr std::chrono::minutes longest_install{10};
+  const auto created = parse_rfc3339(config_map.metadata()["creationTimestamp"].string_or_empty());
+  return created && question.now && *question.now - *created < longest_install &&
+         kube::last_write_of(config_map, {"data"}) <= created;
 }
 
 // What the writer was told when this ConfigMap was created.
@@ -71,23 +105,74 @@ std::set<std::string, std::less<>> codes_of_own_review(const Rollout& rollout,
   return codes;
 }
 
-// A first install causes all its findings, and each is said once.
-void drop_what_others_say(const Rollout& rollout, MountedFiles& files, const Workload& workload,
-                          std::vector<MountedFinding>& all) {
-  if (!speaks_for_release(workload))
-    std::erase_if(all, [](const MountedFinding& one) { return !is_about_own_pod(one.code); });
-  std::map<std::string, std::set<std::string, std::less<>>> said;
-  std::erase_if(all, [&](const MountedFinding& one) {
-    const auto [codes, is_first] = said.try_emplace(one.config_map);
-    if (const auto object = files.read(one.config_map); object && is_first)
-      codes->second = codes_of_own_review(rollout, *object);
-    return codes->second.contains(one.code);
-  });
-}
+// Decides which findings this workload tells its writer, so that a release says each cause once.
+class ReleaseWarnings {
+ public:
+  ReleaseWarnings(const Rollout& rollout, MountedFiles& files, const Workload& workload,
+                  const MountedVerdict& stored, const MountedVerdict& verdict)
+      : rollout_(rollout), files_(files), workload_(workload), stored_(stored), verdict_(verdict) {}
+
+  [[nodiscard]] bool should_say(const MountedFinding& finding) {
+    return is_news(finding) && (speaks_for_release(workload_) || is_caused_by_own_pod(finding)) &&
+           !was_said_of_config_map(finding);
+  }
+
+ private:
+  // The stored workload is judged with today's files too, so what a new file causes looks old.
+  [[nodiscard]] bool is_news(const MountedFinding& finding) const {
+    if (rolls_for_new_file() && is_outage(finding)) return true;
+    if (!stored_.stop_tempo.empty())
+      return rolls_for_new_file() && finding.code == code::configmap_defaults_above_limit.code;
+    // The running pods may have started with another port, so a failing probe is always news.
+    return finding.detail == Detail::probes_closed_port ||
+           count_like(finding, verdict_) > count_like(finding, stored_);
+  }
+
+  [[nodiscard]] bool is_caused_by_own_pod(const MountedFinding& finding) {
+    if (finding.detail == Detail::probes_closed_port)
+      return !std::ranges::all_of(workload_.containers(), has_probes_of_release);
+    if (is_about_own_pod(finding.code)) return true;
+    if (finding.code == code::config_kafka_partitions.code) return true;  // No distributor sees it.
+    if (!rollout_.request.old_object.present())
+      return finding.code == code::config_unexpanded_env.code && !is_first_install();
+    if (!std::ranges::equal(stored_.setups, verdict_.setups, have_same_arguments))
+      return count_like(finding, verdict_) > count_like(finding, stored_);
+    const bool is_of_release = !std::ranges::all_of(workload_.containers(), &std::string::empty,
+                                                    &discovery::Container::release);
+    return !is_of_release && !rolls_for_new_file() && stored_.with_config == verdict_.with_config;
+  }
+
+  // A dry run has not stored that file.
+  [[nodiscard]] bool rolls_for_new_file() const {
+    const ChecksumChange checksum = checksum_change_in(rollout_.request);
+    return checksum.now != checksum.old && !rollout_.request.dry_run;
+  }
+
+  [[nodiscard]] bool is_first_install() {
+    const auto config = files_.read(verdict_.with_config);
+    return config && is_just_created(*config, rollout_.question);
+  }
+
+  [[nodiscard]] bool was_said_of_config_map(const MountedFinding& finding) {
+    const auto [codes, is_first] = codes_by_config_map_.try_emplace(finding.config_map);
+    if (const auto object = files_.read(finding.config_map); object && is_first)
+      codes->second = codes_of_own_review(rollout_, *object);
+    return codes->second.contains(finding.code);
+  }
+
+  const Rollout& rollout_;
+  MountedFiles& files_;
+  const Workload& workload_;
+  const MountedVerdict& stored_;
+  const MountedVerdict& verdict_;
+  std::map<std::string, std::set<std::string, std::less<>>> codes_by_config_map_;
+};
 
 std::string hint_for(const Rollout& rollout, const MountedFinding& found) {
   if (const auto advice = policy::advice_for(found.detail); !advice.empty())
     return std::string(advice);
+  if (found.code == code::config_unexpanded_env.code)
+    return "give every component -config.expand-env=true";
   return "run: " + policy::scan_command(rollout.request.namespace_name).text();
 }
 
@@ -102,11 +187,12 @@ policy::Finding warning_of(const Rollout& rollout, const MountedFinding& found) 
 
 void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
                       const MountedVerdict& stored, const MountedVerdict& verdict) {
-  if (!stored.stop_tempo.empty() || rollout.is_refused()) return;
-  std::vector<MountedFinding> all(verdict.others.begin(), verdict.others.end());
-  if (!rollout.request.old_object.present()) drop_what_others_say(rollout, files, workload, all);
-  for (const MountedFinding& found : all)
-    if (is_news(found, workload, stored)) rollout.add(pod_field, warning_of(rollout, found));
+  if (rollout.is_refused()) return;
+  ReleaseWarnings warnings(rollout, files, workload, stored, verdict);
+  std::set<std::pair<FindingKind, policy::Mode>> seen;
+  for (const MountedFinding& finding : verdict.others)
+    if (seen.emplace(kind_of(finding), finding.mode).second && warnings.should_say(finding))
+      rollout.add(pod_field, warning_of(rollout, finding));
 }
 
 }  // namespace tempo_admission::admission

@@ -1,7 +1,10 @@
 #include "policy/answer/writer_warnings.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <iterator>
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -11,6 +14,7 @@
 #include "policy/answer/refusal_note.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -47,6 +51,33 @@ bool is_left_to_workload(const Model& model, const Question& question, const Fin
          question.request.is_core("ConfigMap") && reviews_mounted_files(model, question);
 }
 
+// The numbers of the lines that have a variable, and that the stored file has too.
+std::set<std::uint32_t> unchanged_variables(const kube::AdmissionRequest& request,
+                                            const std::string& key) {
+  const auto has_variable = [](std::string_view line) { return line.find("${") != line.npos; };
+  std::multiset<std::string_view> stored;
+  for (auto text = request.old_object.data().find(key).value_or(""); !text.empty();)
+    if (const std::string_view line = take_line(text); has_variable(line)) stored.insert(line);
+  std::set<std::uint32_t> numbers;
+  auto text = request.object.data().find(key).value_or("");
+  for (std::uint32_t number = 1; !text.empty() && !stored.empty(); ++number)
+    if (const std::string_view line = take_line(text); has_variable(line) && stored.extract(line))
+      numbers.insert(number);
+  return numbers;
+}
+
+// The writer has heard before that such a variable needs -config.expand-env.
+void drop_unchanged_variables(const kube::AdmissionRequest& request,
+                              std::vector<Finding>& findings) {
+  std::map<std::string, std::set<std::uint32_t>> lines_by_key;
+  std::erase_if(findings, [&](const Finding& finding) {
+    if (!finding.evidence.has(Evidence::one_reading)) return false;
+    const auto [lines, is_first] = lines_by_key.try_emplace(finding.key);
+    if (is_first) lines->second = unchanged_variables(request, finding.key);
+    return lines->second.contains(finding.what.position.line);
+  });
+}
+
 std::vector<Finding> worth_a_warning(const Model& model, const Question& question,
                                      const Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
@@ -57,6 +88,7 @@ std::vector<Finding> worth_a_warning(const Model& model, const Question& questio
         holds_files && is_said_once_for_a_file(one) && !stores_a_new_file(request, decision, one);
     return !denies(one) && !is_repeat && !is_left_to_workload(model, question, one);
   });
+  drop_unchanged_variables(request, kept);
   return kept;
 }
 
