@@ -20,6 +20,7 @@
 #include "app/signals.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
@@ -84,6 +85,21 @@ std::string collection_path(const check::StoredKind& kind, const std::string& na
   if (!namespace_name.empty())
     path += "namespaces/" + client::percent_encoded(namespace_name) + '/';
   return path + std::string(kind.resource);
+}
+
+std::string list_failure(const check::StoredKind& kind,
+                         const Result<client::Response, client::Failure>& last,
+                         client::Deadline deadline) {
+  std::string text = "cannot list " + std::string(kind.resource) + ": " +
+                     (last ? client::refusal_text(*last) : last.error().message);
+  if (!last) return text + (client::Deadline::clock::now() < deadline ? "" : "; raise --timeout");
+  if (last->status == 401)
+    return text + "; log in again: the token is missing, expired or of another cluster";
+  if (last->status != 403) return text;
+  if (text.find("system:anonymous") != std::string::npos)
+    return text + "; no credentials were sent, so give --kube-token-file or a --context";
+  return text + "; grant the verb 'list' on them in the API group " + in_quotes(kind.group, '"') +
+         (kind.kind == "ServiceMonitor" ? ", or give --skip-service-monitors" : "");
 }
 
 ShellCommand kubectl_for(const client::ClusterAccess& access) {

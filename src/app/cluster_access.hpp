@@ -10,6 +10,7 @@
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
 
 namespace tempo_admission::app {
 
@@ -27,6 +28,11 @@ enum class CurrentContext : bool { used, refused };
 // The path that lists a kind. The empty name stands for all namespaces.
 [[nodiscard]] std::string collection_path(const check::StoredKind& kind,
                                           const std::string& namespace_name);
+
+// Says why a list has failed, and what to do about it.
+[[nodiscard]] std::string list_failure(const check::StoredKind& kind,
+                                       const Result<client::Response, client::Failure>& last,
+                                       client::Deadline deadline);
 
 // How a user calls kubectl for the cluster of a prepared access: "kubectl --context=staging". It is
 // plain "kubectl" if the cluster was not reached through a context.

@@ -181,9 +181,14 @@ class WebhookFinder {
     };
     const auto last = api_.list(collection_path(kind, namespace_name), visit, deadline_);
     const std::string resource(kind.resource);
-    if (!last || !last->is_success())
-      return failure("cannot list " + resource + ": " +
-                     (last ? client::refusal_text(*last) : last.error().message));
+    if (!last || !last->is_success()) {
+      const bool is_forbidden = last && last->status == 403;
+      return failure(
+          list_failure(kind, last, deadline_) +
+          (is_forbidden
+               ? "; with rights in only some namespaces, scan them with -n and a policy file"
+               : ""));
+    }
     if (found.size() > 1)
       return failure("several " + resource + " are the webhook's, such as " + found.begin()->first +
                      " and " + found.rbegin()->first);
@@ -305,9 +310,10 @@ Result<InstalledPolicy> require_installed_policy(client::ApiServer& api, std::st
                                                  client::Deadline deadline) {
   auto found = find_installed_policy(api, name, given, deadline);
   if (found && *found) return **std::move(found);
-  return failure((found ? "no such webhook is registered" : found.error().message) +
-                 "; give --policy your policy file, your Helm values, or "
-                 "installed:NAME of a webhook configuration");
+  const std::string why = found ? "no such webhook is registered" : found.error().message;
+  return failure(why +
+                 "; --policy also takes your policy file, your Helm values, or installed:NAME of a "
+                 "webhook configuration");
 }
 
 void fetch_exact_values(client::ApiServer& api, InstalledPolicy& installed,

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
@@ -93,6 +95,16 @@ void Section::warn_if_empty(std::string_view key, std::string_view consequence) 
   if (const Location* list = find(key); list != nullptr && list->is_empty_list())
     list->warning(code::policy_bad_value, "an empty list " + std::string(consequence),
                   "list what you mean; if you do mean all, remove the key");
+}
+
+std::optional<std::string> read_reason(const Location& location) {
+  const auto text = read_string(location);
+  if (!text) return std::nullopt;
+  std::vector<std::string_view> lines;
+  for (std::string_view rest = *text; !rest.empty();)
+    if (const auto line = without_blanks_around(take_line(rest)); !line.empty())
+      lines.push_back(line);
+  return joined(lines, " ");
 }
 
 std::optional<std::string> read_string(const Location& location) {

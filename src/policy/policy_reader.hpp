@@ -90,6 +90,8 @@ class Section {
 
 // Each reports an error and returns nullopt, or an empty list, if the node has the wrong type.
 [[nodiscard]] std::optional<std::string> read_string(const Location& location);
+// Joins the lines of a YAML block, because messages show a reason within one line.
+[[nodiscard]] std::optional<std::string> read_reason(const Location& location);
 [[nodiscard]] std::optional<bool> read_bool(const Location& location);
 // `expected` is for the message: "true or false".
 [[nodiscard]] std::optional<bool> read_bool_as(const Location& location, const char* expected);

@@ -53,10 +53,11 @@ std::string path_of(const std::string& namespace_name, const char* resource,
 
 Problem cluster_refusal(const Resource& subject, unsigned status, const char* verbs) {
   Problem problem = refused(subject, api_server, status);
-  if (status == 401) problem.hint = "check the token of the service account";
+  if (status == 401) problem.hint = "log in again, or check the token of the service account";
   if (status == 403)
-    problem.hint = std::string("missing permission: allow the service account to ") + verbs +
-                   " it, and check that its namespace exists and no quota or policy forbids that";
+    problem.hint =
+        std::string("missing permission: allow the service account to ") + verbs +
+        " it, and check that its namespace (-n) exists and no quota or policy forbids that";
   if (status == 422) problem.hint = "check that it is not immutable and stays below 1 MiB";
   return problem;
 }

@@ -4,10 +4,13 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::app {
@@ -16,16 +19,29 @@ namespace {
 // Such pages hold at most a megabyte.
 constexpr std::size_t max_findings = 500;
 
+// A second line is a command or an entry to paste. A block of YAML does not fit into a cell.
+std::string hint_cell(std::string_view hint) {
+  std::string first = markdown_text(std::string(take_line(hint)));
+  if (hint.empty()) return first;
+  const std::string second(take_line(hint));
+  return first + (hint.empty() ? "<br>" + markdown_text(second) : " (see the text report)");
+}
+
+// The page has no excerpt that would show the tenant. A Secret's paths have no names.
+std::string with_tenant(const Diagnostic& what) {
+  const std::string tenant = in_quotes(what.tenant_name);
+  const bool is_needed = !what.tenant_name.empty() && what.path.starts_with(what.tenant_name) &&
+                         what.message.find(tenant) == std::string::npos;
+  return is_needed ? "tenant " + tenant + ": " + what.message : what.message;
+}
+
 std::string line_of(const CheckResult& result, const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
   const auto line = reported.place().value_or(Position{result.line, 0}).line;
-  std::string hint = hint_of(reported.finding);
-  hint = markdown_text(hint.substr(0, hint.find('\n')));
-  if (policy::is_about_loss(what) && !hint.empty() && !reported.finding.confirmation.empty())
-    hint += "<br>" + markdown_text(reported.finding.confirmation);
+  const std::string hint = hint_cell(hint_of(reported.finding));
   return "| " + markdown_text(file_of(result, reported) + ':' + std::to_string(line)) +
          (what.severity == Severity::error ? " | **error** | " : " | warning | ") +
-         markdown_text(what.message) + (hint.empty() ? "" : "<br>" + hint) + " | " +
+         markdown_text(with_tenant(what)) + (hint.empty() ? "" : "<br>" + hint) + " | " +
          markdown_text(what.code) + " |\n";
 }
 

@@ -32,19 +32,6 @@ bool is_whole_list(const check::StoredKind& kind, unsigned status, client::ApiSe
   return status == 404 || (status == 403 && serves(api, kind, deadline) == false);
 }
 
-std::string list_failure(const check::StoredKind& kind,
-                         const Result<client::Response, client::Failure>& last,
-                         client::Deadline deadline) {
-  std::string text = last ? client::refusal_text(*last) : last.error().message;
-  if (!last) return text + (client::Deadline::clock::now() < deadline ? "" : "; raise --timeout");
-  if (last->status == 401) return text + "; the token is missing, expired or of another cluster";
-  if (last->status != 403) return text;
-  if (text.find("system:anonymous") != std::string::npos)
-    return text + "; no credentials were sent, so give --kube-token-file or a --context";
-  return text + "; grant the verb 'list' on them in the API group " + in_quotes(kind.group, '"') +
-         (kind.kind == "ServiceMonitor" ? ", or give --skip-service-monitors" : "");
-}
-
 // The API lists the whole cluster under this namespace.
 constexpr const char* whole_cluster = "";
 
@@ -84,11 +71,12 @@ Lines list_all(client::ApiServer& api, const ScanCommand& command, check::Stored
       if (status == 403 && kind.is_optional())
         objects.skip(kind);
       else
-        failures.push_back("cannot list " + std::string(kind.resource) + ": " +
-                           list_failure(kind, last, deadline));
+        failures.push_back(list_failure(kind, last, deadline));
       if (status != 403) return failures;  // the other lists would fail alike
     }
   }
+  if (!failures.empty() && command.namespaces.empty())
+    failures.back() += "; with rights in only some namespaces, name each with -n";
   if (!failures.empty()) return failures;
   // The API server answers with empty lists for a namespace that does not exist.
   for (const std::string& name : without_objects)

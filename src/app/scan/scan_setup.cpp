@@ -53,7 +53,9 @@ void compare_with_installed(ScanSetup& setup, check::StoredReport& scan) {
   const auto found = find_installed_policy(setup.api, {}, {},
                                            client::Deadline::clock::now() + setup.command.timeout);
   if (!found) {
-    scan.policy.why_unknown = found.error().message;
+    // This scan has worked, so it needs the cause without the advice that follows it.
+    const std::string& error = found.error().message;
+    scan.policy.why_unknown = error.substr(0, error.find("; "));
     return;
   }
   scan.policy.installed = none;

@@ -39,6 +39,7 @@ PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, Policy
   if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
     const char* no = tree.name() == "mode" || tree.name().ends_with("Mode") ? "off" : "false";
     tree.value = of_chart(*is_true ? "true" : no).value;
+    if (from == PolicyTree::From::file) tree.rewritten_at = (key ? key : value.source).written_at();
     tree.from = PolicyTree::From::preset;
   }
   for (const yaml::Value& item : value.items)

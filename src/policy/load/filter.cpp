@@ -148,7 +148,7 @@ Section read_rule(const Location& location, const Words& own_keys, const Inherit
     if (!is_rule_name(rule.name))
       name->bad_value("must be at most 63 of a-z 0-9 - _ . with a letter or digit at both ends");
   }
-  section.read("reason", rule.reason, read_string);
+  section.read("reason", rule.reason, read_reason);
   rule.mode = inherited.mode;
   section.read("mode", rule.mode, read_mode);
   rule.mode = under_ceiling(rule.mode, inherited.ceiling);

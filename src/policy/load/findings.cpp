@@ -91,7 +91,7 @@ Suppression read_suppression(const Location& location) {
   section.read("path", one.paths, read_suppressed_paths);
   read_confirmed_change(section, one);
   if (const auto p = section.require("reason")) {
-    one.reason = read_string(*p).value_or("");
+    one.reason = read_reason(*p).value_or("");
     if (one.reason.empty()) p->bad_value("must say why");
   }
   section.read("until", one.until, read_date);

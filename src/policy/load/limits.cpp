@@ -153,7 +153,7 @@ void read_scope(const Section& section, Limit& limit) {
   section.read_restriction("namespaces", widens + "namespaces", limit.namespaces, read_name_globs,
                            NameOf::namespace_name);
   section.read("mode", limit.mode, read_mode);
-  section.read("reason", limit.reason, read_string);
+  section.read("reason", limit.reason, read_reason);
   if (!limit.except.empty() && includes(limit.except, limit.tenants))
     section.find("except")->warning(
         code::policy_no_effect, "except exempts every tenant of this limit",

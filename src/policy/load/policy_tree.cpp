@@ -105,6 +105,7 @@ void FlatPolicy::write_children(const PolicyTree& parent, std::size_t indent, Po
 
 void FlatPolicy::write_child(const PolicyTree& child, std::size_t indent, Position around) {
   const auto origin_of = [&](const yaml::Node& node) {
+    if (child.rewritten_at.known()) return child.rewritten_at;
     return child.from == PolicyTree::From::file ? node.written_at() : around;
   };
   mark(origin_of(child.key ? child.key : child.value));

@@ -34,6 +34,8 @@ struct PolicyTree {
   yaml::Node value;
   From from = From::file;
   std::vector<PolicyTree> children;  // replace those of `value`
+  Position rewritten_at =
+      {};  // where the file has it, if `value` is another spelling from elsewhere
 
   [[nodiscard]] bool is(yaml::NodeKind kind) const { return value.kind() == kind; }
   [[nodiscard]] std::string_view name() const { return key ? key.text() : std::string_view(); }
