@@ -8,6 +8,7 @@ certificates: {source: cert-manager}
 
 policy:
   preset: recommended  # again, so that `check --policy` can read this file alone
+  severity: {configmap/defaults-above-limit: error}
   # Replace these two limits with your own.
   retention: [{max: 90d}]
   tenants:

@@ -56,7 +56,7 @@ def test_the_webhooks_send_what_the_values_select_and_the_notes_name_its_rules(t
     assert checked.returncode == 0, checked.stdout
     said = re.findall(r"(?m)^  (\w+) in (\w+): (.*)$", notes(*values(CHANGES[name]), "--set", "mode=enforce"))
     assert ({f"{section}/{rule}: {mode}" for section, mode, rules in said for rule in rules.split(", ")}
-            == set(re.findall(r"(?m)^  (\w+/\S+: \w+) ", checked.stdout)))
+            == set(re.findall(r"(?m)^  (\w+/\S+: \w+) (?!.* defaults beyond)", checked.stdout)))
 
 
 @pytest.mark.parametrize("recognize", [{"charts": ["traces", "tempo"]}, {"charts": []}, {"charts": [], "unlabelled": False}], ids=str)

@@ -4,123 +4,87 @@ tests:
   object:
     apiVersion: v1
     kind: ConfigMap
-    metadata: {name: tempo-runtime, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 2.10.8}}
+    metadata: {name: tempo, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 3.0.3}}
     data:
       overrides.yaml: |
         overrides:
-          free-a:
-            ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 20000000}
-            compaction: {block_retention: 72h}
           team-a:
-            ingestion: {rate_limit_bytes: 15000000, burst_size_bytes: 20000000}
+            ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 20000000}
+            metrics_generator: {max_active_series: 50000}
             compaction: {block_retention: 720h}
           vip-a:
             ingestion: {rate_limit_bytes: 100000000, burst_size_bytes: 20000000}
+            metrics_generator: {max_active_series: 50000}
             compaction: {block_retention: 720h}
 
-- name: no tier gets more
+- name: no entry gets more
   object:
     apiVersion: v1
     kind: ConfigMap
-    metadata: {name: tempo-runtime, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 2.10.8}}
+    metadata: {name: tempo, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 3.0.3}}
     data:
       overrides.yaml: |
         overrides:
-          free-a:
-            ingestion: {rate_limit_bytes: 1000001, burst_size_bytes: 20000000}
-            compaction: {block_retention: 721h}
-          free-b:
-            ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 20000000}
-            compaction: {block_retention: 73h}
           team-a:
-            ingestion: {rate_limit_bytes: 15000001, burst_size_bytes: 20000000}
+            ingestion: {rate_limit_bytes: 20000001, burst_size_bytes: 20000000}
+            metrics_generator: {max_active_series: 50001}
             compaction: {block_retention: 721h}
           vip-a:
             ingestion: {rate_limit_bytes: 100000001, burst_size_bytes: 20000000}
-            compaction: {block_retention: 721h}
+            metrics_generator: {max_active_series: 50000}
+            compaction: {block_retention: 720h}
+          shop:
+            metrics_generator: {max_active_series: 50000}
+            compaction: {block_retention: 73h}
   denied:
-  - {code: tenants/above-maximum, path: free-a.ingestion.rate_limit_bytes}
+  - {code: tenants/above-maximum, path: shop}
   - {code: tenants/above-maximum, path: team-a.ingestion.rate_limit_bytes}
-  - {code: tenants/above-maximum, path: vip-a.ingestion.rate_limit_bytes}
-  - {code: tenants/above-maximum, path: free-a}
+  - {code: tenants/above-maximum, path: team-a.metrics_generator.max_active_series}
   - {code: tenants/above-maximum, path: team-a}
-  - {code: tenants/above-maximum, path: vip-a}
-  - {code: tenants/above-maximum, path: free-b}
+  - {code: tenants/above-maximum, path: vip-a.ingestion.rate_limit_bytes}
 
-- name: no tier gets a rate of 0
+- name: defaults within the caps pass
   object:
     apiVersion: v1
     kind: ConfigMap
-    metadata: {name: tempo-runtime, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 2.10.8}}
+    metadata: {name: tempo, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 3.0.3}}
     data:
-      overrides.yaml: |
+      tempo.yaml: |
+        backend_worker: {compaction: {block_retention: 72h}}
         overrides:
-          free-a: {ingestion: {rate_limit_bytes: 0, burst_size_bytes: 20000000}}
-          team-a: {ingestion: {rate_limit_bytes: 0, burst_size_bytes: 20000000}}
-          vip-a: {ingestion: {rate_limit_bytes: 0, burst_size_bytes: 20000000}}
+          defaults:
+            ingestion: {rate_limit_bytes: 20000000, rate_strategy: global}
+            metrics_generator: {processors: [span-metrics], max_active_series: 50000}
+
+- name: Tempo's own defaults do not
+  object:
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: tempo, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 3.0.3}}
+    data:
+      tempo.yaml: |
+        backend_worker: {compaction: {block_retention: 72h}}
+        overrides:
+          defaults:
+            metrics_generator: {processors: [span-metrics]}
   denied:
-  - {code: tenants/below-minimum, path: free-a.ingestion.rate_limit_bytes}
-  - {code: tenants/below-minimum, path: team-a.ingestion.rate_limit_bytes}
-  - {code: tenants/below-minimum, path: vip-a.ingestion.rate_limit_bytes}
+  - {code: configmap/defaults-above-limit, path: overrides.defaults.ingestion.rate_limit_bytes}
+  - {code: configmap/defaults-above-limit, path: overrides.defaults.metrics_generator.max_active_series}
+  - {code: tenants/value-not-allowed, path: overrides.defaults.ingestion.rate_strategy}
 
-- name: a name must have a tier
+- name: no switch lifts a cap
   object:
     apiVersion: v1
     kind: ConfigMap
-    metadata: {name: tempo-runtime, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 2.10.8}}
+    metadata: {name: tempo, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 3.0.3}}
     data:
-      overrides.yaml: |
+      tempo.yaml: |
+        backend_worker: {compaction: {block_retention: 72h}}
+        metrics_generator: {limiter_type: entity}
         overrides:
-          shop: {ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 20000000}}
-  denied: [tenants/name-not-allowed]
-
-- name: a rate may change by half, and no more
-  oldObject: &stored
-    apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: tempo-runtime, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 2.10.8}}
-    data:
-      overrides.yaml: |
-        overrides:
-          team-a: {ingestion: {rate_limit_bytes: 2000000, burst_size_bytes: 20000000}}
-          team-b: {ingestion: {rate_limit_bytes: 2000000, burst_size_bytes: 20000000}}
-  object:
-    apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: tempo-runtime, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 2.10.8}}
-    data:
-      overrides.yaml: |
-        overrides:
-          team-a: {ingestion: {rate_limit_bytes: 3000000, burst_size_bytes: 20000000}}
-          team-b: {ingestion: {rate_limit_bytes: 3000001, burst_size_bytes: 20000000}}
-  denied: [{code: tenants/change-too-large, path: team-b.ingestion.rate_limit_bytes}]
-
-- name: a tenant cannot be removed by accident
-  oldObject: *stored
-  object:
-    apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: tempo-runtime, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 2.10.8}}
-    data:
-      overrides.yaml: |
-        overrides:
-          team-a: {ingestion: {rate_limit_bytes: 2000000, burst_size_bytes: 20000000}}
-  denied: [tenants/removed]
-
-- name: it can be removed on purpose
-  oldObject: *stored
-  object:
-    apiVersion: v1
-    kind: ConfigMap
-    metadata:
-      name: tempo-runtime
-      labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 2.10.8}
-      annotations: {example.com/remove-tenants: team-b}
-    data:
-      overrides.yaml: |
-        overrides:
-          team-a: {ingestion: {rate_limit_bytes: 2000000, burst_size_bytes: 20000000}}
-
-- name: the ConfigMap cannot be deleted
-  oldObject: *stored
-  denied: [tenants/delete-protected]
+          defaults:
+            ingestion: {rate_limit_bytes: 20000000, rate_strategy: global}
+          user_configurable_overrides: {enabled: true, client: {backend: gcs, gcs: {bucket_name: overrides}}}
+  denied:
+  - {code: tenants/value-not-allowed, path: metrics_generator.limiter_type}
+  - {code: tenants/value-not-allowed, path: overrides.user_configurable_overrides.enabled}

@@ -12,6 +12,7 @@ from rollouts import STORAGE
 
 FOLDER = ROOT / "docs" / "policies"
 NAMES = sorted(file.stem for file in FOLDER.glob("*.yaml"))
+FEW_SERIES = {"metrics_generator": {"max_active_series": 100}}
 PROVISIONER = {"username": "system:serviceaccount:tempo-provisioning:provisioner", "groups": []}
 
 
@@ -34,7 +35,7 @@ def answer(flags):
 
 def tenants(**limits):
     """An overrides file: tenants by name, with what they may send in a second."""
-    blocks = {name.replace("_", "-"): {"ingestion": {"rate_limit_bytes": rate, "burst_size_bytes": rate}}
+    blocks = {name.replace("_", "-"): {"ingestion": {"rate_limit_bytes": rate, "burst_size_bytes": rate}, **FEW_SERIES}
               for name, rate in limits.items()}
     return overrides(yaml.safe_dump({"overrides": blocks}))
 
@@ -60,7 +61,7 @@ def test_each_refuses_no_chart_for_what_is_not_its_purpose(name, flags, tmp_path
         (charts / f"{chart['name']}.yaml").write_text(chart["yaml"])
     _, report = check_json(*flags(name), charts)
     refused = {finding["path"] for result in report["results"] for finding in result["findings"]
-               if not (name == "tenant-tiers" and any(words in finding["message"] for words in (" traces for ", "without an entry")))}
+               if not (name == "tenant-tiers" and finding["path"].endswith(("rate_limit_bytes", "rate_strategy", "_series", "_retention")))}
     assert report["summary"]["selected"] > 0
     assert refused == ({"multitenancy_enabled", "usage_report.reporting_enabled"} if name == "federal" else set())
 
@@ -82,7 +83,7 @@ def config(**settings):
 
 
 def kept(hours):
-    return config(compactor={"compaction": {"block_retention": f"{hours}h"}})
+    return config(compactor={"compaction": {"block_retention": f"{hours}h"}}, overrides={"defaults": {"ingestion": {"rate_strategy": "global"}}})
 
 
 # The key of the response that shows the promise, an object that gets it, and a harmless twin.
@@ -145,9 +146,8 @@ def test_the_mesh_leaves_gossip_alone(answer):
 
 
 @pytest.mark.parametrize("written, allowed", [
-    ({"free_a": 1_000_000, "team_a": 15_000_000, "vip_a": 100_000_000}, True),
-    ({"free_a": 1_000_001}, False), ({"team_a": 15_000_001}, False), ({"vip_a": 100_000_001}, False),
-    ({"*": 1_000_001}, False), ({"other": 1}, False)], ids=str)
+    ({"team_a": 20_000_000, "vip_a": 100_000_000}, True),
+    ({"team_a": 20_000_001}, False), ({"vip_a": 100_000_001}, False), ({"*": 20_000_001}, False)], ids=str)
 def test_each_tier_has_its_limit(answer, written, allowed):
     assert answer("tenant-tiers", "validate", review(tenants(**written)))["allowed"] is allowed
 
@@ -181,9 +181,9 @@ def test_before_the_migration_people_are_warned_of_what_3_0_refuses(answer):
 
 
 @pytest.mark.parametrize("tenant, hours, allowed", [
-    ("*", 72, True), ("*", 73, False), ("free-a", 73, False), ("team-a", 720, True), ("team-a", 721, False), ("vip-a", 721, False)])
+    ("*", 72, True), ("*", 73, False), ("team-a", 720, True), ("team-a", 721, False), ("vip-a", 721, False)])
 def test_each_tier_has_its_retention(answer, tenant, hours, allowed):
-    block = {"ingestion": {"rate_limit_bytes": 1, "burst_size_bytes": 1}, "compaction": {"block_retention": f"{hours}h"}}
+    block = {"ingestion": {"rate_limit_bytes": 1, "burst_size_bytes": 1}, "compaction": {"block_retention": f"{hours}h"}, **FEW_SERIES}
     assert answer("tenant-tiers", "validate", review(overrides(yaml.safe_dump({"overrides": {tenant: block}}))))["allowed"] is allowed
 
 

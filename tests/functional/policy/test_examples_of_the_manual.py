@@ -87,6 +87,7 @@ WRITES = {
     "policy-tenants.md: Tenants": (tenants({"*": 5, "team-a": 5}), tenants({"*": 5, "team-test-a": 5}), "tenants/name-denied"),
     "policy-tenants.md: A team's own tenant": (tenants({"tempo": 5}), tenants({"shop": 5}), "tenants/name-not-allowed"),
     "policy-tenants.md: limits": (tenants({"shop": rate(100, **HEADER)}), tenants({"search": 51}), "tenants/above-maximum"),
+    "policy-tenants.md: Tenants without an entry": (config("s3", "2.10.8"), config("s3", "3.0.3"), "configmap/defaults-above-limit"),
     "policy-tenants.md: Who may change what": (
         (tenants({"a": 15}), tenants({"a": 10}), PROVISIONER), (tenants({"a": 16}), tenants({"a": 10}), PROVISIONER),
         "tenants/change-too-large"),

@@ -15,7 +15,6 @@ BOUNDS = ("max", "percent", "maxLifetimeDays")
 WITHOUT_VERDICT = {
     "federal": {"without configs.0.mode", "without tenants.1.declared.adminPolicies", "without tenants.1.declared.wildcardPolicies"},
     "migration-2-to-3": {"without tempo", "without tempo.version"},
-    "tenant-tiers": {"without tenants.0.limits.2.tenants", "without tenants.0.limits.2.tenants.0"},
 }
 
 
@@ -31,7 +30,7 @@ def other_value(key, value, path):
     if key in ("adminPolicies", "wildcardPolicies"):
         return ["all"]
     if key == "allowed":
-        return [True, False]
+        return [True, False] if isinstance(value[0], bool) else [*value, "local", "entity"]
     return "audit" if value == "enforce" else "other" if path.endswith("annotations.") else None
 
 

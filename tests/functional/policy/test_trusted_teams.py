@@ -120,4 +120,4 @@ def test_tenants_without_an_entry_are_compared_with_a_general_limit(tmp_path, li
     policy = with_rule(tmp_path, limits=[{"path": RATE, "max": "8MB", **limit}])
     code, report = check_json("-", "--policy", policy.file, stdin=both_files({name: rate(1) for name in entries}, defaults))
     hints = [one["hint"] for one in report["results"][0]["findings"] if one["code"] == "configmap/defaults-above-limit"]
-    assert code == 0 and hints == [f"set 'overrides.defaults.{RATE}' within the limit"] * warns
+    assert code == 0 and hints == [f"set 'overrides.defaults.{RATE}' to 8000000"] * warns
