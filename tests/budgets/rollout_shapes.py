@@ -117,7 +117,7 @@ def tempo_3_1(start, piece, end):
 def deployment(tag, containers=1, args=(), env=(), mounts=()):
     mounts = [{"name": "config", "mountPath": "/conf"}, {"name": "runtime", "mountPath": "/runtime-config"}, *mounts]
     pod = {"containers": [{"name": f"tempo-{n}", "image": f"grafana/tempo:{tag}", "env": list(env), "volumeMounts": mounts,
-                           "args": ["-target=querier", "-config.file=/conf/tempo.yaml", "-config.expand-env", *args]}
+                           "args": ["-target=querier", "-config.file=/conf/tempo.yaml", "-config.expand-env=true", *args]}
                           for n in range(containers)],
            "volumes": [{"name": name, "configMap": {"name": f"tempo-{name}"}} for name in ("config", "runtime")]}
     return manifest("Deployment", "tempo-querier", spec={"template": {"metadata": {"labels": LABELS}, "spec": pod}})

@@ -195,11 +195,11 @@ a shorter retention in a variable:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", newValue: "rollout-6826b8b2cebf", until: "DAY", reason: intended}'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", newValue: "rollout-65f7aec8691d", until: "DAY", reason: intended}'
     - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
     - 'pier-compactor spec.template: refused: tenants without overrides: retention gets shorter; older traces are deleted [change/loses-traces]'
-    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: [''tempo''], release: ''pier'', newValue: ''rollout-6826b8b2cebf'', until: ''DAY'', reason: intended}'
+    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: [''tempo''], release: ''pier'', newValue: ''rollout-65f7aec8691d'', until: ''DAY'', reason: intended}'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/loses-traces]'
@@ -249,11 +249,11 @@ a variable from a Secret:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/not-known]'
-    - '    - {code: change/not-known, namespaces: ["tempo"], release: "pier", newValue: "rollout-acc5fcef0575", until: "DAY", reason: intended}'
+    - '    - {code: change/not-known, namespaces: ["tempo"], release: "pier", newValue: "rollout-1ce65caae9c5", until: "DAY", reason: intended}'
     - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
     - 'pier-compactor spec.template: refused: tenants without overrides: retention changes; traces may be lost [change/not-known]'
-    - 'to confirm it, add to the policy''s suppressions: - {code: change/not-known, namespaces: [''tempo''], release: ''pier'', newValue: ''rollout-acc5fcef0575'', until: ''DAY'', reason: intended}'
+    - 'to confirm it, add to the policy''s suppressions: - {code: change/not-known, namespaces: [''tempo''], release: ''pier'', newValue: ''rollout-1ce65caae9c5'', until: ''DAY'', reason: intended}'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'

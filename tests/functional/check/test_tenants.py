@@ -168,7 +168,7 @@ def flagged(flag):
 
 
 UNKNOWN = {
-    "variable": ({**flagged("-config.expand-env"),
+    "variable": ({**flagged("-config.expand-env=true"),
                   "overrides.yaml": "overrides:\n  shop:\n    ingestion:\n      rate_limit_bytes: ${RATE}\n"}, "shop", RATE),
     "flag": (flagged("-distributor.ingestion-rate-limit-bytes=1"), "*", RATE),
     "version": (BARE, "*", RATE),

@@ -75,7 +75,8 @@ def test_it_refuses_what_true_and_false_both_refuse_and_warns_if_one_does(policy
         expanded, literal, auto = (answer(new, "--policy", file, old=old) for file in files.values())
         seen.add((expanded["allowed"], literal["allowed"]))
         assert auto["allowed"] == (expanded["allowed"] or literal["allowed"]), (new, old)
-        assert expanded["allowed"] == literal["allowed"] or auto["warnings"], (new, old)
+        keeps_variable = old and all("${RATE}" in str(version["data"]) for version in (old, new))
+        assert expanded["allowed"] == literal["allowed"] or keeps_variable or auto["warnings"], (new, old)
     assert len(seen) == 4
 
 

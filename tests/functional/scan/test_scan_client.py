@@ -99,7 +99,7 @@ def test_each_framing_is_read(api, answer):
 
 OK = b"HTTP/1.1 200 OK\r\n"
 FAILS = {
-    "401": ([status(401, BODY)], "401 Unauthorized; the token"),
+    "401": ([status(401, BODY)], "401 Unauthorized; log in again"),
     "403": ([status(403, BODY)], "403 Forbidden; grant the verb 'list'"),
     "403 with a reason": ([status(403, {"message": 'User "bob"\x1b may not'})], '403 Forbidden: User "bob"'),
     "403 without a user": ([status(403, {"message": 'User "system:anonymous" may not'})], "no credentials were sent"),

@@ -24,7 +24,8 @@ NEW = "grafana/tempo:3.0.3"
 GENERATOR = {"name": "traces", "files": ["main.yaml"]}
 BASE = {"d.yaml": deployment(), "main.yaml": OLD, "kustomization.yaml": {"resources": ["d.yaml"], "configMapGenerator": [GENERATOR]}}
 NEW_TAG = [{"name": "grafana/tempo", "newTag": "3.0.3"}]
-EXPAND = "-config.expand-env"
+SWITCH = "-config.expand-env"
+EXPAND = SWITCH + "=true"
 
 
 def container_patch(**keys):
@@ -104,16 +105,16 @@ def test_a_tag_is_the_version_if_it_is_one(tmp_path, image, version):
 
 @pytest.mark.parametrize(("keys", "expands"), [
     ({}, False),
-    ({"args": [FLAG, EXPAND + "=true"]}, True),
+    ({"args": [FLAG, SWITCH + "=true"]}, True),
     ({"args": [FLAG, "-" + EXPAND]}, True),
-    ({"args": [FLAG, EXPAND, "false"]}, True),
-    ({"args": [FLAG, EXPAND + "=0"]}, False),
-    ({"args": [FLAG, EXPAND, EXPAND + "=F"]}, False),
+    ({"args": [FLAG, SWITCH, "false"]}, True),
+    ({"args": [FLAG, SWITCH + "=0"]}, False),
+    ({"args": [FLAG, SWITCH, SWITCH + "=F"]}, False),
     ({"command": ["/tempo", *FLAG.split("=")], "args": [EXPAND]}, True),
     ({"command": ["sh", "-c"], "args": [f"/tempo {FLAG}"]}, False),
     ({"command": ["/bin/bash", "-ec"], "args": [f"echo {EXPAND}; exec /tempo {FLAG} # {EXPAND}"]}, False),
     ({"command": ["sh", "-c", f"sleep 1 && exec /tempo \\\n '{FLAG}' {EXPAND}"], "args": []}, True),
-    ({"args": [FLAG, EXPAND + "=$(ON)"], "env": [{"name": "ON", "value": "true"}]}, True),
+    ({"args": [FLAG, SWITCH + "=$(ON)"], "env": [{"name": "ON", "value": "true"}]}, True),
 ], ids=str)
 def test_flags_are_read_as_the_shell_and_go_read_them(tmp_path, keys, expands):
     report = Report(tmp_path, {"d.yaml": deployment(container(**keys)), "c.yaml": config_map({"main.yaml": EXPANDED})})
@@ -131,7 +132,7 @@ def test_the_last_target_counts(tmp_path, flags, needs_kafka):
 @pytest.mark.parametrize("files", [
     overlay("prod", BASE | {"main.yaml": EXPANDED}, patches=[json_patch("add", "args/-", EXPAND)]),
     overlay("prod", BASE | {"main.yaml": EXPANDED}, patches=[container_patch(args=[FLAG, EXPAND])]),
-    {"compose.yaml": compose(tempo=service(command=f"{FLAG} {EXPAND}=${{ON}}")), ".env": "ON=true\n", "main.yaml": EXPANDED},
+    {"compose.yaml": compose(tempo=service(command=f"{FLAG} {SWITCH}=${{ON}}")), ".env": "ON=true\n", "main.yaml": EXPANDED},
 ], ids=["JSON patch", "patch", ".env"])
 def test_a_flag_that_is_added_counts(tmp_path, files):
     report = Report(tmp_path, files)

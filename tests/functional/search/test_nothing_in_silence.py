@@ -144,7 +144,7 @@ def test_a_reference_does_not_lead_everywhere(tmp_path, source, flags):
 
 
 def test_a_hidden_env_file_counts_for_losses(tmp_path):
-    expanding = service(command=["-config.file=/conf/main.yaml", "-config.expand-env"], env_file=".env.prod")
+    expanding = service(command=["-config.file=/conf/main.yaml", "-config.expand-env=true"], env_file=".env.prod")
     files = {"compose.yaml": compose(a=expanding), "main.yaml": CONFIG + "compactor: {compaction: {block_retention: '${KEEP}'}}\n"}
     write(tmp_path / "old", files | {".env.prod": "KEEP=100h\n"})
     codes = [

@@ -39,7 +39,7 @@ def config_with(old, new):
 
 
 def keeping(**source):
-    return with_container(COMPACTOR, "-config.expand-env", env=[{"name": "KEEP", **source}])
+    return with_container(COMPACTOR, "-config.expand-env=true", env=[{"name": "KEEP", **source}])
 
 
 def hashed(**edits):
@@ -51,7 +51,7 @@ PATCHED, ON_3 = with_container(image="grafana/tempo:2.10.7"), with_container(ima
 RESTARTED = modified(COMPACTOR, lambda one: one["spec"]["template"]["metadata"]["annotations"].update(restartedAt="now"))
 WITH_VARIABLE = [TENANTS, config_with("720h", "${KEEP}"), keeping(value="720h")]
 VERIFYING = modified(COMPACTOR, lambda one: pod_of(one).update(
-    initContainers=pod_of(with_container(COMPACTOR, "-config.verify", name="verify"))["containers"]))
+    initContainers=pod_of(with_container(COMPACTOR, "-config.verify=true", name="verify"))["containers"]))
 # The stored objects, and the workload that is written.
 CASES = {
     "a creation": ([TENANTS, CONFIG], COMPACTOR),

@@ -6,7 +6,7 @@ import re
 import pytest
 from fake_api_server import FakeApiServer
 from generated_values import LIMITS, S3, findings_in, with_key
-from repositories import an_object, config_map, container, deployment, text, write
+from repositories import FLAG, an_object, config_map, container, deployment, text, write
 from stored_objects import TEMPO, monitor, querier
 from support.program import ROOT, run
 from teams import FLAWS, USER_OVERRIDES, releases, stack_with_limits_by_name
@@ -99,6 +99,8 @@ CHECKED = {
     "manifest/client-tls": manifests(*running({"distributor": {"receivers": OTLP}}, ports=[{"port": 4317}]), COLLECTOR),
     "manifest/health-check": manifests(config_map({"main.yaml": text(STORAGE)}),
                                        deployment(container(readinessProbe={"exec": {"command": ["curl"]}}))),
+    "manifest/swallowed-flag": manifests(config_map({"main.yaml": text(STORAGE)}),
+                                         deployment(container(args=[FLAG, "-config.expand-env", "-log.level=warn"]))),
     "manifest/remote-write": manifests(*running({"metrics_generator": {"storage": WRITES}}),
                                        an_object("monitoring.coreos.com/v1", "Prometheus", spec={})),
     "manifest/unlabelled-ring": manifests(*running({"memberlist": {"join_members": ["dns+ring:7946"]}}, "distributor"), LOKI),

@@ -19,6 +19,7 @@ from support.objects import (
     with_sidecars,
     with_spec,
 )
+from support.program import run
 
 CLOSED, FLAG = "config/closed-port", "manifest/unknown-flag"
 UNREACHABLE, PARTITIONS = "config/unreachable-receiver", "config/kafka-partitions"
@@ -163,7 +164,9 @@ def test_fewer_live_stores_need_a_step_first(cluster, tmp_path, replicas, warns)
         stored = component(target, tempo_version("3.0.3"), with_spec(replicas=4))
         cluster.store(stored)
         said += warnings_of(cluster, PARTITIONS, modified(stored, with_spec(replicas=replicas)))
-    assert ["/live-store/prepare-partition-downscale" in one for one in said] == [True, True] * warns
+    assert [f"check --explain {PARTITIONS}" in one for one in said] == [True, True] * warns
+    steps = run("check", "--explain", PARTITIONS).stdout.decode()
+    assert steps.index("delete_inactive_partition_after") < steps.index("/live-store/prepare-partition-downscale")
 
 
 def test_the_hints_only_ever_add_block_builders(tmp_path):

@@ -1,0 +1,98 @@
+"""A mistake is named, and doing what its hint says leaves no finding."""
+
+import re
+
+import pytest
+import yaml
+from support.objects import config_map, named, service, tempo_version, with_args, with_spec, workload
+from support.program import check_json
+
+STORAGE = {"storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "spans"}}}}
+VALUES = STORAGE | {"traces": {"otlp": {"grpc": {"enabled": True}}}, "ingest": {"kafka": {"address": "broker:9092"}}}
+
+
+def hints(*documents, flags=()):
+    _, report = check_json(*flags, "-", stdin=yaml.safe_dump_all(documents))
+    return {finding["code"]: finding.get("hint") for result in report["results"] for finding in result["findings"]}
+
+
+def hints_on_values(values, chart="tempo-distributed@3.3.0"):
+    return hints(values, flags=("--chart", chart, "--values"))
+
+
+def config(settings):
+    return config_map({"tempo.yaml": yaml.safe_dump(STORAGE | settings)})
+
+
+def followed(hint, tree):
+    """Applies the first "set 'PATH' to VALUE" of the hint."""
+    def with_value(holder, names):
+        return holder | {names[0]: with_value(holder.get(names[0], {}), names[1:]) if names[1:] else yaml.safe_load(value)}
+
+    path, value = re.search(r"set '(.*?)' to (\w+)", hint).groups()
+    return with_value(tree, path.split("."))
+
+
+def test_the_flag_for_a_credential_can_come_last():
+    def with_key(key):
+        return config({"storage": {"trace": {"backend": "s3", "s3": {"bucket": "a", "endpoint": "store:9000", "secret_key": key}}}})
+
+    flag = re.search(r"-config\.[\w=-]+", hints(with_key("hunter2"), workload())["configmap/plaintext-credential"])[0]
+    assert hints(with_key("${KEY}"), workload(with_args(flag))) == {}
+
+
+@pytest.mark.parametrize(("arguments", "codes"), [
+    (["-config.expand-env"], ["manifest/unknown-flag"]), (["-log.level"], ["manifest/unknown-flag"]), (["-multitenancy.enabled"], []),
+    (["-config.expand-env", "-target=all"], ["manifest/swallowed-flag"]), (["-config.expand-env", "-config.file=/conf/tempo.yaml"], []),
+    (["-config.expand-env", "true"], [])])
+def test_a_flag_needs_its_value(arguments, codes):
+    assert list(hints(config({}), workload(with_args(*arguments)))) == codes
+
+
+@pytest.mark.parametrize(("chart", "values"), [
+    ("tempo@2.2.4", {"tempo": {"server": {"http_listen_port": 3100}}}),
+    ("tempo@2.2.4", {"tempo": {"server": {"http_listen_port": 8080}}}),
+    ("tempo-distributed@3.3.0", VALUES | {"server": {"httpListenPort": 3100}})])
+def test_a_chart_is_led_back_to_its_port(chart, values):
+    hint = hints_on_values(values, chart)["config/closed-port"]
+    assert re.findall(r"\d+", hint) == ["3200"]
+    assert hints_on_values(followed(hint, values), chart) == {}
+
+
+def test_a_service_of_ones_own_is_led_to_tempo():
+    assert hints(config({}), workload(), service(with_spec(ports=[{"port": 3100}]))) == {
+        "config/closed-port": "target port 3200 in Service 'tempo'"}
+
+
+def test_receivers_are_led_to_the_values_that_open_a_port():
+    hint = hints_on_values(VALUES | {"distributor": {"receivers": {"otlp": {"protocols": {"http": {}}}}}})["values/ignored-key"]
+    assert "traces.otlp.grpc.enabled" in hint and "structuredConfig" not in hint
+
+
+@pytest.mark.parametrize("replicas", [0, 1])
+def test_only_a_running_distributor_needs_a_receiver(replicas):
+    assert len(hints_on_values(VALUES | {"traces": {}, "distributor": {"replicas": replicas}})) == replicas
+
+
+@pytest.mark.parametrize(("host", "cluster_ip", "is_reported"), [
+    ("inlet", None, True), ("inlet.tempo.svc", None, True), ("inlet", "None", False), ("0.0.0.0", None, False)])
+def test_a_receiver_cannot_bind_a_cluster_ip(host, cluster_ip, is_reported):
+    receivers = {"distributor": {"receivers": {"otlp": {"protocols": {"http": {"endpoint": f"{host}:4318"}}}}}}
+    inlet = service(named("inlet"), with_spec(ports=[{"port": 4318}], clusterIP=cluster_ip))
+    expected = {"config/unreachable-receiver": "write endpoint: 0.0.0.0:4318"} if is_reported else {}
+    assert hints(config(receivers), workload(), inlet) == expected
+
+
+@pytest.mark.parametrize(("code", "settings", "modifiers"), [
+    ("config/kafka-partitions", {"ingest": {"kafka": {"address": "broker:9092", "topic": "spans"}}},
+     [tempo_version("3.0.3"), with_args("-target=block-builder")]),
+    ("config/metrics-window", {"query_frontend": {"metrics": {"query_backend_after": "3h"}},
+                               "overrides": {"defaults": {"metrics_generator": {"processors": ["local-blocks"]}}}}, [])])
+def test_setting_the_field_ends_the_finding(code, settings, modifiers):
+    hint = hints(config(settings), workload(*modifiers))[code]
+    assert code not in hints(config(followed(hint, settings)), workload(*modifiers))
+
+
+def test_an_address_is_left_whole():
+    generator = {"metrics_generator": {"storage": {"remote_write": ["http://mimir/push"]}}}
+    assert "space" not in hints(config(generator))["config/wrong-type"]
