@@ -12,8 +12,11 @@
 #include "app/policy_source.hpp"
 #include "app/unsent_rules.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
@@ -21,6 +24,13 @@ namespace tempo_admission::app {
 namespace {
 
 constexpr std::chrono::seconds time_for_installed_policy{30};
+
+Lines selectors_of(const check::InstalledWebhook& webhook) {
+  Lines names;
+  if (!webhook.namespaces.requirements.empty()) names.emplace_back("namespaceSelector");
+  if (!webhook.objects.requirements.empty()) names.emplace_back("objectSelector");
+  return names;
+}
 
 Result<ChosenPolicy> read_installed(const std::string& registration, const PolicyChoice& choice,
                                     client::ClusterAccess cluster) {
@@ -32,9 +42,13 @@ Result<ChosenPolicy> read_installed(const std::string& registration, const Polic
       *api, registration, choice, client::Deadline::clock::now() + time_for_installed_policy);
   if (!installed) return tl::unexpected(installed.error());
   WebhookState state{
-      installed->deployment, installed->webhook.mode.value_or(policy::Mode::enforce),
-      installed->called,
-      unsent_rules(*api, *installed, client::Deadline::clock::now() + time_for_installed_policy)};
+      .deployment = installed->deployment,
+      .mode = under_ceiling(effective_mode(installed->ready.policy),
+                            installed->webhook.mode.value_or(policy::Mode::enforce)),
+      .selectors = selectors_of(installed->webhook),
+      .called = installed->called,
+      .unsent = unsent_rules(*api, *installed,
+                             client::Deadline::clock::now() + time_for_installed_policy)};
   return ChosenPolicy{std::move(installed->text), std::move(installed->choice), std::move(state)};
 }
 
@@ -67,6 +81,15 @@ std::optional<policy::Mode> webhook_mode(const ChosenPolicy& chosen, const Ready
 
 policy::Policy as_in_webhook(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
   return capped_at(webhook_mode(chosen, ready).value_or(policy::Mode::enforce), ready.policy);
+}
+
+void print_narrowing_selectors(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
+  const Lines selectors = chosen.installed
+                              ? chosen.installed->selectors
+                              : ready.chart.value_or(policy::ChartSettings()).selectors;
+  if (selectors.empty()) return;
+  print_line("The webhook is sent only what matches its " + joined(selectors, " and ") +
+             ". Other objects pass unchecked, whatever the policy says.");
 }
 
 }  // namespace tempo_admission::app

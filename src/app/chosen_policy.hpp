@@ -16,7 +16,8 @@ namespace tempo_admission::app {
 // How the installed webhook runs.
 struct WebhookState {
   std::string deployment;
-  policy::Mode mode = policy::Mode::enforce;
+  policy::Mode mode = policy::Mode::enforce;  // the strictest that its flag and its policy leave
+  Lines selectors;                            // as in policy::ChartSettings
   CalledWebhooks called;
   UnsentRules unsent;
 };
@@ -41,5 +42,8 @@ struct ChosenPolicy {
 
 // The policy under that mode. `ready` is the same without it.
 [[nodiscard]] policy::Policy as_in_webhook(const ChosenPolicy& chosen, const ReadyPolicy& ready);
+
+// Prints a line if a selector outside the policy keeps objects from the webhook.
+void print_narrowing_selectors(const ChosenPolicy& chosen, const ReadyPolicy& ready);
 
 }  // namespace tempo_admission::app

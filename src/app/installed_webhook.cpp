@@ -152,11 +152,11 @@ PolicyChoice choice_of_webhook(const ServingContainer& container, PolicyChoice c
   return choice;
 }
 
-policy::Mode mode_of_webhook(const ServingContainer& container) {
+policy::Mode mode_of_webhook(const ServingContainer& container, const ReadyPolicy& ready) {
   using enum policy::Mode;
-  for (const policy::Mode mode : {off, audit, warn})
+  for (const policy::Mode mode : {off, audit, warn, enforce})
     if (container.setting("--mode", "TEMPO_ADMISSION_MODE") == to_string(mode)) return mode;
-  return enforce;
+  return ready.chart ? ready.chart->mode.value_or(enforce) : enforce;
 }
 
 // It only lists, as the rest of a scan does. The objects live as long as this does.
@@ -283,7 +283,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
 
   check::InstalledWebhook webhook{.namespaces = common_selector(*registration, "namespaceSelector"),
                                   .objects = common_selector(*registration, "objectSelector"),
-                                  .mode = mode_of_webhook(container)};
+                                  .mode = mode_of_webhook(container, *ready)};
   drop_exempt_namespaces(ready->exempt_namespaces, webhook.namespaces);
   return InstalledPolicy{
       std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()),

@@ -64,19 +64,25 @@ std::string origin_of_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready)
     return ready.chart
                ? "These values set no mode. The chart's default is audit, which caps every row."
                : "The webhook's --mode, which is the chart's value mode, caps every row.";
+  if (const policy::Mode lowered = effective_mode(ready.policy); lowered < *mode)
+    return "The policy in these values lowers their mode to " + std::string(to_string(lowered)) +
+           ", so nothing is patched or refused.";
   return (chosen.installed ? "The webhook " + chosen.installed->deployment + " runs in the mode "
                            : "These values set the mode ") +
          std::string(to_string(*mode)) +
          (mode == policy::Mode::enforce ? "." : ", so nothing is patched or refused.");
 }
 
-void print_registration(const policy::Policy& policy, const WebhookState& webhook) {
+void print_outage(const WebhookState& webhook) {
   constexpr std::size_t max_named = 6;
   if (webhook.called.failing_closed.empty())
     print_line("An outage of the webhook refuses nothing: all writes then pass unchecked.");
   for (const auto& [resources, names] : webhook.called.failing_closed)
     print_line("An outage of the webhook refuses the " + resources + " that are sent to " +
                first_few(names, max_named) + '.');
+}
+
+void print_unsent_rules(const policy::Policy& policy, const WebhookState& webhook) {
   for (const std::string& line : webhook.unsent.lines)
     print_line("Not everything is sent to " + line);
   if (!webhook.unsent.is_complete)
@@ -84,7 +90,8 @@ void print_registration(const policy::Policy& policy, const WebhookState& webhoo
         "It is not known whether every rule is sent its objects: a webhook configuration cannot be "
         "listed.");
   else if (webhook.unsent.lines.empty())
-    print_line("Every rule is sent its objects" +
+    print_line((webhook.selectors.empty() ? "Every rule is sent its objects"
+                                          : "Apart from that, every rule is sent its objects") +
                without_rollouts(policy, {{}, {}, webhook.called.names}) + '.');
 }
 
@@ -105,7 +112,9 @@ void print_what_takes_effect(const ChosenPolicy& chosen, const ReadyPolicy& read
   print_effects(capped, ready);
   print_line(origin_of_mode(chosen, ready));
   print_namespace_modes(capped);
-  if (chosen.installed) print_registration(ready.policy, *chosen.installed);
+  if (chosen.installed) print_outage(*chosen.installed);
+  print_narrowing_selectors(chosen, ready);
+  if (chosen.installed) print_unsent_rules(ready.policy, *chosen.installed);
 }
 
 }  // namespace

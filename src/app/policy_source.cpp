@@ -8,6 +8,7 @@
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/tempo/later_release.hpp"
 
 namespace tempo_admission::app {
@@ -111,6 +112,14 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
                      std::move(file_of_value),  std::move(loaded->extends),
                      std::move(loaded->merged), std::move(loaded->exempt_namespaces),
                      std::move(notes),          loaded->chart};
+}
+
+void apply_mode_of_values(const PolicyChoice& choice, ReadyPolicy& ready) {
+  const auto mode = ready.chart.value_or(policy::ChartSettings()).mode;
+  if (choice.ceiling || !mode || mode == policy::Mode::enforce) return;
+  ready.policy = capped_at(*mode, ready.policy);
+  ready.warnings.push_back(choice.source + " sets the mode " + std::string(to_string(*mode)) +
+                           ", so nothing is patched or refused; --mode enforce overrides that");
 }
 
 }  // namespace tempo_admission::app

@@ -38,8 +38,9 @@ struct ReadyPolicy {
   std::string extends = {};  // these three as in policy::LoadedPolicy
   std::string merged = {};   // never empty
   std::vector<std::string> exempt_namespaces = {};
-  std::vector<std::string> notes = {};          // Only `policy validate` prints these.
-  std::optional<policy::ChartMode> chart = {};  // nullopt unless it comes from the chart's values
+  std::vector<std::string> notes = {};  // Only `policy validate` prints these.
+  std::optional<policy::ChartSettings> chart =
+      {};  // nullopt unless it comes from the chart's values
 };
 
 using Lines = std::vector<std::string>;
@@ -47,5 +48,9 @@ using Lines = std::vector<std::string>;
 // Error: all diagnostics, a line each, with its position. Reads the values of fromFile entries.
 [[nodiscard]] Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text,
                                                         const PolicyChoice& choice);
+
+// Applies the `mode` of the chart's values as the chart would, unless --mode is given, and adds a
+// warning that says so. `check` and `scan` do not use this, because an audit must not weaken them.
+void apply_mode_of_values(const PolicyChoice& choice, ReadyPolicy& ready);
 
 }  // namespace tempo_admission::app

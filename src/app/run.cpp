@@ -46,8 +46,9 @@ int run(int argc, const char* const* argv) noexcept {
 }
 
 int run(const ReviewCommand& command) {
-  const auto loaded = load_chosen_policy(command.policy);
+  auto loaded = load_chosen_policy(command.policy);
   if (!loaded) return report_failure(loaded.error());
+  apply_mode_of_values(command.policy, *loaded);
   print_warnings(loaded->warnings);
   const auto body = read_input(command.file);
   if (!body) return report_failure(body.error());

@@ -74,7 +74,6 @@ add_room(policy
     load/extends.cpp
     load/filter.cpp
     load/findings.cpp
-    load/glob_sets.cpp
     load/known_annotations_of_rules.cpp
     load/limit_conflicts.cpp
     load/limits.cpp
@@ -93,6 +92,7 @@ add_room(policy
     load/users.cpp
     load/weakened_preset.cpp
     load/weakening.cpp
+    model/glob_sets.cpp
     model/limit_exceptions.cpp
     model/limit_value.cpp
     model/modes.cpp

@@ -28,10 +28,12 @@ struct LoadOptions {
   std::vector<std::string> exempt_namespaces = {};
 };
 
-// The chart's value `mode`, which caps the policy in the webhook. Loading does not apply it.
-struct ChartMode {
+// The chart's values outside `policy` that change what the webhook does. Loading applies none.
+struct ChartSettings {
   std::optional<Mode> mode = {};  // nullopt: the values set none, or an invalid one
-  bool is_invalid = false;
+  bool has_invalid_mode = false;
+  std::optional<bool> reads_config_maps = {};  // nullopt: the values do not say
+  std::vector<std::string> selectors = {};     // "namespaceSelector" and "objectSelector", if set
 };
 
 struct LoadedPolicy {
@@ -40,7 +42,7 @@ struct LoadedPolicy {
   std::string extends = {};  // the name of the preset; empty if the file stands alone
   std::string merged = {};   // with `extends` or values: the same as a file that stands alone
   std::vector<std::string> exempt_namespaces = {};
-  std::optional<ChartMode> chart = {};  // nullopt for a policy file
+  std::optional<ChartSettings> chart = {};  // nullopt for a policy file
 };
 
 // `yaml` is a policy file, or has values of the chart tempo-admission.

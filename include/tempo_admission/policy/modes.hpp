@@ -36,5 +36,10 @@ struct NamespaceMode {
 
 // Of all that can refuse or patch, where no entry lowers it.
 [[nodiscard]] Mode strictest_mode(const Policy& policy);
+// Returns the highest ceiling of any namespace that these globs may match. None stand for all.
+[[nodiscard]] Mode highest_ceiling(const Policy& policy,
+                                   const std::vector<std::string>& namespaces);
+// Returns the strictest mode that applies in some namespace.
+[[nodiscard]] Mode effective_mode(const Policy& policy);
 
 }  // namespace tempo_admission::policy

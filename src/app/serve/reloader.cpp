@@ -92,6 +92,7 @@ Result<void> Reloader::try_policy(const Result<PolicyContent>& content) {
   if (!content) return tl::unexpected(content.error());
   auto compiled = compile_policy(content->text, command_.policy);
   if (!compiled) return failure(joined(compiled.error(), "\n"));
+  apply_mode_of_values(command_.policy, *compiled);
   for (const std::string& warning : compiled->warnings) {
     parts_.log.say(LogLevel::warn, "policy warning", warning);
   }

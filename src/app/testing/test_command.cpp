@@ -108,10 +108,11 @@ int run(const PolicyTestCommand& command) {
   if (!chosen) return report_failure(chosen.error());
   const auto ready = compile_policy(chosen->text, chosen->choice);
   if (!ready) return report_failure(ready.error());
-  if (const auto& chart = ready->chart; chart && chart->is_invalid)
+  if (const auto& chart = ready->chart; chart && chart->has_invalid_mode)
     return report_failure(ready->warnings);
   print_warnings(ready->warnings);
   print_tested_mode(*chosen, *ready);
+  print_narrowing_selectors(*chosen, *ready);
   TestSuite suite(*chosen, *ready, command.now.value_or(now_in_seconds()));
   for (const std::string& file : command.files)
     if (const auto ran = suite.run_file(file); !ran) return report_failure(ran.error());

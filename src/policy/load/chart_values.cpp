@@ -1,10 +1,12 @@
 #include "policy/load/chart_values.hpp"
 
+#include <algorithm>
 #include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "policy/load/policy_tree.hpp"
 #include "policy/policy_reader.hpp"
@@ -91,12 +93,31 @@ void read_chart_mode(const yaml::Value& values, PolicyOfValues& made) {
   const std::string_view word = flag != nullptr && !*flag ? "off" : written->source.text();
   for (const Mode mode : {Mode::off, Mode::audit, Mode::warn, Mode::enforce})
     if (word == to_string(mode)) made.chart.mode = mode;
-  made.chart.is_invalid = !made.chart.mode;
-  if (made.chart.is_invalid)
+  made.chart.has_invalid_mode = !made.chart.mode;
+  if (made.chart.has_invalid_mode)
     made.warnings.push_back(
         diagnostic(code::policy_no_effect, written->source.position(),
                    in_quotes(word) + " is not a mode, so Helm refuses these values",
                    "write enforce, warn, audit or off", "mode"));
+}
+
+std::optional<bool> written_read_config_maps(const yaml::Value& values) {
+  const yaml::Value* section = find_member(values, "readConfigMaps");
+  const yaml::Value* enabled = section == nullptr ? nullptr : find_member(*section, "enabled");
+  const bool* is_enabled = enabled == nullptr ? nullptr : std::get_if<bool>(&enabled->scalar);
+  return is_enabled == nullptr ? std::nullopt : std::optional(*is_enabled);
+}
+
+std::vector<std::string> written_selectors(const yaml::Value& values) {
+  const auto has_requirements = [](const yaml::Member& member) {
+    return !member.value.members.empty() || !member.value.items.empty();
+  };
+  std::vector<std::string> names;
+  for (const char* name : {"namespaceSelector", "objectSelector"})
+    if (const yaml::Value* selector = find_member(values, name);
+        selector != nullptr && std::ranges::any_of(selector->members, has_requirements))
+      names.emplace_back(name);
+  return names;
 }
 
 tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::string& why) {
@@ -188,6 +209,8 @@ std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::N
   if (!made) return made;
   made->warnings = keys_beside_policy(*values);
   read_chart_mode(*values, *made);
+  made->chart.reads_config_maps = written_read_config_maps(*values);
+  made->chart.selectors = written_selectors(*values);
   return made;
 }
 

@@ -18,7 +18,7 @@ struct PolicyOfValues {
   FlatPolicy flat;
   std::uint32_t lines_before = 0;  // the text of policy.inline
   Diagnostics warnings = {};       // with their positions in the values
-  ChartMode chart = {};
+  ChartSettings chart = {};
 };
 
 // Takes a values file, a HelmRelease or an Application. nullopt if `root` has no value `policy`.

@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
-#include "policy/load/glob_sets.hpp"
 #include "policy/load/refusals.hpp"
 #include "policy/load/weakening.hpp"
+#include "policy/model/glob_sets.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"

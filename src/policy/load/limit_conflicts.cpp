@@ -13,8 +13,8 @@
 #include <variant>
 #include <vector>
 
-#include "policy/load/glob_sets.hpp"
 #include "policy/load/refusals.hpp"
+#include "policy/model/glob_sets.hpp"
 #include "policy/model/limit_bounds.hpp"
 #include "policy/model/limit_exceptions.hpp"
 #include "policy/model/limit_value.hpp"

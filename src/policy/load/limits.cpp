@@ -3,8 +3,8 @@
 #include <charconv>
 
 #include "policy/load/allowed_names.hpp"
-#include "policy/load/glob_sets.hpp"
 #include "policy/load/name_globs.hpp"
+#include "policy/model/glob_sets.hpp"
 #include "policy/model/limit_value.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "policy/load/glob_sets.hpp"
 #include "policy/load/name_globs.hpp"
 #include "policy/load/rule_readers.hpp"
+#include "policy/model/glob_sets.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/policy_reader.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -1,5 +1,5 @@
-#include "policy/load/glob_sets.hpp"
 #include "policy/load/rule_readers.hpp"
+#include "policy/model/glob_sets.hpp"
 #include "tempo_admission/base/words.hpp"
 
 #include <algorithm>

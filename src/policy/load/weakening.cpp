@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "policy/load/glob_sets.hpp"
 #include "policy/load/refusals.hpp"
 #include "policy/load/suppression_keys.hpp"
+#include "policy/model/glob_sets.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/tenants/tenant_fields.hpp"

@@ -2,10 +2,12 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "policy/model/glob_sets.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
@@ -93,6 +95,22 @@ Mode strictest_mode(const Policy& policy) {
   for (const Policy::RuleName& rule : model.rule_names) mode = std::max(mode, rule.mode);
   for (const Limit& limit : model.retention) mode = std::max(mode, limit.mode);
   return mode;
+}
+
+Mode highest_ceiling(const Policy& policy, const std::vector<std::string>& namespaces) {
+  Mode highest = Mode::off;
+  Globs remaining = namespaces.empty() ? Globs{"*"} : namespaces;
+  for (const NamespaceMode& entry : namespace_modes(policy)) {
+    if (may_overlap(entry.namespaces, remaining)) highest = std::max(highest, entry.mode);
+    std::erase_if(remaining,
+                  [&](const std::string& glob) { return includes(entry.namespaces, {glob}); });
+    if (remaining.empty()) return highest;
+  }
+  return Mode::enforce;
+}
+
+Mode effective_mode(const Policy& policy) {
+  return under_ceiling(strictest_mode(policy), highest_ceiling(policy, {}));
 }
 
 }  // namespace tempo_admission::policy

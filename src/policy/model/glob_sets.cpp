@@ -1,4 +1,4 @@
-#include "policy/load/glob_sets.hpp"
+#include "policy/model/glob_sets.hpp"
 
 #include <algorithm>
 #include <string>
