@@ -1,8 +1,11 @@
 #include "tempo_admission/admission/test_run.hpp"
 
+#include <algorithm>
 #include <chrono>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -16,6 +19,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/policy_tests.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::admission {
 namespace {
@@ -30,6 +34,18 @@ json object_in(const std::string& namespace_name, const std::string& text) {
   return object;
 }
 
+// Kubernetes derives the groups of a service account from its name.
+std::vector<std::string> groups_of_writer(const policy::PolicyTest& test) {
+  constexpr std::string_view prefix = "system:serviceaccount:";
+  std::vector<std::string> groups = test.groups;
+  groups.emplace_back("system:authenticated");
+  if (!test.user.starts_with(prefix)) return groups;
+  const std::string account = test.user.substr(prefix.size());
+  groups.emplace_back("system:serviceaccounts");
+  groups.push_back("system:serviceaccounts:" + account.substr(0, account.find(':')));
+  return groups;
+}
+
 json request_of_test(const policy::PolicyTest& test) {
   const json subject = object_in("default", test.object.empty() ? test.old_object : test.object);
   const std::string namespace_name = subject.at("metadata").at("namespace");
@@ -38,8 +54,6 @@ json request_of_test(const policy::PolicyTest& test) {
   const auto slash = api_version.find('/');
   const std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
   const std::string version = api_version.substr(slash + 1);
-  json groups = test.groups;
-  groups.push_back("system:authenticated");
   const char* write = test.old_object.empty() ? "CREATE" : "UPDATE";
   return {
       {"uid", "test"},
@@ -48,7 +62,7 @@ json request_of_test(const policy::PolicyTest& test) {
       {"name", subject.at("metadata").value("name", "")},
       {"namespace", namespace_name},
       {"operation", test.object.empty() ? "DELETE" : write},
-      {"userInfo", {{"username", test.user}, {"groups", groups}}},
+      {"userInfo", {{"username", test.user}, {"groups", groups_of_writer(test)}}},
       {"object", object_in(namespace_name, test.object)},
       {"oldObject", object_in(namespace_name, test.old_object)}};
 }
@@ -65,54 +79,118 @@ policy::FetchedConfigMap stored_in_test(const std::vector<std::string>& config_m
   return {.failure = "it does not exist", .is_absent = true};
 }
 
-Result<policy::Decision> decide_phase(const policy::Policy& policy, const policy::PolicyTest& test,
-                                      const json& request, kube::Phase phase,
-                                      std::chrono::sys_seconds now) {
-  const std::string body = json{
-      {"apiVersion", "admission.k8s.io/v1"},
-      {"kind", "AdmissionReview"},
-      {"request", request}}.dump();
-  Admitter admitter;
-  policy::Fetched fetched{.is_allowed = test.config_maps.has_value()};
-  Admission admission = admitter.admit(policy, phase, {body}, nullptr, now, fetched);
-  if (test.config_maps && !admission.wanted.empty()) {
-    for (const std::string& name : admission.wanted)
-      fetched.config_maps[name] = stored_in_test(*test.config_maps, request.at("namespace"), name);
-    admission = admitter.admit(policy, phase, {body}, nullptr, now, fetched);
-  }
-  if (!admission.error.empty()) return failure(admission.error);
-  return std::move(admission.decision);
+using Annotations = std::map<std::string, std::string>;
+
+Annotations annotations_of(const json& object) {
+  const json annotations =
+      object.is_null() ? json() : object.at("metadata").value("annotations", json());
+  return annotations.is_null() ? Annotations() : annotations.get<Annotations>();
 }
 
-Result<TestOutcome> through_both_phases(const policy::Policy& policy,
-                                        const policy::PolicyTest& test,
-                                        std::chrono::sys_seconds now) {
-  TestOutcome outcome;
-  json request = request_of_test(test);
-  // The rules would judge a Secret, but the API server sends one only if a rule asks for that.
-  if (request.at("kind").at("kind") == "Secret" && !policy::checks_secrets(policy)) return outcome;
-  json& object = request["object"];
-  for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
-    const auto decision = decide_phase(policy, test, request, phase, now);
-    if (!decision) return tl::unexpected(decision.error());
-    for (const policy::RuleHit& hit : decision->rules)
-      if (!hit.is_unlabelled) outcome.rules.insert(policy.rules().at(hit.rule).name);
-    for (const policy::Finding& one : decision->findings)
-      outcome.findings.push_back({one.what.code, one.what.path, one.what.message, denies(one)});
-    if (!decision->allowed) return outcome;
-    object = object.patch(json::parse(kube::encode_patch(decision->patch)));
-  }
-  if (const json& annotations = object["metadata"]["annotations"]; !annotations.is_null())
-    annotations.get_to(outcome.annotations);
-  return outcome;
+json patched(const json& object, const policy::Decision& decision) {
+  return object.patch(json::parse(kube::encode_patch(decision.patch)));
 }
+
+// The writer owns each annotation that the webhook has not added. A test may say otherwise.
+void add_field_manager(const Annotations& of_webhook, json& service) {
+  json owned = json::object();
+  for (const auto& annotation : annotations_of(service))
+    if (std::ranges::count(of_webhook, annotation) == 0)
+      owned["f:" + annotation.first] = json::object();
+  json manager;
+  manager["fieldsV1"]["f:metadata"]["f:annotations"] = owned;
+  service.at("metadata").emplace("managedFields", json::array({manager}));
+}
+
+// Plays the API server for one test. It borrows the policy and the test.
+class TestRun {
+ public:
+  TestRun(const policy::Policy& policy, const policy::PolicyTest& test,
+          std::chrono::sys_seconds now)
+      : policy_(policy), test_(test), now_(now) {}
+
+  Result<TestOutcome> outcome() {
+    json request = request_of_test(test_);
+    const std::string kind = request.at("kind").at("kind");
+    // The rules would judge a Secret, but the API server sends one only if a rule asks for that.
+    if (kind == "Secret" && !policy::checks_secrets(policy_))
+      return TestOutcome{.why_unselected = "a Secret is sent only to a rule with secrets: true"};
+    if (kind == "Service" && request.at("operation") == "UPDATE") {
+      const Annotations of_webhook = annotations_from_webhook(request);
+      add_field_manager(of_webhook, request.at("oldObject"));
+      add_field_manager(of_webhook, request.at("object"));
+    }
+    return through_both_phases(std::move(request));
+  }
+
+ private:
+  // The views in the result are valid until the next call.
+  Admission send(const json& request, kube::Phase phase) {
+    body_ = json{{"apiVersion", "admission.k8s.io/v1"},
+                 {"kind", "AdmissionReview"},
+                 {"request", request}}
+                .dump();
+    policy::Fetched fetched{.is_allowed = test_.config_maps.has_value()};
+    Admission admission = admitter_.admit(policy_, phase, {body_}, nullptr, now_, fetched);
+    if (!test_.config_maps || admission.wanted.empty()) return admission;
+    for (const std::string& name : admission.wanted)
+      fetched.config_maps[name] = stored_in_test(*test_.config_maps, request.at("namespace"), name);
+    return admitter_.admit(policy_, phase, {body_}, nullptr, now_, fetched);
+  }
+
+  // A stored annotation is taken for the webhook's if its record names the key, or if the Service
+  // would get that very value when it is created without annotations.
+  Annotations annotations_from_webhook(json request) {
+    Annotations stored = annotations_of(request.at("oldObject"));
+    request["operation"] = "CREATE";
+    request["object"] = std::exchange(request.at("oldObject"), nullptr);
+    request["object"]["metadata"].erase("annotations");
+    const Annotations added =
+        annotations_of(patched(request.at("object"), send(request, kube::Phase::mutate).decision));
+    const auto record = stored.find(std::string(policy::added_annotation));
+    const std::string record_text = record == stored.end() ? "" : record->second;
+    std::erase_if(stored, [&](const auto& annotation) {
+      return annotation.first != policy::added_annotation &&
+             std::ranges::count(added, annotation) == 0 &&
+             !policy::is_recorded(record_text, annotation.first, annotation.second);
+    });
+    return stored;
+  }
+
+  Result<TestOutcome> through_both_phases(json request) {
+    TestOutcome outcome;
+    for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
+      const Admission admission = send(request, phase);
+      if (!admission.error.empty()) return failure(admission.error);
+      for (const policy::RuleHit& hit : admission.decision.rules)
+        if (!hit.is_unlabelled) outcome.rules.insert(policy_.rules().at(hit.rule).name);
+      outcome.why_unselected =
+          outcome.rules.empty() ? policy::why_unselected(policy_, admission.request) : "";
+      for (const policy::Finding& finding : admission.decision.findings)
+        outcome.findings.push_back({.code = finding.what.code,
+                                    .path = finding.what.path,
+                                    .message = finding.what.message,
+                                    .denies = denies(finding)});
+      if (!admission.decision.allowed) return outcome;
+      request["object"] = patched(request.at("object"), admission.decision);
+    }
+    outcome.annotations = annotations_of(request.at("object"));
+    return outcome;
+  }
+
+  const policy::Policy& policy_;
+  const policy::PolicyTest& test_;
+  std::chrono::sys_seconds now_;
+  std::string body_;
+  Admitter admitter_;
+};
 
 }  // namespace
 
 Result<TestOutcome> run_test(const policy::Policy& policy, const policy::PolicyTest& test,
                              std::chrono::sys_seconds now) {
   try {
-    return through_both_phases(policy, test, test.date ? *test.date : now);
+    return TestRun(policy, test, test.date ? *test.date : now).outcome();
   } catch (const json::exception& error) {
     return failure(std::string("not a valid object: ") + error.what());
   }

@@ -129,6 +129,7 @@ add_room(policy
     tenants/tenant_names.cpp
     testing/policy_parts.cpp
     testing/test_file.cpp
+    testing/unselected_write.cpp
     unknown_values.cpp
     verdict/either_reading.cpp
     verdict/finding_collector.cpp

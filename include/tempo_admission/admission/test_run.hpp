@@ -23,9 +23,10 @@ struct TestOutcome {
     friend bool operator==(const Finding&, const Finding&) = default;
   };
 
-  std::set<std::string> rules;  // that select the object
-  std::vector<Finding> findings;
-  std::map<std::string, std::string> annotations;  // of the stored object; they may be secret
+  std::set<std::string> rules = {};  // that select the object
+  std::string why_unselected = {};   // empty if a rule selects it
+  std::vector<Finding> findings = {};
+  std::map<std::string, std::string> annotations = {};  // of the stored object; they may be secret
 
   friend bool operator==(const TestOutcome&, const TestOutcome&) = default;
 };

@@ -13,6 +13,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
@@ -58,6 +59,10 @@ using ReadObject = std::function<Result<TestObject>(const yaml::Node& written)>;
 
 // JSON Schema (draft 2020-12) of such a file.
 [[nodiscard]] std::string_view policy_tests_schema();
+
+// Explains to the author of a test why no rule has selected this write.
+[[nodiscard]] std::string why_unselected(const Policy& policy,
+                                         const kube::AdmissionRequest& request);
 
 // Names each rule, limit and protection that the policy adds to the preset that it `extends`,
 // unless `is_noticed` is true for the policy without that part. Exceptions that have ended are left

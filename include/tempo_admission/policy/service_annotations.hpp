@@ -15,6 +15,9 @@ namespace tempo_admission::policy {
 
 // The webhook's record of the annotations that it has added to a Service.
 inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
+// Returns whether the value of that annotation says that the webhook has added this key and value.
+[[nodiscard]] bool is_recorded(std::string_view record, std::string_view key,
+                               std::string_view value);
 
 [[nodiscard]] inline bool is_load_balancer(const kube::Object& service) {
   return service.json()["spec"]["type"].string_or_empty() == "LoadBalancer";

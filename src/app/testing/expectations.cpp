@@ -58,8 +58,8 @@ Lines unmet_expectations(const policy::PolicyTest& test, const admission::TestOu
                          const ReadyPolicy& policy) {
   if (test.is_selected && outcome.rules.empty())
     return {"expected: a rule selects this write",
-            "got:      no rule selects it; check its labels and its namespace, or write selected: "
-            "false"};
+            "got:      no rule selects it; " + outcome.why_unselected,
+            "if that is meant, write selected: false"};
   if (!test.is_selected && !outcome.rules.empty())
     return {"expected: no rule selects this write",
             "got:      selected by " + joined(outcome.rules)};

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -17,6 +18,7 @@
 #include "tempo_admission/admission/test_run.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/policy_tests.hpp"
 
@@ -35,10 +37,15 @@ class TestSuite {
     if (!read) return tl::unexpected(read.error());
     if (read->mode) require_mode(*read->mode, line_in(file, read->mode_position));
     for (policy::PolicyTest& test : read->tests) {
+      const bool loses_config_maps = test.config_maps && !reads_config_maps_.value_or(true);
+      if (loses_config_maps) test.config_maps.reset();
+      if (!test.config_maps && reads_config_maps_.value_or(false)) test.config_maps.emplace();
       auto outcome = admission::run_test(policy_, test, now_);
       if (!outcome)
         return tl::unexpected(Lines{line_in(file, test.position) + outcome.error().message});
-      const Lines unmet = unmet_expectations(test, *outcome, ready_);
+      Lines unmet = unmet_expectations(test, *outcome, ready_);
+      if (!unmet.empty() && loses_config_maps)
+        unmet.emplace_back("its configMaps were not read, because readConfigMaps.enabled is false");
       if (unmet.empty())
         ++passed_;
       else
@@ -85,6 +92,8 @@ class TestSuite {
   const ChosenPolicy& chosen_;
   const ReadyPolicy& ready_;
   policy::Policy policy_ = as_in_webhook(chosen_, ready_);
+  std::optional<bool> reads_config_maps_ =
+      ready_.chart.value_or(policy::ChartSettings()).reads_config_maps;
   std::chrono::sys_seconds now_;
   std::vector<std::pair<policy::PolicyTest, admission::TestOutcome>> runs_;
   std::size_t passed_ = 0;

@@ -90,4 +90,8 @@ bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& work
   return is_selected;
 }
 
+bool is_recorded(std::string_view record, std::string_view key, std::string_view value) {
+  return !AddedAnnotations(record).rule_of(key, value).empty();
+}
+
 }  // namespace tempo_admission::policy
