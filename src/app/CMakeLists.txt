@@ -84,6 +84,7 @@ add_room(app
     tenants/limit_table.cpp
     tenants/tenants_command.cpp
     terminal_text.cpp
+    testing/coverage.cpp
     testing/expectations.cpp
     testing/test_command.cpp
     testing/test_files.cpp

@@ -128,6 +128,7 @@ add_room(policy
     tenants/tenant_fields.cpp
     tenants/tenant_names.cpp
     testing/policy_parts.cpp
+    testing/refusable_codes.cpp
     testing/test_file.cpp
     testing/unselected_write.cpp
     unknown_values.cpp

@@ -1,5 +1,4 @@
-// A file of tests for a policy, and the parts of a policy that tests can exercise. Knows nothing of
-// how a test is run.
+// A file of tests for a policy. Knows nothing of how a test is run.
 #pragma once
 
 #include <chrono>
@@ -63,12 +62,5 @@ using ReadObject = std::function<Result<TestObject>(const yaml::Node& written)>;
 // Explains to the author of a test why no rule has selected this write.
 [[nodiscard]] std::string why_unselected(const Policy& policy,
                                          const kube::AdmissionRequest& request);
-
-// Names each rule, limit and protection that the policy adds to the preset that it `extends`,
-// unless `is_noticed` is true for the policy without that part. Exceptions that have ended are left
-// out.
-[[nodiscard]] std::vector<std::string> unnoticed_parts(
-    const Policy& policy, std::string_view extends, std::chrono::sys_seconds now,
-    const std::function<bool(const Policy&)>& is_noticed);
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,4 @@
 // `policy test`: holds a policy to the expected results of some writes.
-#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <optional>
@@ -13,6 +12,7 @@
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
+#include "app/testing/coverage.hpp"
 #include "app/testing/expectations.hpp"
 #include "app/testing/test_files.hpp"
 #include "tempo_admission/admission/test_run.hpp"
@@ -50,18 +50,13 @@ class TestSuite {
         ++passed_;
       else
         fail(line_in(file, test.position), test.name, unmet);
-      runs_.emplace_back(std::move(test), *std::move(outcome));
+      runs_.push_back({.test = std::move(test), .outcome = *std::move(outcome)});
     }
     return {};
   }
 
-  // A part of the policy is exercised if some test has another outcome without it.
   [[nodiscard]] Lines unexercised() const {
-    return unnoticed_parts(policy_, ready_.extends, now_, [this](const policy::Policy& weakened) {
-      return std::ranges::any_of(runs_, [&](const auto& one) {
-        return admission::run_test(weakened, one.first, now_) != one.second;
-      });
-    });
+    return unexercised_parts(policy_, ready_, runs_, now_);
   }
 
   [[nodiscard]] std::size_t passed() const { return passed_; }
@@ -95,7 +90,7 @@ class TestSuite {
   std::optional<bool> reads_config_maps_ =
       ready_.chart.value_or(policy::ChartSettings()).reads_config_maps;
   std::chrono::sys_seconds now_;
-  std::vector<std::pair<policy::PolicyTest, admission::TestOutcome>> runs_;
+  std::vector<FinishedTest> runs_;
   std::size_t passed_ = 0;
   std::size_t failed_ = 0;
 };

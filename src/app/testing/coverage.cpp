@@ -1,0 +1,89 @@
+#include "app/testing/coverage.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <span>
+#include <vector>
+
+#include "app/policy_source.hpp"
+#include "app/testing/expectations.hpp"
+#include "tempo_admission/admission/test_run.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/policy_parts.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+using policy::PolicyPart;
+
+// Takes many parts away at once, and halves them only for the tests whose outcome has changed.
+// A test concerns few parts, so the number of its runs grows with the logarithm of all parts.
+class CoverageSearch {
+ public:
+  CoverageSearch(const policy::Policy& tested, const ReadyPolicy& ready,
+                 std::chrono::sys_seconds now)
+      : tested_(tested), ready_(ready), now_(now) {}
+
+  void search(std::span<const PolicyPart* const> parts, std::vector<const FinishedTest*> tests) {
+    if (parts.empty() || tests.empty()) return;
+    const policy::Policy weakened = without_parts(tested_, parts);
+    if (parts.size() == 1) {
+      const auto misses_part = [&](const FinishedTest* run) {
+        return misses(*run, *parts.front(), weakened);
+      };
+      if (std::ranges::any_of(tests, misses_part)) exercised_.insert(parts.front());
+      return;
+    }
+    std::erase_if(tests, [&](const FinishedTest* run) {
+      return admission::run_test(weakened, run->test, now_) == run->outcome;
+    });
+    search(parts.first(parts.size() / 2), tests);
+    search(parts.subspan(parts.size() / 2), tests);
+  }
+
+  [[nodiscard]] bool is_exercised(const PolicyPart& part) const {
+    return exercised_.contains(&part);
+  }
+
+ private:
+  [[nodiscard]] bool misses(const FinishedTest& run, const PolicyPart& part,
+                            const policy::Policy& weakened) const {
+    const auto outcome = admission::run_test(weakened, run.test, now_);
+    if (!outcome || !part.can_fail_test) return outcome != run.outcome;
+    return unmet_expectations(run.test, *outcome, ready_) !=
+           unmet_expectations(run.test, run.outcome, ready_);
+  }
+
+  const policy::Policy& tested_;
+  const ReadyPolicy& ready_;
+  std::chrono::sys_seconds now_;
+  std::set<const PolicyPart*> exercised_;
+};
+
+}  // namespace
+
+Lines unexercised_parts(const policy::Policy& tested, const ReadyPolicy& ready,
+                        const std::vector<FinishedTest>& tests, std::chrono::sys_seconds now) {
+  const std::vector<PolicyPart> parts = parts_of(tested, ready.extends, now);
+  std::vector<const FinishedTest*> runs;
+  runs.reserve(tests.size());
+  for (const FinishedTest& run : tests) runs.push_back(&run);
+
+  // No test would miss an exception that goes together with the limit that it lifts.
+  std::vector<const PolicyPart*> demands;
+  std::vector<const PolicyPart*> exceptions;
+  for (const PolicyPart& part : parts) (part.is_exception ? exceptions : demands).push_back(&part);
+  CoverageSearch coverage(tested, ready, now);
+  coverage.search(demands, runs);
+  coverage.search(exceptions, runs);
+
+  Lines names;
+  for (const PolicyPart& part : parts)
+    if (!coverage.is_exercised(part) && !is_one_of(part.summarized_by, names))
+      names.push_back(part.name);
+  return names;
+}
+
+}  // namespace tempo_admission::app
