@@ -1,4 +1,4 @@
-# The installation that the manual assumes. Add the registry of your image, and later mode=enforce and failurePolicy=Fail.
+# The installation that the manual assumes. Your own values follow in a second file: see docs/install.md.
 
 policy:
   # Refuses all that stops Tempo or loses traces.

@@ -45,7 +45,7 @@ suffix while Helm parses them, which is harmless inside quotes, comments and lon
 {{- /* Under --reuse-values, Helm fills an emptied mapping from the last release again. */}}
 {{- $flag := ternary " and with --reset-then-reuse-values in place of --reuse-values" "" (kindIs "map" $value) }}
 {{- $empty := get (dict "slice" "[]" "string" `""`) (kindOf $value) | default "null" }}
-{{- fail (printf "policy.%s changes the preset, but your policy file decides that key: write it only in the file, and remove the value with --set-json 'policy.%s=%s'%s" $key $key $empty $flag) }}
+{{- fail (printf "policy.%s changes the preset, but your policy file decides that key: write it only in the file, and delete it from your values file; if you reuse values, remove it with --set-json 'policy.%s=%s'%s" $key $key $empty $flag) }}
 {{- end }}
 {{- end }}
 {{- if and (eq .Values.policy.preset "recommended") (or $text .Values.policy.existingConfigMap) (ne (toString $file.extends) "recommended") }}
