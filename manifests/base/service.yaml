@@ -2,6 +2,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: tempo-admission
+  namespace: tempo-admission  # Only with this line do the webhooks follow the Service into another namespace.
   annotations:
     prometheus.io/scrape: "true"
     prometheus.io/port: "8080"
