@@ -4,7 +4,7 @@ import json
 
 import pytest
 import yaml
-from support.objects import TEMPO, config_map, named, service, with_metadata, workload
+from support.objects import TEMPO, config_map, named, service, with_annotations, with_metadata, with_spec, workload
 from support.program import run
 from support.writes import tenants
 
@@ -68,6 +68,41 @@ def test_a_writer_has_groups(tested):
     assert [tested({"object": FAST, "groups": [group]}, values=values)[0] for group in ("platform", "guests")] == [0, 1]
 
 
+def test_a_service_account_has_the_group_of_its_namespace(tested):
+    values = {"policy": {"tenants": [{"name": "overrides", "allowedChangers": [{"group": "system:serviceaccounts:robots"}]}]}}
+    assert [tested({"object": FAST, "user": f"system:serviceaccount:{home}:sync"}, values=values)[0]
+            for home in ("robots", "guests")] == [0, 1]
+
+
+def test_the_values_decide_whether_config_maps_are_read(tested):
+    write = {"object": workload(), "configMaps": [config_map({"tempo.yaml": "sever: {}"})]}
+    assert [tested(write, values=ENFORCING | {"readConfigMaps": {"enabled": reads}})[0] for reads in (False, True)] == [0, 1]
+
+
+@pytest.mark.parametrize(("stored", "expected"), [("4100", "4200"), ("9000", "9000")])
+def test_only_an_added_annotation_follows_the_port(tested, stored, expected):
+    old, new = (service(with_annotations({"prometheus.io/port": stored}), with_spec(ports=[{"name": "http-metrics", "port": port}]))
+                for port in (4100, 4200))
+    assert tested({"oldObject": old, "object": new, "annotations": {"prometheus.io/port": expected}})[0] == 0
+
+
+@pytest.mark.parametrize(("write", "reason"), [
+    ({"object": FAST, "user": "restorer"}, "its user is exempt"),
+    ({"object": service(with_metadata(namespace="kube-system"))}, "'kube-system' is exempt"),
+    ({"oldObject": service(with_metadata(finalizers=["example.com/wait"])), "object": service()}, "only finalizers"),
+    ({"oldObject": FAST}, "deleteProtection"),
+])
+def test_an_exempt_write_says_why(tested, write, reason):
+    code, output = tested(write, values={"policy": POLICY | {"exempt": {"users": ["restorer"]}}})
+    assert code == 1 and reason in output and "labels" not in output
+
+
+@pytest.mark.parametrize("selector", ["namespaceSelector", "objectSelector"])
+def test_a_selector_of_the_chart_is_named_if_it_narrows(tested, selector):
+    assert [selector in tested(REFUSED, values=ENFORCING | {selector: {"matchLabels": labels}})[1]
+            for labels in ({}, {"guarded": "here"})] == [False, True]
+
+
 def test_values_are_tested_in_their_mode(tested):
     assert tested(REFUSED, values={"mode": "audit", "policy": POLICY})[0] == 1
     code, output = tested(REFUSED, values={"policy": POLICY})
@@ -81,7 +116,8 @@ def test_what_no_test_exercises_fails_only_on_request(tested):
     assert code == 0 and "not exercised: services/desk" in output and "12MB" in output and "8MB" not in output
     strict = ["--require-coverage"]
     assert tested(REFUSED, flags=strict)[0] == 1
-    assert tested(REFUSED, {"object": service()}, {"object": tenants({"maps": 12})}, flags=strict)[0] == 0
+    assert tested(REFUSED, {"object": service(), "annotations": {"example.com/desk": "north"}},
+                  {"object": tenants({"maps": 12})}, flags=strict)[0] == 0
 
 
 def test_validate_shows_the_mode_that_takes_effect():
