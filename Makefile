@@ -15,7 +15,7 @@ configure = out=$$(cmake --preset $(1) 2>&1) || { echo "$$out"; exit 1; }
 help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-run: ## Set up, build, serve on https://127.0.0.1:8443 and show three decisions; Ctrl-C stops it (DEMO=--once: ends by itself)
+run: ## Set up, build, serve on https://127.0.0.1:8443 and show four decisions; Ctrl-C stops it (DEMO='--policy FILE --mode audit --once')
 	@test -x $(BUILD)/tempo-admission || echo "The first build takes six to nine minutes on two cores; later runs compile only what has changed."
 	@scripts/setup.sh build run
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission

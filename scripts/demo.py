@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Starts the webhook on loopback, sends it three reviews as an API server would, and prints the answers.
+"""Starts the webhook on loopback, sends it four reviews as an API server would, and prints the answers.
 
-usage: scripts/demo.py PROGRAM [--once] [--port N] [--health-port N]     (after certs/make-certs.sh dev certs/dev)
+usage: scripts/demo.py PROGRAM [--policy FILE] [--mode MODE] [--once] [--port N] [--health-port N]
+(after certs/make-certs.sh dev certs/dev)
 """
 
 import argparse
@@ -9,6 +10,7 @@ import base64
 import http.client
 import json
 import os
+import shlex
 import signal
 import ssl
 import subprocess
@@ -22,17 +24,31 @@ CERTS = ROOT / "certs" / "dev"
 LOG = ROOT / "build" / "demo.log"
 START_SECONDS = 10
 
-# Real AdmissionReviews, kept as golden cases: what they are, and where an API server would send them.
-QUESTIONS = [
-    ("gossip-ring-opted-out", "Helm creates the gossip-ring Service"),
-    ("component-gets-three-annotations", "Helm creates the distributor's Service"),
-    ("overrides-typo-and-empty-tenant", "Somebody applies tenant overrides with a typo and an empty tenant"),
-]
+POLICY = os.path.relpath(ROOT / "scripts" / "demo-policy.yaml")
+FAST_TENANT = "overrides:\n  shop:\n    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}\n"
+ABOUT_THE_GOSSIP_RING = "Port 7946 speaks memberlist, not HTTP. To scrape it anyway: make run DEMO='--policy preset:scrape-gossip-ring'"
 
-ABOUT_THE_GOSSIP_RING = """\
-The gossip-ring Service gets scrape "false", although a published recipe scrapes its port 7946. That port speaks
-memberlist, not HTTP, so each scrape would log an error in Tempo and show as a target that is down. Every Service that
-does serve metrics gets its port. To follow the recipe anyway, pass --policy preset:scrape-gossip-ring."""
+
+def recorded_review(case: str) -> dict:
+    """Returns a real AdmissionReview, which is kept as a golden case."""
+    return json.loads((ROOT / "tests" / "golden" / case / "review.json").read_text())
+
+
+def review_of_fast_tenant(namespace: str) -> dict:
+    review = recorded_review("overrides-typo-and-empty-tenant")
+    request = review["request"]
+    request["namespace"] = request["object"]["metadata"]["namespace"] = namespace
+    request["object"]["data"] = {"overrides.yaml": FAST_TENANT}
+    return review
+
+
+# Each has a title, the phase, the review, and a remark on the answer.
+QUESTIONS = [
+    ("Helm creates the distributor's Service", "mutate", recorded_review("component-gets-three-annotations"), ""),
+    ("Helm creates the gossip-ring Service", "mutate", recorded_review("gossip-ring-opted-out"), ABOUT_THE_GOSSIP_RING),
+    ("Somebody gives a tenant 30 MB/s", "validate", review_of_fast_tenant("tempo"), ""),
+    ("The same write in the namespace staging", "validate", review_of_fast_tenant("staging"), ""),
+]
 
 
 class Ink:
@@ -53,11 +69,11 @@ ink = Ink(sys.stdout)
 class Webhook:
     """The server's process, and one way to ask it."""
 
-    def __init__(self, program, port, health_port):
+    def __init__(self, program, port, health_port, policy_flags: list[str]):
         LOG.parent.mkdir(exist_ok=True)
         LOG.unlink(missing_ok=True)
         self.process = subprocess.Popen([
-            program, "serve", "--tls-cert", CERTS / "tls.crt", "--tls-key", CERTS / "tls.key",
+            program, "serve", *policy_flags, "--tls-cert", CERTS / "tls.crt", "--tls-key", CERTS / "tls.key",
             "--listen", f"127.0.0.1:{port}", "--health-listen", f"127.0.0.1:{health_port}",
             "--drain-delay", "0s", "--log-file", LOG], start_new_session=True)  # Ctrl-C is ours to pass on
         started = self._wait_for_start()
@@ -109,9 +125,8 @@ def show_patch(response):
         added = op["value"] if isinstance(op["value"], dict) else {op["path"]: op["value"]}
         for key, value in added.items():
             name = key.rsplit("/annotations/", 1)[-1].replace("~1", "/")
-            print("   " + ink.green(f"  + {name}: \"{value}\""))
-    for op in patch:
-        print("   " + ink.dim(json.dumps(op)))
+            if name != "tempo-admission.io/added":  # This is the webhook's own record of the others.
+                print("   " + ink.green(f"  + {name}: \"{value}\""))
 
 
 def show_denial(response):
@@ -119,34 +134,35 @@ def show_denial(response):
     print("   " + ink.red(f"denied: {status['code']} {status['reason']}"))
     for line in status["message"].splitlines():
         print(textwrap.fill(line, 110, initial_indent="   ", subsequent_indent="     ", break_on_hyphens=False))
-    for cause in status.get("details", {}).get("causes", []):
-        print(ink.dim(f"   field {cause['field']}"))
 
 
 def show_answer(response):
+    recorded = response.get("auditAnnotations", {})
     if not response["allowed"]:
         show_denial(response)
     elif "patch" in response:
         show_patch(response)
+    elif "would-deny" in recorded or "would-patch" in recorded:
+        action = f"refuse it: {recorded['findings']}" if "would-deny" in recorded else "annotate it"
+        print("   " + ink.cyan(f"allowed; the mode {recorded['mode']} only records that it would {action}"))
     else:
         print("   " + ink.green("allowed, nothing to change"))
-    for warning in response.get("warnings", []):
+    for warning in response.get("warnings", []) if response["allowed"] else []:  # Those of a refusal repeat it.
         print("   " + ink.cyan(f"Warning: {warning}"))
 
 
 def show_how_to_try(webhook):
-    case = f"tests/golden/{QUESTIONS[0][0]}/review.json"
-    print("\n" + ink.bold("Try it yourself"))
+    case = "tests/golden/component-gets-three-annotations/review.json"
+    print("\n" + ink.bold("Ask the server"))
     print("   curl --cacert certs/dev/ca.crt -H 'Content-Type: application/json' \\\n"
           f"     --data-binary @{case} https://127.0.0.1:{webhook.port}/mutate | jq")
     print(f"   curl http://127.0.0.1:{webhook.health_port}/metrics")
     print(f"   tail -f {LOG.relative_to(ROOT)} | jq")
 
 
-def show_next_step(program):
-    print("\n" + ink.bold("Next: check a repository, without a cluster"))
-    print(f"   {program} check examples/typo")
-    print("   docs/first-run.md goes on from there.", flush=True)
+def show_next_step(program, policy: str):
+    print("\n" + ink.bold("Try your own manifest; docs/first-policy.md goes on from there"))
+    print("   " + shlex.join([program, "check", "--policy", policy, "YOUR-MANIFEST.yaml"]), flush=True)
 
 
 def keep_serving(webhook):
@@ -159,7 +175,9 @@ def keep_serving(webhook):
 def arguments():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("program")
-    parser.add_argument("--once", action="store_true", help="end after the three questions")
+    parser.add_argument("--policy", default=POLICY, help="a file, or preset:NAME")
+    parser.add_argument("--mode", choices=("enforce", "warn", "audit", "off"))
+    parser.add_argument("--once", action="store_true", help="end after the questions")
     parser.add_argument("--port", type=int, default=8443)
     parser.add_argument("--health-port", type=int, default=8080)
     return parser.parse_args()
@@ -168,20 +186,19 @@ def arguments():
 def main():
     options = arguments()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    webhook = Webhook(options.program, options.port, options.health_port)
+    policy_flags = ["--policy", options.policy, *(["--mode", options.mode] if options.mode else [])]
+    webhook = Webhook(options.program, options.port, options.health_port, policy_flags)
     try:
-        print(ink.bold("tempo-admission") + f" serves the default policy on https://127.0.0.1:{webhook.port}")
-        for number, (case, title) in enumerate(QUESTIONS, 1):
-            folder = ROOT / "tests" / "golden" / case
-            body = (folder / "review.json").read_bytes()
-            phase = (folder / "phase").read_text().strip()
-            show_question(number, title, phase, json.loads(body)["request"])
-            show_answer(webhook.ask(phase, body))
-        print("\n" + ABOUT_THE_GOSSIP_RING)
+        print(ink.bold("tempo-admission") + f" serves {options.policy} on https://127.0.0.1:{webhook.port}")
+        for number, (title, phase, review, remark) in enumerate(QUESTIONS, 1):
+            show_question(number, title, phase, review["request"])
+            show_answer(webhook.ask(phase, json.dumps(review)))
+            if remark and options.policy == POLICY:
+                print("   " + remark)
         show_how_to_try(webhook)
         if not options.once:
             print("\n" + ink.bold(f"Serving on https://127.0.0.1:{webhook.port}; Ctrl-C stops it."))
-        show_next_step(options.program)
+        show_next_step(options.program, options.policy)
         if not options.once:
             keep_serving(webhook)
     finally:

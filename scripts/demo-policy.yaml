@@ -1,0 +1,14 @@
+# The README's rules, which `make run` serves, and a namespace that only audits.
+policy:
+  preset: recommended
+  severity: {configmap/defaults-above-limit: error}
+  services:
+  - name: owner
+    selector: {matchLabels: {app.kubernetes.io/name: tempo}}
+    annotations: {example.com/owner: tracing}
+  tenants:
+  - name: overrides
+    limits:
+    - {path: ingestion.rate_limit_bytes, max: 20MB}
+  namespaceModes:
+  - {namespaces: [staging], mode: audit}
