@@ -6,10 +6,9 @@ from dataclasses import replace
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import follow, uninstall
-from harness.installation import NAME, NAMESPACE
+from harness.documented_steps import add_values, edit_values, follow, uninstall, upgrade
+from harness.installation import NAME
 from harness.objects import BAD_OVERRIDES, SERVES_METRICS, service, tenants
-from harness.policy_check import checking_policies
 from harness.processes import wait_until
 from harness.release import Release
 from harness.reports import DEFINITIONS, report_api
@@ -66,7 +65,9 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
 
     once, in_the_background = shell_blocks(INSTALL["What is stored"])
     assert reader.type(" ".join([once.strip(), *ONLY_OURS]), exit_codes=(1,)).endswith(shown_output("What is stored"))
+    add_values(INSTALL["What is stored"], reader)
     reader.type(in_the_background)
+    add_values(INSTALL["Existing Services"], reader)
     reader.type(*shell_blocks(INSTALL["Existing Services"]))
     assert annotated_after_a_scan() == []
     assert [report["scope"]["name"] for report in stored_reports() if report["summary"]["fail"]] == ["old-tenants"]
@@ -77,9 +78,8 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
     assert (shorten(PROD, 50).ok, shorten(STAGING, 50).ok) == (True, False)
     assert annotated_after_a_scan() == [STAGING]
 
-    with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
-        reader.type(shell_blocks(INSTALL["4. Enforce"])[0].strip() + " --set-json policy.namespaceModes=[]")
-    installation.roll_out()
+    edit_values(reader, {"failurePolicy": "Fail", "policy": {"namespaceModes": None}})
+    upgrade(reader, installation)
     assert not shorten(PROD, 40).ok
     assert annotated_after_a_scan() == [PROD, STAGING]
 
@@ -102,7 +102,7 @@ def test_services_are_annotated_while_all_else_is_only_audited(cluster, installa
     follow(recipe, reader, installation)
     assert cluster.api.create(service(PROD), dry_run=True).annotations == SERVES_METRICS
     assert refused() == [False, False]
-    summary = reader.type("tempo-admission policy validate annotate.yaml")
+    summary = reader.type("tempo-admission policy validate policy-values.yaml")
     assert set(re.findall(r"(?m)^  ([a-z]+)\S*: enforce", summary)) == {"services"}, summary
     follow(recipe.replace(": audit", ": enforce"), reader, installation)
     assert refused() == [True, True]

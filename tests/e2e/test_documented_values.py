@@ -3,13 +3,11 @@
 import json
 
 import pytest
-from harness.documented import Reader, shell_blocks
+from harness.documented import Reader, sections, shell_blocks
 from harness.documented_steps import INSTALL, OPERATE, follow, uninstall
 from harness.installation import NAME, NAMESPACE
 from harness.objects import GOOD_OVERRIDES, monitoring_kind, tenants
 from harness.processes import wait_until
-
-POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\nretention: [{max: 30d}]\n"
 
 
 @pytest.fixture
@@ -40,8 +38,7 @@ def prometheus_operator(cluster):
 
 
 def test_a_policy_file_takes_effect_and_losses_stay_refused(cluster, reader, installation):
-    (reader.folder / "policy.yaml").write_text(POLICY)
-    follow(OPERATE["Changing the policy"], reader, installation)
+    follow(sections("../charts/tempo-admission/README.md")["A policy of your own"], reader, installation)
     namespace = cluster.create_namespace("policy-file")
 
     def keeping(retention):

@@ -4,6 +4,7 @@ import re
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
+from harness.documented_steps import UPGRADE, apply_folder, edit_values, follow, install_with_kustomize
 from harness.installation import CONFIGURATIONS, NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tenants
 from harness.policy_check import checking_policies
@@ -15,7 +16,7 @@ INSTALL, OPERATE = sections("install.md"), sections("operations.md") | sections(
 CHART_PAGE = sections("../charts/tempo-admission/README.md")
 FOLDER = "my-tempo-admission"
 TYPED = {"1. An image", "2. Install in audit mode", "4. Enforce", "A certificate of your own",
-         "Overlays", "Certificates", "Changing the policy", "Webhook configurations of your own",
+         "Start the pods", "Add your policy", "Apply each change", "Certificates", "Changing the policy",
          "A policy of your own"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall", "Remove what is left"}
 TYPED_IN_TUTORIAL = {"Try it"}
@@ -90,30 +91,24 @@ def wait_until_refused(cluster):
 
 
 def add_a_limit(cluster, reader, installation):
-    with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
-        notes = reader.type(*shell_blocks(CHART_PAGE["Changing the policy"]))
+    notes = follow(CHART_PAGE["Changing the policy"], reader, installation)
     assert "tenants in enforce: declared-tenants, overrides" in notes
-    installation.roll_out()
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES), dry_run=True).ok
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES.replace("1000000", "50000001")), dry_run=True).code == 422
     assert cluster.api.create(service("tempo"), dry_run=True).annotations == SERVES_METRICS
 
 
 def use_a_policy_of_ones_own(cluster, reader, installation):
-    with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
-        reader.type(f"helm upgrade {NAME} charts/{NAME} --namespace {NAMESPACE} --reuse-values --set-json policy.tenants=[]")
-    reader.type("tempo-admission policy default > policy.yaml")
-    reader.edit("policy.yaml", "prometheus.io/path: /metrics", "prometheus.io/path: /other")
-    with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
-        reader.type(*shell_blocks(CHART_PAGE["A policy of your own"]))
-    installation.roll_out()
+    text = reader.type("tempo-admission policy default").replace("prometheus.io/path: /metrics", "prometheus.io/path: /other")
+    edit_values(reader, {"policy": {"tenants": None, "preset": "default", "inline": text}})
+    follow(OPERATE["Changing the policy"], reader, installation)
     answer = cluster.api.create(service("tempo"), dry_run=True)
     assert answer.annotations.items() >= {**SERVES_METRICS, "prometheus.io/path": "/other"}.items()
 
 
 def back_to_audit(cluster, reader, installation):
-    command, = re.findall(r"`(helm upgrade [^`]*)`", INSTALL["5. Go back or uninstall"])
-    reader.type(command)
+    edit_values(reader, {"mode": None, "failurePolicy": None})
+    reader.type(UPGRADE)
     installation.roll_out()
     assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).ok
 
@@ -125,15 +120,14 @@ def uninstall(cluster, reader, installation):
 
 
 def apply_audit_only(cluster, reader, installation):
-    for heading in ("A certificate of your own", "Overlays"):
-        reader.type(*shell_blocks(INSTALL[heading]))
-    installation.run_pods()
+    install_with_kustomize(reader, installation)
+    assert f"```yaml\n{(reader.folder / FOLDER / 'kustomization.yaml').read_text()}```" in INSTALL["Add your policy"]
     assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).ok
 
 
 def apply_enforce(cluster, reader, installation):
-    reader.edit(f"{FOLDER}/kustomization.yaml", "overlays/recommended-audit", "overlays/recommended-enforce")
-    reader.type(AGAIN)
+    reader.edit(f"{FOLDER}/policy.yaml", "mode: audit", "mode: enforce")
+    apply_folder(reader, installation)
     installation.sync_and_wait("policy")
     wait_until_refused(cluster)
 
@@ -160,24 +154,20 @@ def rotate_the_ca_in_the_order_of_the_table(cluster, reader, installation):
 
 
 def change_the_policy(cluster, reader, installation):
-    _, own, change = shell_blocks(OPERATE["Changing the policy"])
-    reader.type(own)
     reader.edit(f"{FOLDER}/policy.yaml", "\nmode: enforce\n",
                 "\nmode: enforce\nservices: [{name: component-metrics, annotations: {prometheus.io/path: /other}}]\n")
-    reader.type(change)
+    apply_folder(reader, installation)
     installation.sync_and_wait("policy")
     answer = cluster.api.create(service("tempo"), dry_run=True)
     assert answer.annotations.items() >= {**SERVES_METRICS, "prometheus.io/path": "/other"}.items()
 
 
 def register_for_it(cluster, reader, installation):
-    replace, print_them, compare = shell_blocks(OPERATE["Webhook configurations of your own"])
+    compare = (f"kubectl get {','.join(CONFIGURATIONS)} {NAME} -o yaml |"
+               f" tempo-admission policy validate {FOLDER}/policy.yaml --webhooks -")
     reader.edit(f"{FOLDER}/policy.yaml", "services:", "tenants: [{name: overrides, deleteProtection: true}]\nservices:")
     assert "no webhook is called for DELETE" in reader.type(compare, exit_codes=(1,))
-    reader.type(replace)
-    reader.type(print_them)
-    reader.edit(f"{FOLDER}/webhooks.yaml", "port: 443", f"port: {installation.port}")
-    reader.type(AGAIN)
+    apply_folder(reader, installation)
     installation.sync_and_wait("policy")
     assert "sends everything that the policy judges" in reader.type(compare)
     made = tenants("tempo", GOOD_OVERRIDES)
@@ -192,9 +182,8 @@ def restart(cluster, reader, installation):
 
 
 def apply_audit_again(cluster, reader, installation):
-    reader.edit(f"{FOLDER}/overlay/kustomization.yaml", "overlays/recommended-enforce", "overlays/recommended-audit")
-    reader.edit(f"{FOLDER}/policy.yaml", "\nmode: enforce\n", "\nmode: audit\n")
-    reader.type(AGAIN)
+    reader.edit(f"{FOLDER}/policy.yaml", "mode: enforce", "mode: audit")
+    apply_folder(reader, installation)
     installation.sync_and_wait("policy")
     assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).ok
 
@@ -208,7 +197,7 @@ def turn_it_off(cluster, reader, installation):
 
 def remove_everything(cluster, reader, installation):
     command = f"kubectl delete -k {FOLDER} --ignore-not-found"
-    assert f"`{command}`" in INSTALL["Overlays"]
+    assert f"`{command}`" in INSTALL["Apply each change"]
     reader.type(f"{command} --wait=false")  # a namespace is removed when its controller has emptied it
     assert cluster.api.get("Deployment", NAMESPACE, NAME).code == 404
     cluster.finalize_namespace(NAMESPACE)

@@ -7,7 +7,7 @@ import pytest
 import yaml
 from harness import charts, provisioning
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import INSTALL, follow, uninstall
+from harness.documented_steps import INSTALL, follow, merged, uninstall
 from harness.gateway import Gateway
 from harness.installation import NAME, NAMESPACE, Installation
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, tenants, unique
@@ -39,10 +39,6 @@ def reader(cluster, installation):
     installation.run_pods()
     follow(INSTALL["4. Enforce"], reader, installation)
     return reader
-
-
-def merged(old, new):
-    return old | {key: merged(old.get(key, {}), value) if isinstance(value, dict) else value for key, value in new.items()}
 
 
 def retention(days):

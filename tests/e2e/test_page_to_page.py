@@ -3,8 +3,9 @@
 import re
 
 import pytest
+import yaml
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import NAMED_FILE, uninstall
+from harness.documented_steps import UPGRADE, add_values, edit_values, uninstall
 from harness.installation import NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, tenants
 from harness.policy_check import checking_policies
@@ -31,7 +32,8 @@ def with_rate(tenant):
 def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installation):
     def type_(command, exit_codes=(0,)):
         with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
-            return reader.type(re.sub(rf"(helm \w+ |deployment/){NAME}", rf"\g<1>{installation.name}", command), exit_codes)
+            renamed = re.sub(rf"(helm \w+ (?:--install |values )?|deployment/){NAME}", rf"\g<1>{installation.name}", command)
+            return reader.type(renamed, exit_codes)
 
     def upgrade(command):
         said = type_(command)
@@ -50,11 +52,12 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
     assert cluster.api.create(tenants(STAGING, with_rate("shop"))).ok
     assert refusing(BAD_OVERRIDES) == [] and re.search(r"audit .*  ready", scan(0))
 
-    (reader.folder / "modes.yaml").write_text(NAMED_FILE.search(INSTALL["In some namespaces only"])[2])
+    add_values(INSTALL["In some namespaces only"], reader)
     upgrade(shell_blocks(INSTALL["In some namespaces only"])[0])
     assert refusing(BAD_OVERRIDES) == [STAGING]
 
     type_(shell_blocks(TESTING["1. Write the limit"])[0].split("\n", 1)[1])
+    edit_values(reader, yaml.safe_load((reader.folder / "values.yaml").read_text()))
     notes = upgrade(shell_blocks(TESTING["3. Install it"])[0])
     assert refusing(with_rate("shop")) == [STAGING] and "not ready" in scan(1)
     assert "above 20MB" in reader.type(re.search(r"helm get values.*", notes)[0])
@@ -64,14 +67,17 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
         "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\nexempt: {namespaces: [sandbox]}\n"
         "tenants:\n- name: overrides\n  limits:\n  - {path: ingestion.rate_limit_bytes, max: 20MB, namespaces: [tempo-staging]}\n"
         "  - {path: ingestion.rate_limit_bytes, max: 40MB, tenants: [shop], until: 2099-01-01}\n")
-    type_(shell_blocks(TESTING["3. Install it"])[0].strip() + " --set policy.exempt.namespaces={other}")
-    give_file = shell_blocks(sections("operations.md")["Changing the policy"])[0].strip()
+    reusing = f"helm upgrade {NAME} charts/{NAME} --namespace {NAMESPACE} --reuse-values"
+    type_(f"{reusing} --set policy.exempt.namespaces={{other}}")
+    give_file = f"{reusing} --set-file policy.inline=policy.yaml"
     flag, new, old = re.search(r"(--set-json '.*?') and with (\S+) in place of (\S+)", type_(give_file, (1,))).groups()
-    type_(f"{shell_blocks(TESTING['3. Install it'])[0].strip().replace(old, new)} {flag}")
+    type_(f"{reusing.replace(old, new)} {flag}")
     upgrade(give_file + " " + re.search(r"--set-json '.*?'", type_(give_file, (1,)))[0])
     assert [refusing(with_rate(name)) for name in ("shop", "ads")] == [[], [STAGING]] and re.search(r"enforce .*  ready", scan(0))
 
-    upgrade(shell_blocks(INSTALL["4. Enforce"])[0].strip() + " --set-json policy.namespaceModes=[]")
+    type_(*shell_blocks(sections("upgrading.md")["If you installed with `--set`"]))
+    edit_values(reader, {"failurePolicy": "Fail", "policy": {"namespaceModes": None}})
+    upgrade(UPGRADE)
     assert refusing(BAD_OVERRIDES) == [PROD, STAGING] and refusing(with_rate("ads")) == [STAGING]
 
     last_step = INSTALL["5. Go back or uninstall"]

@@ -51,7 +51,7 @@ def test_the_first_policy_is_audited_enforced_and_reaches_existing_services(clus
     with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
         reader.type(install)
     installation.run_pods()
-    reader.type(*shell_blocks(FIRST_POLICY["If the webhook is installed already"]))
+    reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])  # The other page keeps the policy.
 
     namespace = cluster.create_namespace("first-policy")
     create = f"kubectl create --namespace {namespace} -f objects.yaml -o yaml"

@@ -84,8 +84,18 @@ def follow(section):
         printed = typed(block)
 
 
+def upgrade_with(page, heading):
+    """Adds the section's values, which are below one key, and types its command. Returns that command."""
+    key, lines, command = re.search(r"(?s)# Add to \S+\n(.*?\n)(.*?)```\n\n```sh\n(.*?)```", sections(page)[heading]).groups()
+    file = Path("policy-values.yaml")
+    before, _, after = file.read_text().partition(key)
+    file.write_text(before + key + lines + after)
+    typed(command)
+    return command
+
+
 def check_scan():
-    typed(first_commands("docs/scan.md", "In the background"))
+    upgrade_with("docs/scan.md", "In the background")
     address, = (pod["status"]["podIP"] for pod in settled_pods() if "scan" in pod["metadata"]["name"])
     wanted = ("tempo_admission_scan_complete 1\n", "tempo_admission_scan_judged_objects 2\n")
     wait_until(lambda: all(line in run(f"curl -s http://{address}:8080/metrics") for line in wanted),
@@ -93,10 +103,9 @@ def check_scan():
 
 
 def check_reload():
-    change = first_commands("charts/tempo-admission/README.md", "Changing the policy")
-    typed(change)
+    upgrade = upgrade_with("charts/tempo-admission/README.md", "Changing the policy")
     before = {pod["metadata"]["uid"] for pod in settled_pods()}
-    typed(change.replace("max: 50000000", "max: 1000"))
+    typed(f"sed -i 's/max: 50000000/max: 1000/' policy-values.yaml\n{upgrade}")
     raise_rate = "sed s/15000000/16000000/ tempo-runtime.yaml | kubectl replace --dry-run=server -f -"
     wait_until(lambda: "[tenants/" in run(raise_rate), "the kubelet's update of the policy has an effect")
     assert {pod["metadata"]["uid"] for pod in objects("pods")} == before

@@ -2,12 +2,16 @@
 
 import re
 
+import yaml
+
 from harness.documented import sections, shell_blocks
 from harness.installation import NAMESPACE
 from harness.policy_check import checking_policies
 
 INSTALL, OPERATE = sections("install.md"), sections("operations.md")
-NAMED_FILE = re.compile(r"^```yaml\n# (\S+)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
+VALUES = "policy-values.yaml"
+UPGRADE = shell_blocks(INSTALL["Existing Services"])[0]
+ADDED_VALUES = re.compile(r"^```yaml\n# Add to policy-values\.yaml\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 
 
 def uninstall(installation):
@@ -15,10 +19,48 @@ def uninstall(installation):
     installation.cluster.helm("uninstall", installation.name, "--namespace", installation.namespace, "--ignore-not-found")
 
 
-def follow(section, reader, installation):
-    """Saves the section's files, types its first commands, and replaces the pods."""
-    for name, text in NAMED_FILE.findall(section):
-        (reader.folder / name).write_text(text)
+def merged(old, new):
+    """None deletes a key."""
+    both = old | {key: merged(old.get(key, {}), value) if isinstance(value, dict) else value for key, value in new.items()}
+    return {key: value for key, value in both.items() if value is not None}
+
+
+def edit_values(reader, changes, name=VALUES):
+    file = reader.folder / name
+    file.write_text(yaml.safe_dump(merged(yaml.safe_load(file.read_text()), changes)))
+
+
+def add_values(section, reader):
+    for text in ADDED_VALUES.findall(section):
+        edit_values(reader, yaml.safe_load(text))
+
+
+def upgrade(reader, installation, commands=UPGRADE):
+    """Types the commands, and replaces the pods. Returns what the commands print."""
     with checking_policies(installation.cluster, NAMESPACE, reader.folder / "hook"):
-        reader.type(shell_blocks(section)[0])
+        printed = reader.type(commands)
     installation.roll_out()
+    return printed
+
+
+def follow(section, reader, installation):
+    """Adds the section's values, and upgrades with its first commands."""
+    add_values(section, reader)
+    return upgrade(reader, installation, shell_blocks(section)[0])
+
+
+def in_own_namespace(commands, installation):
+    return re.sub(rf"(?m)(--namespace|^namespace:) {NAMESPACE}", rf"\1 {installation.namespace}", commands)
+
+
+def apply_folder(reader, installation):
+    """Types the page's commands for each change with kustomize, with the port of the test."""
+    commands, = shell_blocks(INSTALL["Apply each change"])
+    return reader.type(in_own_namespace(commands, installation).replace("> ", f"| sed 's/port: 443/port: {installation.port}/' > "))
+
+
+def install_with_kustomize(reader, installation):
+    for heading in ("A certificate of your own", "Start the pods", "Add your policy"):
+        reader.type(in_own_namespace(*shell_blocks(INSTALL[heading]), installation))
+    apply_folder(reader, installation)
+    installation.run_pods()

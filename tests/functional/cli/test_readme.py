@@ -49,6 +49,15 @@ def test_the_charts_page_installs_as_the_readme_does():
     assert install in (ROOT / "charts/tempo-admission/README.md").read_text()
 
 
+def test_only_an_emergency_installs_without_the_one_values_file():
+    install = re.split(r"(?m)^#.*\n", block("sh"))[1].split()
+    for page in [*ROOT.glob("docs/**/*.md"), *ROOT.glob("charts/*/README.md")]:
+        text = page.read_text().replace("--values tempo-admission/values.yaml", "--values policy-values.yaml")
+        commands = re.findall(r"helm (?:install|upgrade)(?: --install)? tempo-admission (?:.*\\\n)*.*", text)
+        assert page.name == "emergencies.md" or all(command.split() == install for command in commands), page
+        assert not re.search(r"(?m)^(cat|echo .*) > \S*policy-values.yaml", text), page
+
+
 def test_the_first_policy_is_that_of_the_readme():
     assert block("yaml") in (ROOT / "docs/first-policy.md").read_text()
 
