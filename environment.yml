@@ -26,7 +26,7 @@ dependencies:
 - gtest
 - gmock
 # The demo and the tests
-- python
+- python=3.13  # tests/requirements.txt has wheels for it
 - pip
 - bash
 - curl
@@ -35,5 +35,8 @@ dependencies:
 - zsh
 - fish
 - groff
+- diffutils
+- patch
+- util-linux
 - time
 - valgrind

@@ -1,6 +1,11 @@
-# Debian packages, found and never fetched.
+# Debian's packages or those of environment.yml, found and never fetched.
+set(conda_environment "$ENV{CONDA_PREFIX}")
+cmake_path(IS_PREFIX conda_environment "${CMAKE_CXX_COMPILER}" has_compiler_of_conda)
+if(conda_environment AND has_compiler_of_conda) # That compiler cannot use the system's libraries.
+  list(PREPEND CMAKE_PREFIX_PATH "${conda_environment}")
+endif()
 find_package(PkgConfig REQUIRED)
-find_package(Boost 1.81 REQUIRED)
+find_package(Boost 1.81 REQUIRED CONFIG)
 find_package(OpenSSL 3 REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(simdjson REQUIRED)

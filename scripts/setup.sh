@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the project needs on Debian or Ubuntu and lists it; prints nothing if everything is installed.
 # Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart image node roots package release arm64 bench reproducible
-# With SKIP_PACKAGES=1 it leaves the system's packages to you.
+# With SKIP_PACKAGES=1, or in the environment of environment.yml, it leaves the system's packages to you.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -12,7 +12,7 @@ declare -rA packages_of=(
              nlohmann-json3-dev libsimdjson-dev libspdlog-dev libcli11-dev libexpected-dev prometheus-cpp-dev
              libgtest-dev libgmock-dev"
     [run]="openssl curl jq python3"
-    [test]="bash zsh fish man-db openssl curl python3 python3-venv python3-pip python3-pytest python3-yaml python3-jsonschema time valgrind
+    [test]="bash zsh fish groff-base openssl curl python3 python3-venv python3-pip python3-pytest python3-yaml python3-jsonschema time valgrind
             yq"
     [lint]="clang-19 clang-tidy-19 clang-format-19 libclang-rt-19-dev llvm-19 shellcheck
             ca-certificates python3 python3-venv python3-pip libbenchmark-dev"
@@ -38,10 +38,19 @@ main() {
         read -ra members -d '' <<<"${packages_of[$group]}" || true
         packages+=("${members[@]}")
     done
-    [[ -n ${SKIP_PACKAGES:-} ]] || install_missing "$*" "${packages[@]}"
+    [[ -n ${SKIP_PACKAGES:-} ]] || is_in_our_environment || install_missing "$*" "${packages[@]}"
     if [[ " $* " == *" test "* ]]; then python_tools tests/requirements.txt; fi
     if [[ " $* " == *" lint "* ]]; then python_tools scripts/lint-requirements.txt; fi
     if [[ " $* " == *" suites "* ]]; then python_tools tests/suites/requirements.txt; fi
+}
+
+# Another conda environment, such as `base`, lacks this library.
+is_in_our_environment() {
+    [[ -n ${CONDA_PREFIX:-} ]] && compgen -G "$CONDA_PREFIX/conda-meta/prometheus-cpp-*" >/dev/null
+}
+
+can_be_root() {
+    [[ $EUID -eq 0 ]] || { command -v sudo >/dev/null && sudo true; }
 }
 
 # install_missing WHAT-FOR PACKAGE...
@@ -51,20 +60,23 @@ install_missing() {
     [[ $# -gt 0 ]] || return 0
     mapfile -t missing < <(printf '%s\n' "$@" | sort -u | not_installed)
     [[ ${#missing[@]} -gt 0 ]] || return 0
-    command -v apt-get >/dev/null || without_apt "$what_for" "${missing[*]}"
+    command -v apt-get >/dev/null || cannot_install "this system has no apt-get" "$what_for" "${missing[*]}"
+    can_be_root || cannot_install "apt-get needs root" "$what_for" "${missing[*]}"
     echo "setup: installing ${#missing[@]} packages for: $what_for"
     echo "       ${missing[*]}"
     with_no_daemon_started apt_install "${missing[@]}"
 }
 
-# without_apt WHAT-FOR PACKAGES: the versions are Debian 12's, the oldest that the program is built with.
-without_apt() {
+# cannot_install WHY WHAT-FOR PACKAGES: the versions are Debian 12's, the oldest that the program is built with.
+cannot_install() {
     cat >&2 <<END
-setup: this system has no apt-get, so nothing was installed. The build needs at least:
+setup: $1, so nothing was installed. environment.yml has all that 'make run' and 'make test' need:
+    micromamba create --file environment.yml && micromamba run --name tempo-admission make run
+With your system's own packages, the build needs at least:
     GCC 12, CMake 3.25, Ninja, pkg-config, and the development files of
     Boost 1.81, OpenSSL 3.0, zlib 1.2, libyaml 0.2.5, RE2 2022-06-01, nlohmann_json 3.11, simdjson 3.0,
     spdlog 1.10, CLI11 2.1, tl-expected 1.0, prometheus-cpp 1.0, GoogleTest 1.12 with GoogleMock
-Debian's names of everything for '$1': $2
+Debian's names of everything for '$2': $3
 Install these and run make again with SKIP_PACKAGES=1, or build the Dockerfile: docker build --tag tempo-admission .
 END
     exit 1
@@ -106,11 +118,8 @@ apt_install() {
 as_root() {
     if [[ $EUID -eq 0 ]]; then
         env DEBIAN_FRONTEND=noninteractive "$@"
-    elif command -v sudo >/dev/null; then
-        sudo env DEBIAN_FRONTEND=noninteractive "$@"
     else
-        echo "setup: not root and no sudo: cannot run: $*" >&2
-        return 1
+        sudo env DEBIAN_FRONTEND=noninteractive "$@"
     fi
 }
 

@@ -1,10 +1,13 @@
 #include "app/manual/help.hpp"
 
 #include <cstddef>
+#include <iomanip>
+#include <ios>
 #include <memory>
 #include <set>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include "tempo_admission/base/words.hpp"
 
@@ -26,7 +29,40 @@ std::string wrapped_and_indented(const std::string& description) {
 
 namespace {
 
+std::string subcommands_section(const CLI::App& parent) {
+  constexpr int name_columns = 27;
+  std::ostringstream lines;
+  for (const CLI::App* command : parent.get_subcommands({}))
+    lines << "  " << std::left << std::setw(name_columns) << command->get_name() << ' '
+          << command->get_description() << '\n';
+  return lines.view().empty() ? "" : "\nSubcommands:\n" + lines.str();
+}
+
+// The releases of CLI11 differ in their headings and in what they wrap, so the layout is our own.
 class HelpFormatter : public CLI::Formatter {
+  std::string make_help(const CLI::App* command, std::string name,
+                        CLI::AppFormatMode mode) const override {
+    return command->get_description() + '\n' + make_usage(command, name) +
+           make_positionals(command) + make_groups(command, mode) + subcommands_section(*command) +
+           '\n' + command->get_footer() + '\n';
+  }
+
+  std::string make_usage(const CLI::App* command, std::string name) const override {
+    std::string line = "Usage: " + name + " [OPTIONS]";
+    for (const CLI::Option* option : command->get_options())
+      if (option->get_positional()) line += ' ' + make_option_usage(option);
+    if (!command->get_subcommands({}).empty())
+      line += command->get_require_subcommand_min() == 0 ? " [SUBCOMMAND]" : " SUBCOMMAND";
+    return line + '\n';
+  }
+
+  std::string make_group(std::string heading, bool is_positional,
+                         std::vector<const CLI::Option*> options) const override {
+    if (is_positional) heading = "Positionals";
+    if (heading == "OPTIONS") heading = "Options";
+    return CLI::Formatter::make_group(heading, is_positional, options);
+  }
+
   std::string make_option(const CLI::Option* option, bool is_positional) const override {
     std::string head = "  " + make_option_name(option, is_positional);
     if (option->get_type_size() != 0 && !option->get_type_name().empty())

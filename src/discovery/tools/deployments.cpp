@@ -86,7 +86,9 @@ std::vector<Deployment> deployments_in(const Object& object) {
     const auto path = path_at(object, tree, "spec.path");
     const bool is_elsewhere = shortest_path(path).size() <= 1 &&
                               text_or(tree, "spec.sourceRef.name", "flux-system") != "flux-system";
-    return is_elsewhere ? std::vector<Deployment>() : std::vector<Deployment>{{path, spec, true}};
+    std::vector<Deployment> deployments;
+    if (!is_elsewhere) deployments.push_back({.path = path, .options = spec, .is_flux = true});
+    return deployments;
   }
   return deployments_of_argo(object);
 }

@@ -70,8 +70,8 @@ def test_a_tab_completes_the_word(shell, line, completed, tmp_path):
 
 def test_the_manual_page_is_one():
     page = run("man").stdout
-    done = subprocess.run(["man", "--warnings", "-l", "-"], input=page, capture_output=True,
-                          env={**os.environ, "LC_ALL": "C.UTF-8", "MANPAGER": "cat", "MANWIDTH": "80"})
+    done = subprocess.run(["groff", "-man", "-k", "-wmac", "-Tascii", "-P-cbou"], input=page, capture_output=True,
+                          env={**os.environ, "LC_ALL": "C.UTF-8"})
     assert done.stderr == b""
     assert b"policy webhooks" in done.stdout
     assert b"--version" in done.stdout
