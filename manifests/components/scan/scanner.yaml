@@ -40,7 +40,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: scan
-        image: tempo-admission:0.1.0
+        image: tempo-admission:0.2.0
         # In these manifests the policy has the mode, and no flag lowers it.
         args: [scan, --every=5m, --policy=/etc/tempo-admission/policy/policy.yaml, --webhook-mode=enforce]
         env:
