@@ -1,9 +1,9 @@
 # tempo-admission with the libraries it needs, and nothing else: no shell, no package manager, no root.
 FROM debian:bookworm-slim AS build
-ARG JOBS=2
+ARG JOBS=
 ARG PRESET=release
 WORKDIR /source
-COPY scripts/setup.sh scripts/
+COPY scripts/setup.sh scripts/jobs.sh scripts/
 RUN scripts/setup.sh build
 COPY CMakeLists.txt CMakePresets.json ./
 COPY cmake cmake
@@ -13,7 +13,7 @@ COPY src src
 # What `version` prints. The build context has no .git to ask.
 ARG COMMIT=
 RUN cmake --preset "$PRESET" -DTEMPO_ADMISSION_TESTS=OFF -DTEMPO_ADMISSION_COMMIT="$COMMIT" \
-    && cmake --build --preset "$PRESET" -j "$JOBS"
+    && cmake --build --preset "$PRESET" -j "${JOBS:-$(scripts/jobs.sh)}"
 COPY LICENSE ./
 COPY scripts/image-root.sh scripts/
 RUN scripts/image-root.sh "build/$PRESET/tempo-admission" /image

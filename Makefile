@@ -2,7 +2,7 @@
 # again at any time.
 PRESET ?= release
 PREFIX ?= /usr/local
-JOBS   ?= $(shell nproc)
+JOBS   ?= $(shell scripts/jobs.sh)
 BUILD  := build/$(PRESET)
 SANITIZED := $(filter asan fuzz tsan,$(PRESET))
 

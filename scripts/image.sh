@@ -79,7 +79,7 @@ make_image() {
     cache=$(ccache --get-config cache_dir 2>/dev/null || echo "$work/ccache")
     mkdir -p "$cache"
     images build --pull=false --format docker --signature-policy "$work/policy.json" \
-        --volume "$cache:/root/.cache/ccache" --build-arg JOBS="$(nproc)" --build-arg PRESET="${PRESET:-release}" \
+        --volume "$cache:/root/.cache/ccache" --build-arg JOBS="${JOBS:-$(scripts/jobs.sh)}" --build-arg PRESET="${PRESET:-release}" \
         --build-arg COMMIT="$(git rev-parse HEAD 2>/dev/null)" --tag "$tag" . >"$work/build.log" 2>&1 || { tail -50 "$work/build.log" >&2; return 1; }
 }
 

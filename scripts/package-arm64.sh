@@ -63,7 +63,7 @@ keep_links_inside() {
 compile() {
     cmake --preset release -B "$build" --toolchain cmake/arm64.cmake -DTEMPO_ADMISSION_TESTS=OFF \
         --no-warn-unused-cli >/dev/null # the second time, the toolchain is known
-    cmake --build "$build" --target tempo-admission -j "${JOBS:-$(nproc)}"
+    cmake --build "$build" --target tempo-admission -j "${JOBS:-$(scripts/jobs.sh)}"
 }
 
 main

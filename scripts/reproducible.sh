@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-readonly work jobs=${JOBS:-$(nproc)}
+readonly work jobs=${JOBS:-$(scripts/jobs.sh)}
 
 # build_in DIRECTORY UMASK COMMAND-PREFIX...: prints the binary's path.
 build_in() {

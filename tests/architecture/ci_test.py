@@ -65,6 +65,26 @@ class Run(InFolder):
         self.assertEqual(set(self.ci("all")[1]) - needs_micromamba, stages_of("ci.yml") | stages_of("nightly.yml"))
 
 
+class Jobs(InFolder):
+    def jobs(self, free_gib, group="0::/"):
+        self.write("bin/nproc", "#!/bin/sh\necho 16\n")
+        self.write("proc/meminfo", f"MemTotal: 999999999 kB\nMemAvailable:  {free_gib << 20} kB\n")
+        self.write("proc/self/cgroup", f"{group}\n")
+        return int(self.call(ROOT / "scripts/jobs.sh", self.folder).stdout)
+
+    def test_threads_and_free_memory_bound_the_jobs(self):
+        self.assertEqual([1, 3, 16], [self.jobs(gib) for gib in (1, 7, 64)])
+
+    def test_the_limit_of_an_outer_group_bounds_them(self):
+        self.write("sys/fs/cgroup/pod/memory.max", f"{4 << 30}\n")
+        self.write("sys/fs/cgroup/pod/build/memory.max", "max\n")
+        self.assertEqual(2, self.jobs(64, "0::/pod/build"))
+
+    def test_a_container_with_the_old_groups_sees_its_limit_at_the_top(self):
+        self.write("sys/fs/cgroup/memory/memory.limit_in_bytes", f"{6 << 30}\n")
+        self.assertEqual(3, self.jobs(64, "5:memory:/docker/abc"))
+
+
 class NewFiles(InFolder):
     def setUp(self):
         super().setUp()
@@ -177,6 +197,7 @@ class Setup(InFolder):
         done = self.call(ROOT / "scripts/setup.sh", "build", path=str(self.folder))
         self.assertEqual(1, done.returncode)
         self.assertIn("Dockerfile", done.stderr)
+        self.assertIn("environment.yml", done.stderr)
         for library, version in re.findall(r"find_package\((\w+) ([\d.]+)", (ROOT / "cmake/dependencies.cmake").read_text()):
             self.assertIn(f"{library} {version}", done.stderr)
 
