@@ -35,7 +35,7 @@ install: ## Set up, build, and install the program, its manual page and completi
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@DESTDIR='$(DESTDIR)' cmake --install $(BUILD) --prefix '$(PREFIX)' --strip
 
-e2e: ## The program against a real API server, Helm and Prometheus (minutes; builds them the first time)
+e2e: ## The program against a real API server, Helm and Prometheus (minutes; needs micromamba)
 	@scripts/setup.sh build e2e
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@tests/e2e/run.sh $(BUILD)/tempo-admission

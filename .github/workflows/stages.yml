@@ -7,9 +7,6 @@ on:
         description: A JSON list. A job runs the stages of one item in turn, such as "test e2e"
         required: true
         type: string
-      image:
-        type: string
-        default: debian:bookworm
       options:
         description: Of the container; --init reaps what a test leaves behind
         type: string
@@ -24,14 +21,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 240 # .ci/run ends a stage that hangs, and says which
     container:
-      image: ${{ inputs.image }} # zizmor: ignore[unpinned-images] the tests follow a release's updates
+      image: debian:bookworm # zizmor: ignore[unpinned-images] the tests follow a release's updates
       options: ${{ inputs.options }}
     strategy:
       fail-fast: false
       matrix:
         stages: ${{ fromJSON(inputs.stages) }}
     env:
-      CACHE: ${{ inputs.image }}-${{ matrix.stages }}
+      CACHE: bookworm-${{ matrix.stages }}
     steps:
       - name: Git, which the image does not have
         run: |
@@ -42,6 +39,9 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0 # the stage gitops upgrades from the chart of an earlier release
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
       - uses: actions/cache/restore@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
         with:
           path: &cached |

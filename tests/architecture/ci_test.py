@@ -58,11 +58,11 @@ class Run(InFolder):
     def test_the_workflows_run_every_stage(self):
         def stages_of(name):
             jobs = yaml.safe_load((ROOT / ".github/workflows" / name).read_text())["jobs"].values()
-            return {stage for job in jobs for item in json.loads(job["with"]["stages"]) for stage in item.split()}
+            return {stage for job in jobs if "with" in job for item in json.loads(job["with"]["stages"]) for stage in item.split()}
 
         self.assertEqual(set(GATE), stages_of("ci.yml"))
-        needs_micromamba = {"node"}
-        self.assertEqual(set(self.ci("all")[1]) - needs_micromamba, stages_of("ci.yml") | stages_of("nightly.yml"))
+        needs_a_core_to_itself = {"node"}
+        self.assertEqual(set(self.ci("all")[1]) - needs_a_core_to_itself, stages_of("ci.yml") | stages_of("nightly.yml"))
 
 
 class Jobs(InFolder):

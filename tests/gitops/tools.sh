@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Puts what these tests run against into tests/e2e/.cache/bin, next to what tests/e2e/tools.sh puts there: kwok, Helm 4,
+# Puts what these tests run against into tests/e2e/.cache/bin, next to what tests/e2e/tools.sh puts there: kwok,
 # cert-manager's controllers, Argo CD and Flux's way to apply. Makes nothing that is already there.
-# Where micromamba is missing, Helm 4 and Kubernetes' controllers are built, which takes many minutes.
 set -euo pipefail
 cd "$(dirname "$0")"
 
@@ -14,31 +13,19 @@ go=
 main() {
     ../e2e/tools.sh
     local stamp
-    stamp=$({ command -v micromamba || true; cat go.mod go.sum ./*/go.* ./*/*.go tools.sh; } | sha256sum | cut -c1-40)
+    stamp=$(cat go.mod go.sum ./*/go.* ./*/*.go tools.sh | sha256sum | cut -c1-40)
     if [[ -f $bin/gitops-built-from && $(<"$bin/gitops-built-from") == "$stamp" ]]; then return; fi
     export GOTOOLCHAIN=local GOFLAGS="-buildvcs=false -p=${JOBS:-$(nproc)}"
     go=$(../../scripts/find-go.sh "$go_needed" "$cache/go")
-    local packages=(./flux sigs.k8s.io/kwok/cmd/kwok)
-    fetch_argo_cd || echo "gitops: Argo CD needs micromamba and conda-forge; its tests will fail"
-    fetch_helm || packages+=(helm.sh/helm/v4/cmd/helm)
-    [[ -x $bin/kube-scheduler ]] || packages+=(k8s.io/kubernetes/cmd/kube-{controller-manager,scheduler})
-    build "${packages[@]}"
+    fetch_argo_cd
+    build ./flux sigs.k8s.io/kwok/cmd/kwok
     build_cert_manager
     echo "$stamp" >"$bin/gitops-built-from"
 }
 
-# The program of Helm 4, from conda-forge. If that fails, it is built instead.
-fetch_helm() {
-    command -v micromamba >/dev/null || return 1
-    micromamba create --yes --quiet --prefix "$cache/helm4" --override-channels --channel conda-forge \
-        kubernetes-helm=4 >"$cache/helm4.log" 2>&1 || return 1
-    ln -sf "$cache/helm4/bin/helm" "$bin/helm4"
-}
-
 # Argo CD's command line program has its controller and its repository server too.
 fetch_argo_cd() {
-    micromamba create --yes --quiet --prefix "$cache/argo-cd" --override-channels --channel conda-forge \
-        'argocd-cli>=3.2,<4' redis-server >"$cache/argo-cd.log" 2>&1 || return 1
+    ../../scripts/conda-tools.sh "$cache/argo-cd" 'argocd-cli>=3.2,<4' redis-server
     ln -sf "$cache"/argo-cd/bin/{argocd,redis-server} "$bin"
 }
 
@@ -48,7 +35,6 @@ build() {
     echo "gitops: building ${*##*/}; the first time this takes minutes"
     patch_kwok
     "$go" build -modfile="$built/go.mod" "-gcflags=all=-dwarf=false -l" -ldflags "-s -w" -o "$built/bin/" "$@"
-    [[ ! -f $built/bin/helm ]] || mv "$built/bin/helm" "$built/bin/helm4"
     mv "$built"/bin/* "$bin"
 }
 

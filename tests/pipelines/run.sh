@@ -16,30 +16,12 @@ readonly gitlab_ci_local=4.61.1 # the last one for the Node of Debian bookworm
 main() {
     scripts/setup.sh test suites
     mkdir -p "$tools"
-    installed act "$act" || fetch_programs || build_programs
+    installed act "$act" || scripts/conda-tools.sh "$tools" "act=$act" "actionlint=$actionlint" "kustomize=$kustomize"
     installed gitlab-ci-local "$gitlab_ci_local" || fetch_gitlab_ci_local
 }
 
 installed() {
     [[ $("$tools/bin/$1" --version 2>/dev/null) == *"$2" ]]
-}
-
-# Fails where micromamba is missing.
-fetch_programs() {
-    command -v micromamba >/dev/null || return 1
-    echo "pipelines: act, actionlint and kustomize from conda-forge"
-    micromamba create --yes --quiet --prefix "$tools" --override-channels --channel conda-forge \
-        "act=$act" "actionlint=$actionlint" "kustomize=$kustomize" >"$tools.log" 2>&1
-}
-
-build_programs() {
-    local go package
-    echo "pipelines: building act, actionlint and kustomize; this takes minutes"
-    go=$(scripts/find-go.sh 25 "$PWD/build/lint/go")
-    for package in "github.com/rhysd/actionlint/cmd/actionlint@v$actionlint" \
-        "sigs.k8s.io/kustomize/kustomize/v5@v$kustomize" "github.com/nektos/act@v$act"; do
-        GOTOOLCHAIN=local GOBIN=$tools/bin "$go" install "$package"
-    done
 }
 
 # None of its packages needs an install script.
