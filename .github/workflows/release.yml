@@ -1,5 +1,6 @@
 # A tag vX.Y.Z runs the tests, and then publishes the image, the packages, both charts and the schemas. Started by hand, this
 # is a dry run, which tests and builds the same and pushes nothing. docs/releasing.md has the steps.
+# A private repository gets no attestations, because GitHub stores those only under an Enterprise plan.
 name: Release
 on:
   push:
@@ -84,20 +85,20 @@ jobs:
           ARCHITECTURE: ${{ matrix.architecture }}
         run: scripts/release.sh push-image build/package "$ARCHITECTURE" >>"$GITHUB_OUTPUT"
       - uses: actions/attest-sbom@bd218ad0dbcb3e146bd073d1d9c6d78e08aa8a0b # v2.4.0
-        if: github.event_name == 'push'
+        if: github.event_name == 'push' && !github.event.repository.private
         with:
           subject-name: ${{ steps.push.outputs.name }}
           subject-digest: ${{ steps.push.outputs.digest }}
           sbom-path: build/sbom.cdx.json
           push-to-registry: true
       - uses: actions/attest-build-provenance@e8998f949152b193b063cb0ec769d69d929409be # v2.4.0
-        if: github.event_name == 'push'
+        if: github.event_name == 'push' && !github.event.repository.private
         with:
           subject-name: ${{ steps.push.outputs.name }}
           subject-digest: ${{ steps.push.outputs.digest }}
           push-to-registry: true
       - uses: actions/attest-build-provenance@e8998f949152b193b063cb0ec769d69d929409be # v2.4.0
-        if: github.event_name == 'push'
+        if: github.event_name == 'push' && !github.event.repository.private
         with:
           subject-path: build/package/tempo-admission*
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
@@ -167,6 +168,7 @@ jobs:
           TOKEN: ${{ github.token }}
         run: scripts/release.sh push-index package >>"$GITHUB_OUTPUT"
       - uses: actions/attest-build-provenance@e8998f949152b193b063cb0ec769d69d929409be # v2.4.0
+        if: github.event_name == 'push' && !github.event.repository.private
         with:
           subject-name: ${{ steps.push.outputs.name }}
           subject-digest: ${{ steps.push.outputs.digest }}

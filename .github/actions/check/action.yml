@@ -178,6 +178,7 @@ runs:
     # Not after exit code 2: it would close the alerts of files that could not be read. The ref of a merge queue may be gone.
     - name: Upload the findings
       if: inputs.upload == 'true' && steps.check.outputs.status < 2 && github.event_name != 'merge_group'
+      continue-on-error: true # A private repository has code scanning only under a paid plan.
       uses: github/codeql-action/upload-sarif@9e907b5e64f6b83e7804b09294d44122997950d6 # v4.32.3
       with:
         sarif_file: ${{ steps.check.outputs.sarif }}

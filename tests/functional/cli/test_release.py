@@ -78,4 +78,5 @@ def test_only_a_tag_publishes_and_only_after_the_gate():
                   if re.search(r"push|attest|gh release", step.get("run", "") + step.get("uses", ""))]
     assert publishing
     for job, step in publishing:
-        assert waits_for_the_gate(job) and ONLY_FOR_A_TAG in (job.get("if"), step.get("if")), step
+        assert waits_for_the_gate(job) and ONLY_FOR_A_TAG in (job.get("if"), step.get("if", "").partition(" && ")[0]), step
+        assert ("attest" in step.get("uses", "")) == step.get("if", "").endswith("&& !github.event.repository.private"), step
