@@ -1,6 +1,7 @@
 """The changes to an enforcing release that docs/install.md and docs/operations.md show, typed in as they are."""
 
 import json
+import re
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
@@ -77,3 +78,13 @@ def test_one_service_monitor_covers_the_webhook_and_the_scanner(cluster, prometh
     assert {service["metadata"]["name"] for service in selected("services", labels)} == {NAME, f"{NAME}-scan"}
     assert selected("prometheusrules", "release=kube-prometheus-stack")
     assert selected("configmaps", "grafana_dashboard=1")
+
+
+def test_the_image_can_scan_without_kubectl(cluster, reader):
+    namespace = cluster.create_namespace("by-hand")
+    assert cluster.api.create(tenants(namespace, GOOD_OVERRIDES)).ok
+    commands, = shell_blocks(sections("install-program.md")["macOS and Windows"])
+    commands = re.sub(r"docker run .* tempo-admission scan", f"env -i bin/tempo-admission scan -n {namespace}", commands)
+    if cluster.kubectl("get", "servicemonitors", check=False).returncode == 0:
+        commands = commands.replace("configmaps,", "configmaps,servicemonitors,")
+    assert re.search(rf"{namespace} +enforce .*  ready", reader.type(commands))
