@@ -56,6 +56,7 @@ check_versions() {
         expect_line "charts/$chart/Chart.yaml" "image: tempo-admission:$version"
     done
     expect_line manifests/base/kustomization.yaml "newTag: $version"
+    expect_line manifests/components/scan/scanner.yaml "tempo-admission:$version"
     expect_line scripts/image.sh "tempo-admission:$version}"
     if [[ -n $tag ]]; then
         [[ $tag == "v$version" ]] || problems+=("the tag is $tag, but CMakeLists.txt has the version $version")

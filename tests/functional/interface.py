@@ -1,10 +1,11 @@
 """What the program and the charts offer to other programs, as one line for each thing.
 
-Run it for a release, to add the new lines to released/interface.txt. It never removes one.
+record_release.py adds the lines of a release to released/interface.txt.
 """
 
 import json
 import re
+import shutil
 import tempfile
 from pathlib import Path
 
@@ -97,6 +98,17 @@ def reports():
         yield from json_fields(f"json {name} ", json.loads(printed("check", "--format=json", *flags, "-", stdin=charts)))
 
 
+def comparisons(folder):
+    """A shorter retention, as `tenants` and `check` report it."""
+    changed = shutil.copytree(ROOT / "examples/fixed", folder / "changed")
+    values = changed / "values.yaml"
+    values.write_text(re.sub(r"block_retention: \S+", "block_retention: 24h", values.read_text()))
+    yield from json_fields("json tenants ", json.loads(printed("tenants", "--format=json", changed)))
+    for command in ("tenants", "check"):
+        done = run(command, "--format=json", "--base", ROOT / "examples/fixed", ".", cwd=changed)
+        yield from json_fields(f"json {command} --base ", json.loads(done.stdout))
+
+
 def metrics(page):
     yield from (f"metric {name}: {kind}" for name, kind in re.findall(r"(?m)^# TYPE (\S+) (\S+)", page))
     for name, labels in re.findall(r"(?m)^(\w+)\{(.*)\}", page):
@@ -185,17 +197,14 @@ def provisioned(folder):
 def offered():
     schemas = {name: json.loads(file.read_text()) for name, file in CHART_SCHEMAS.items()}
     schemas["policy"] = json.loads(printed("policy", "schema"))
+    schemas |= {name: json.loads(printed("schema", name)) for name in ("settings", "tests")}
     keys = [key for name, schema in schemas.items() for key in schema_keys(f"{name} ", schema, schema)]
     codes = re.findall(r"(?m)^([a-z]+/[a-z0-9-]+):", printed("check", "--explain", "all"))
     with tempfile.TemporaryDirectory() as temporary:
         folder = Path(temporary)
-        return {*command_line(), *keys, *(f"finding {code}" for code in codes), *reports(),
+        return {*command_line(), *keys, *(f"finding {code}" for code in codes), *reports(), *comparisons(folder),
                 *served(folder), *scanned(folder), *provisioned(folder)}
 
 
 def listed():
     return set(LIST.read_text().splitlines())
-
-
-if __name__ == "__main__":
-    LIST.write_text("".join(f"{line}\n" for line in sorted(listed() | offered())))

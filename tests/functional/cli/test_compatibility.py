@@ -1,15 +1,16 @@
 """What worked with a release works with every later one."""
 
 import json
+import re
 
 import interface
 import jsonschema
 import pytest
 import yaml
-from support.program import run
+from support.program import ROOT, run
 from support.recordings import lines
 
-# Files as each release had them: {release, kind, path, text}. A new release adds its own; none is ever edited.
+# Files as each release had them: {release, kind, path, text}. record_release.py adds them, with a version; none is ever edited.
 STORED = lines(interface.LIST.with_name("files.jsonl.gz"))
 
 
@@ -21,6 +22,21 @@ def stored(kind):
 
 def test_nothing_disappears_from_the_interface():
     assert sorted(interface.listed() - interface.offered()) == []
+
+
+def test_every_version_of_the_changelog_has_its_record():
+    versions = re.findall(r"(?m)^## \[(\d\S*)]", (ROOT / "CHANGELOG.md").read_text())
+    assert versions and set(versions) <= {file.get("version") for file in STORED}, "see docs/releasing.md"
+
+
+@pytest.mark.parametrize("file", [file for file in STORED if file["kind"] == "policy-tests"], ids="{0[release]}:{0[path]}".format)
+def test_a_released_policy_passes_its_released_tests(file, tmp_path):
+    policy, = (other["text"] for other in STORED
+               if (other["release"], other["path"]) == (file["release"], file["path"].replace("tests/", "")))
+    (tmp_path / "tests.yaml").write_text(file["text"])
+    done = run("policy", "test", "--policy", "-", "--values-dir", ROOT / "docs/policies/tests/load-balancer", tmp_path / "tests.yaml",
+               stdin=policy)
+    assert done.returncode == 0, done.stdout + done.stderr
 
 
 @stored("policy")

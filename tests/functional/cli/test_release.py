@@ -11,7 +11,7 @@ from program import BINARY, ROOT, run
 
 VERSION = run("version").stdout.decode().split()[1]
 VERSIONED = ["charts/tempo-admission/Chart.yaml", "charts/tempo-tenants/Chart.yaml", "manifests/base/kustomization.yaml",
-             "scripts/image.sh"]
+             "manifests/components/scan/scanner.yaml", "scripts/image.sh"]
 ONLY_FOR_A_TAG = "github.event_name == 'push'"
 
 
