@@ -1,3 +1,5 @@
+// Recomputes the checksum that a Helm chart or tempo-operator puts on Tempo's pods, by rebuilding
+// from a stored ConfigMap each text that they may have hashed.
 #include "admission/config_checksum.hpp"
 
 #include <algorithm>
@@ -24,18 +26,21 @@ constexpr std::string_view chart_label = "helm.sh/chart";
 // Most releases of the charts hash the text of their rendered ConfigMap. Source:
 // templates/configmap-tempo.yaml of tempo, and then of tempo-distributed.
 struct ChartLayout {
-  std::string_view first_key;  // tempo.yaml follows it
+  std::string_view first_key;  // The key tempo.yaml follows this one.
   std::string_view start;
   std::string_view between_files;
-  bool has_namespace_last;  // after the labels, and quoted
+  bool has_namespace_last;  // The namespace follows the labels, and is quoted.
 };
 
 constexpr auto chart_layouts = std::to_array<ChartLayout>({
-    {"overrides.yaml", "", "", false},
-    {"tempo-query.yaml", "\n", "    \n", true},
+    {.first_key = "overrides.yaml", .start = "", .between_files = "", .has_namespace_last = false},
+    {.first_key = "tempo-query.yaml",
+     .start = "\n",
+     .between_files = "    \n",
+     .has_namespace_last = true},
 });
 
-// In the order in which both charts write them.
+// Both charts write these labels in this order.
 constexpr auto labels_of_charts = std::to_array<std::string_view>(
     {chart_label, "app.kubernetes.io/name", "app.kubernetes.io/instance", kube::version_label,
      "app.kubernetes.io/managed-by"});
@@ -53,22 +58,23 @@ std::string label_line(std::string_view key, std::string_view value) {
   return "    " + std::string(key) + ": " + quote + std::string(value) + quote + '\n';
 }
 
-// Further labels are either the user's values, or were added after rendering, as Flux and Argo CD
-// do.
+// Returns the labels as YAML, without and with those that are not the chart's own. Such extra
+// labels either come from the user's values, or were added after rendering, as Flux and Argo CD do.
 std::vector<std::string> possible_label_lines(const kube::StringMap& labels) {
-  std::string own;
+  std::string chart_lines;
   for (const std::string_view key : labels_of_charts)
-    own += label_line(key, labels.find(key).value_or(""));
-  std::map<std::string_view, std::string_view> further;
+    chart_lines += label_line(key, labels.find(key).value_or(""));
+  std::map<std::string_view, std::string_view> extra_labels;
   for (const auto& [key, value] : labels.entries()) {
-    const bool is_of_tool =
+    const bool is_from_gitops_tool =
         key.find(".fluxcd.io/") != key.npos || key.starts_with("argocd.argoproj.io/");
-    if (!is_of_tool && !is_one_of(key, labels_of_charts)) further[key] = value.string_or_empty();
+    if (!is_from_gitops_tool && !is_one_of(key, labels_of_charts))
+      extra_labels[key] = value.string_or_empty();
   }
-  if (further.empty()) return {own};
-  std::string all = own;
-  for (const auto& [key, value] : further) all += label_line(key, value);
-  return {own, all};
+  if (extra_labels.empty()) return {chart_lines};
+  std::string with_extra_lines = chart_lines;
+  for (const auto& [key, value] : extra_labels) with_extra_lines += label_line(key, value);
+  return {chart_lines, with_extra_lines};
 }
 
 std::string literal_block(const kube::Object& config_map, std::string_view key) {
@@ -80,14 +86,14 @@ std::string literal_block(const kube::Object& config_map, std::string_view key) 
 
 std::string head_of(const kube::Object& config_map, const ChartLayout& layout,
                     const std::string& labels) {
-  const std::string space(config_map.namespace_name());
+  const std::string namespace_name(config_map.namespace_name());
   const std::string start =
       std::string(layout.start) +
       "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: " + std::string(config_map.name()) +
       '\n';
   if (layout.has_namespace_last)
-    return start + "  labels:\n" + labels + "  namespace: \"" + space + "\"\n";
-  return start + "  namespace: " + space + "\n  labels:\n" + labels;
+    return start + "  labels:\n" + labels + "  namespace: \"" + namespace_name + "\"\n";
+  return start + "  namespace: " + namespace_name + "\n  labels:\n" + labels;
 }
 
 // The text of tempo.yaml in the values may or may not end with a line break.
@@ -134,7 +140,9 @@ ChecksumChange checksum_change_in(const kube::AdmissionRequest& request) {
   const auto value_in = [&](const kube::Object& workload) {
     return kube::Object(pod_of(workload)).annotations().find(annotation).value_or("");
   };
-  return {annotation, value_in(request.old_object), value_in(request.object)};
+  return {.annotation = annotation,
+          .before = value_in(request.old_object),
+          .after = value_in(request.object)};
 }
 
 // The operator hashes tempo.yaml alone. Source: its internal/manifests/config/configmap.go.
@@ -143,8 +151,8 @@ std::vector<std::string> checksums_of(const kube::Object& config_map, std::strin
   if (!config) return {};
   if (annotation == policy::operator_checksum) return {crypto::sha256_hex(*config)};
   std::vector<std::string> texts{data_as_helms_yaml(config_map)};
-  const auto* const layout = std::ranges::find_if(chart_layouts, [&](const ChartLayout& one) {
-    return config_map.data().contains(one.first_key);
+  const auto* const layout = std::ranges::find_if(chart_layouts, [&](const ChartLayout& candidate) {
+    return config_map.data().contains(candidate.first_key);
   });
   if (layout != chart_layouts.end()) add_rendered_texts(config_map, *layout, texts);
   for (std::string& text : texts) text = crypto::sha256_hex(text);

@@ -1,3 +1,5 @@
+// Hands each reviewed object to the checks for its kind. A rollout is the review of an object that
+// runs Tempo: a workload, or a resource of tempo-operator.
 #include "tempo_admission/admission/kinds.hpp"
 
 #include <cstdint>
@@ -30,12 +32,12 @@ Kind kind_of(const kube::AdmissionRequest& request) {
   return request.kind.group == policy::operator_group ? Kind::operator_resource : Kind::other;
 }
 
-// nullopt if no rule selects the object.
+// Returns nullopt if the write only serves a deletion, or if no rule selects the object.
 std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Question& question) {
-  const policy::Policy& local = in_namespace(policy, question);
-  const auto rule = policy::rollout_rule_for(local, question);
+  const policy::Policy& namespace_policy = in_namespace(policy, question);
+  const auto rule = policy::rollout_rule_for(namespace_policy, question);
   if (!rule || only_serves_deletion(question.request)) return std::nullopt;
-  return Rollout{local, question, *rule};
+  return Rollout{.policy = namespace_policy, .question = question, .rule = *rule};
 }
 
 policy::Decision decide_rollout(const policy::Policy& policy, const policy::Question& question,
@@ -74,11 +76,12 @@ policy::Decision decide_by_kind(const policy::Policy& policy, const policy::Ques
 std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
                                                 const policy::Question& question) {
   std::vector<std::string> names = wanted_files(policy, question);
-  // A creation that wants no file is compared with nothing.
+  // The owners of a namespace may confirm a loss of traces in a ConfigMap. A creation that needs no
+  // stored file is compared with nothing, so it has no loss to confirm.
   const kube::AdmissionRequest& request = question.request;
-  const bool may_lose = !names.empty() || (request.operation == kube::Operation::update &&
-                                           !request.is_core("Service"));
-  if (may_lose && owners_may_confirm(policy, question))
+  const bool may_lose_traces = !names.empty() || (request.operation == kube::Operation::update &&
+                                                  !request.is_core("Service"));
+  if (may_lose_traces && owners_may_confirm(policy, question))
     names.insert(names.begin(), policy::confirmations_config_map);
   return names;
 }

@@ -1,3 +1,5 @@
+// Copies chosen fields of a reviewed object into a manifest of bounded size, and charges the cost
+// of reading it to an Effort, which is a budget of work.
 #include "admission/manifest.hpp"
 
 #include <cstddef>
@@ -22,17 +24,18 @@ using kube::JsonValue;
 
 Json scalar_of(JsonValue value) {
   if (const auto text = value.string()) return *text;
-  if (const auto truth = value.boolean()) return *truth;
-  if (const auto whole = value.integer()) return *whole;
+  if (const auto boolean = value.boolean()) return *boolean;
+  if (const auto integer = value.integer()) return *integer;
   const auto number = value.number();
   return number ? Json(*number) : Json();
 }
 
-// The text is ASCII, because the engine reads it as YAML, which has more line ends than JSON.
+// Returns JSON in ASCII, because it will be read as YAML, where more characters end a line.
 std::string as_yaml(const Json& value) {
   return value.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
+// Copies JSON values, and counts them and their bytes against the limits of a ManifestForm.
 class Copier {
  public:
   explicit Copier(const ManifestForm& form) : form_(form) {}
@@ -40,27 +43,29 @@ class Copier {
   void copy(JsonValue object, std::string_view path, Json& manifest) {
     for (const std::string_view name : names_in_path(path)) object = object[name];
     if (object.is(JsonType::missing)) return;
-    Json* place = &manifest;
-    for (const std::string_view name : names_in_path(path)) place = &(*place)[std::string(name)];
-    *place = copy_of(object, "data");
+    Json* target = &manifest;
+    for (const std::string_view name : names_in_path(path)) target = &(*target)[std::string(name)];
+    *target = copy_of(object, "data");
   }
 
   [[nodiscard]] bool is_full() const {
     return values_ > form_.max_values || bytes_ > form_.max_bytes;
   }
 
-  // Only the YAML in a long string can cost more than its size says, so only those are read on
-  // trial.
+  // Returns whether `effort` covers reading the copy. Only the YAML in a long string can cost more
+  // than its size says, so only those strings are read on trial.
   [[nodiscard]] bool pay(Effort& effort) const {
-    constexpr std::uint64_t for_value = 3500;  // instructions
-    constexpr std::uint64_t for_byte = 60;
-    return effort.spend(steps_of((values_ * for_value) + (bytes_ * for_byte)),
-                        "reading the object") &&
+    constexpr std::uint64_t instructions_per_value = 3500;
+    constexpr std::uint64_t instructions_per_byte = 60;
+    return effort.spend(
+               steps_of((values_ * instructions_per_value) + (bytes_ * instructions_per_byte)),
+               "reading the object") &&
            (long_strings_.empty() || pay_for_reading(as_yaml(long_strings_), effort));
   }
 
  private:
-  // The reader of the review has bounded the depth. `section` says how a string there is packed.
+  // The parser of the request has bounded the depth of this recursion. `section` is "binaryData"
+  // where strings are in base64, and "data" elsewhere.
   Json copy_of(JsonValue value, const char* section) {
     ++values_;
     bytes_ += value.string_or_empty().size();

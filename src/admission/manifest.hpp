@@ -1,5 +1,5 @@
-// An object of a review as a manifest that the engine reads. The engine does not charge for reading
-// manifests, so their size and their cost are bounded here.
+// Turns a reviewed object into a manifest for the code behind the command `check`. That code reads
+// manifests without a budget, so their size and their cost are bounded here.
 #pragma once
 
 #include <cstddef>
@@ -13,6 +13,7 @@
 
 namespace tempo_admission::admission {
 
+// Says which object a manifest declares, and how large the manifest may be.
 struct ManifestForm {
   std::string api_version;
   std::string_view kind;
@@ -22,8 +23,9 @@ struct ManifestForm {
   std::size_t max_bytes = 0;
 };
 
-// Has the object's labels and the fields at `paths`, such as "spec.template.spec". nullopt if that
-// is more than the form allows, or if reading it takes more than `effort` has left.
+// Returns a manifest with the object's labels and the fields at `paths`, such as
+// "spec.template.spec". Returns nullopt if that is more than the form allows, or if reading it
+// takes more than is left of `effort`, the budget of work.
 [[nodiscard]] std::optional<std::string> manifest_of(kube::JsonValue object,
                                                      const ManifestForm& form,
                                                      std::initializer_list<std::string_view> paths,

@@ -1,3 +1,6 @@
+// Checks a workload with the ConfigMaps that it mounts, and sorts the findings: those that stop
+// Tempo, breaches of the policy's limits, and the rest. A setup is the version, flags and files of
+// one Tempo. An Effort is a budget of work.
 #include "admission/mounted_files.hpp"
 
 #include <algorithm>
@@ -48,11 +51,11 @@ using discovery::Installation;
 constexpr std::string_view secret_prefix = "Secret/";
 constexpr const char* too_costly = "it is too large or too complex for the webhook";
 
-// Which of Tempo's files this key is; empty if no container reads it.
+// Returns which of Tempo's files is at this key of the ConfigMap, or "" if no container reads it.
 std::string_view file_at(const std::vector<Installation>& installations, const std::string& name,
                          const std::string& key) {
-  for (const Installation& one : installations)
-    for (const discovery::TempoFile& file : one.files) {
+  for (const Installation& installation : installations)
+    for (const discovery::TempoFile& file : installation.files) {
       if (file.key != key || config_map_in(file.object) != name) continue;
       if (file.kind == Content::config) return "tempo.yaml";
       if (file.kind == Content::overrides) return "overrides";
@@ -66,89 +69,94 @@ bool has_too_many_keys(const kube::Object& object) {
          max_keys;
 }
 
-bool keeps_tempo_from_starting(const Diagnostic& what) {
-  return what.tempo_rejects || what.tempo_fatal == Fatal::load || what.tempo_fatal == Fatal::start;
+bool keeps_tempo_from_starting(const Diagnostic& problem) {
+  return problem.tempo_rejects || problem.tempo_fatal == Fatal::load ||
+         problem.tempo_fatal == Fatal::start;
 }
 
-bool is_about_size(const Diagnostic& what) {
-  return what.code.starts_with("yaml/too-") || what.code == code::configmap_unpacks_too_large.code;
+bool is_about_size(const Diagnostic& problem) {
+  return problem.code.starts_with("yaml/too-") ||
+         problem.code == code::configmap_unpacks_too_large.code;
 }
 
+// Returns the finding without its message, which may quote the file.
 MountedFinding without_quotes(const policy::Finding& finding, const std::string& config_map,
                               std::string_view file) {
-  const Diagnostic& what = finding.what;
+  const Diagnostic& problem = finding.what;
   return {.config_map = config_map,
           .file = file,
-          .line = what.position.line,
-          .code = catalog_row(what).code,
-          .meaning = policy::meaning_of(what),
-          .detail = what.detail,
-          .mode = what.from_policy ? finding.mode : policy::Mode::enforce};
+          .line = problem.position.line,
+          .code = catalog_row(problem).code,
+          .meaning = policy::meaning_of(problem),
+          .detail = problem.detail,
+          .mode = problem.from_policy ? finding.mode : policy::Mode::enforce};
 }
 
 // The identity has the demand in place of the path, because an upgrade may move the setting.
 MountedBreach breach_of(const policy::Finding& finding, const policy::BrokenLimit& limit,
                         MountedFinding unquoted) {
-  const Diagnostic& what = finding.what;
+  const Diagnostic& problem = finding.what;
   policy::EvidenceSet evidence = finding.evidence;
-  evidence.add(evidence_if(what.severity == Severity::warning, policy::Evidence::advice));
+  evidence.add(evidence_if(problem.severity == Severity::warning, policy::Evidence::advice));
   return {.finding = std::move(unquoted),
           .limit = limit,
-          .identity = limit.demand + '\0' + what.tenant_name + '\0' + what.offending_value,
+          .identity = limit.demand + '\0' + problem.tenant_name + '\0' + problem.offending_value,
           .evidence = evidence};
 }
 
 // The version label of a ConfigMap matters only to its own review.
 void add_findings(const check::CheckResult& result, const std::vector<Installation>& installations,
                   MountedVerdict& verdict) {
-  for (const check::ReportedFinding& found : result.findings) {
-    const Diagnostic& what = found.finding.what;
-    const FindingInfo* const info = find_finding(what.code);
-    const auto file = file_at(installations, result.name, found.finding.key);
-    if (info == nullptr || file.empty() || what.code == code::manifest_version_differs.code)
+  for (const check::ReportedFinding& reported : result.findings) {
+    const Diagnostic& problem = reported.finding.what;
+    const FindingInfo* const info = find_finding(problem.code);
+    const auto file = file_at(installations, result.name, reported.finding.key);
+    if (info == nullptr || file.empty() || problem.code == code::manifest_version_differs.code)
       continue;
-    const bool stops = keeps_tempo_from_starting(what);
-    MountedFinding unquoted = without_quotes(found.finding, result.name, file);
-    if (!stops && is_about_size(what)) {
+    const bool stops_tempo = keeps_tempo_from_starting(problem);
+    MountedFinding unquoted = without_quotes(reported.finding, result.name, file);
+    if (!stops_tempo && is_about_size(problem)) {
       if (verdict.unread.emplace(result.name, too_costly).second)
         verdict.too_large.insert(result.name);
-    } else if (const auto& limit = found.finding.broken_limit) {
-      verdict.breaches.push_back(breach_of(found.finding, *limit, std::move(unquoted)));
+    } else if (const auto& limit = reported.finding.broken_limit) {
+      verdict.breaches.push_back(breach_of(reported.finding, *limit, std::move(unquoted)));
     } else {
-      (stops ? verdict.stop_tempo : verdict.others).insert(std::move(unquoted));
+      (stops_tempo ? verdict.stop_tempo : verdict.others).insert(std::move(unquoted));
     }
   }
 }
 
-// A ConfigMap that holds none of Tempo's files leaves no gap, so it need not be read.
+// Records the gaps, which are the inputs of Tempo that the check could not see. A ConfigMap that
+// holds none of Tempo's files leaves no gap, so it need not be read.
 void add_gaps(const Installation& installation, const std::map<std::string, std::string>& unread,
               MountedVerdict& verdict) {
   for (const Gap& gap : installation.gaps) {
     const std::string name = config_map_in(gap.source);
-    if (const auto why = unread.find(name); why != unread.end())
-      verdict.unread.insert(*why);
+    if (const auto unread_entry = unread.find(name); unread_entry != unread.end())
+      verdict.unread.insert(*unread_entry);
     else if (gap.source.starts_with(secret_prefix))
       verdict.secrets.insert(
           gap.source.substr(secret_prefix.size(), gap.source.rfind('/') - secret_prefix.size()));
     else if (check::is_missing(installation, gap))
-      verdict.stop_tempo.insert({name, {}, 0, code::scan_missing_file.code});
+      verdict.stop_tempo.insert(
+          {.config_map = name, .file = std::string_view(), .code = code::scan_missing_file.code});
   }
 }
 
-void sort_unread(const policy::Fetched& fetched,
-                 const std::map<std::string, policy::FetchedObject>& decoded,
-                 MountedVerdict& verdict) {
-  for (const auto& [name, why] : verdict.unread) {
-    const auto read = fetched.config_maps.find(name);
-    if (read == fetched.config_maps.end() || read->second.is_too_large ||
+void classify_unread_config_maps(const policy::Fetched& fetched,
+                                 const std::map<std::string, policy::FetchedObject>& decoded,
+                                 MountedVerdict& verdict) {
+  for (const auto& [name, reason] : verdict.unread) {
+    const auto entry = fetched.config_maps.find(name);
+    if (entry == fetched.config_maps.end() || entry->second.is_too_large ||
         has_too_many_keys(decoded.at(name).object()))
       verdict.too_large.insert(name);
-    else if (read->second.is_absent)
+    else if (entry->second.is_absent)
       verdict.absent.insert(name);
   }
 }
 
-// What is known of each Tempo in the pod without reading a ConfigMap.
+// Returns what is known of each Tempo in the pod without reading a ConfigMap.
 std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Workload& workload) {
   std::vector<policy::Setup> setups;
   for (const discovery::Container& container : workload.containers()) {
@@ -166,9 +174,9 @@ void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
   const tempo::EffectiveConfig flags(
       {.version = setup.version->version, .containers = setup.containers});
   kube::JsonReader reader;
-  const kube::Object empty(reader.read({R"({"data": {"tempo.yaml": "{}"}})"}).value());
+  const kube::Object empty_config_map(reader.read({R"({"data": {"tempo.yaml": "{}"}})"}).value());
   const kube::AdmissionRequest request =
-      kube::config_map_request(rollout.request.namespace_name, {}, empty);
+      kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, empty_config_map);
   const policy::Holder holder{.keys = {{policy::TextFormat::config, "tempo.yaml"}}};
   const policy::Terms terms{.asker = policy::Asker::rollout, .is_stored = true};
   policy::Decision decision = decide(rollout.policy, {.request = request,
@@ -187,14 +195,15 @@ void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
 }  // namespace
 
 std::string MountedFinding::place() const {
-  const std::string at = line == 0 ? "" : ", line " + std::to_string(line);
+  const std::string line_suffix = line == 0 ? "" : ", line " + std::to_string(line);
   return "ConfigMap " + in_quotes(config_map) +
-         (file.empty() ? "" : " (" + std::string(file) + at + ")");
+         (file.empty() ? "" : " (" + std::string(file) + line_suffix + ")");
 }
 
-// Comparing finds the files parsed, so a third of a budget is enough for all tenants that fit one.
+// The comparison reuses the parsed files, so a third of the budget is enough for as many tenants as
+// a whole budget can parse.
 MountedFiles::MountedFiles(const Rollout& rollout)
-    : rollout_(rollout), for_comparing_(policy::budget_of(rollout.policy).steps / 3) {}
+    : rollout_(rollout), comparison_effort_(policy::budget_of(rollout.policy).steps / 3) {}
 
 Result<kube::Object> MountedFiles::read(const std::string& name) {
   const policy::Fetched& fetched = rollout_.question.fetched;
@@ -227,23 +236,24 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
       unread.emplace(name, object.error().message);
   }
   auto [limits, steps] = policy::budget_of(rollout_.policy);
-  limits.effort = &for_comparing_;
+  limits.effort = &comparison_effort_;
   Effort effort(steps);
   check::CheckOptions options = rollout_.options();
   options.tempo.is_stored = true;
-  options.tempo.work = {&effort, &cache_};
+  options.tempo.work = {.effort = &effort, .cache = &cache_};
   check::MountedRun run =
       check_mounted(rollout_.policy, options, workload.facts, config_maps, limits);
 
   MountedVerdict verdict{.setups = std::move(run.setups)};
-  for (const Installation& one : run.installations) {
-    add_gaps(one, unread, verdict);
-    const auto config = std::ranges::find(one.files, Content::config, &discovery::TempoFile::kind);
-    if (config != one.files.end()) verdict.with_config = config_map_in(config->object);
+  for (const Installation& installation : run.installations) {
+    add_gaps(installation, unread, verdict);
+    const auto config =
+        std::ranges::find(installation.files, Content::config, &discovery::TempoFile::kind);
+    if (config != installation.files.end()) verdict.with_config = config_map_in(config->object);
   }
   for (const check::CheckResult& result : run.results)
     add_findings(result, run.installations, verdict);
-  sort_unread(rollout_.question.fetched, decoded_, verdict);
+  classify_unread_config_maps(rollout_.question.fetched, decoded_, verdict);
   return verdict;
 }
 

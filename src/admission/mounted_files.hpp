@@ -1,5 +1,5 @@
-// What the engine says about a workload together with the ConfigMaps that it mounts. No finding
-// holds a key or a value of theirs, so a caller cannot quote one by mistake.
+// Checks a workload together with the ConfigMaps that it mounts. No finding holds a key or a value
+// of theirs, so a caller cannot quote one by mistake.
 #pragma once
 
 #include <compare>
@@ -28,39 +28,44 @@ namespace tempo_admission::admission {
 
 struct MountedFinding {
   std::string config_map;
-  std::string_view file;   // "tempo.yaml" or "overrides", whatever its key is; may be empty
-  std::uint32_t line = 0;  // 0: the whole file
-  std::string_view code;   // of the catalog
+  // The file is "tempo.yaml", "overrides" or empty, whatever its key is.
+  std::string_view file;
+  std::uint32_t line = 0;  // Line 0 stands for the whole file.
+  std::string_view code;   // It points into the catalog of findings.
   std::string_view meaning = {};
   Detail detail = Detail::none;
   policy::Mode mode = policy::Mode::enforce;  // A demand of the policy may have a lower one.
 
-  // "ConfigMap 'tempo-config' (tempo.yaml, line 12)"
+  // Returns a text such as "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
   [[nodiscard]] std::string place() const;
 
   friend std::strong_ordering operator<=>(const MountedFinding&, const MountedFinding&) = default;
 };
 
-// A finding about a setting that a flag may decide.
+// Describes a setting that breaks a limit of the policy, and that a flag may decide.
 struct MountedBreach {
   MountedFinding finding;
   policy::BrokenLimit limit;
-  // It differs if the tenant or the value does. It is compared, and never shown.
+  // The identity differs if the tenant or the value does. It is compared, and never shown.
   std::string identity;
   policy::EvidenceSet evidence;
 };
 
+// Holds the result of checking one workload with its files.
 struct MountedVerdict {
-  std::set<MountedFinding> stop_tempo = {};  // before it is ready
+  // These findings stop Tempo before it is ready.
+  std::set<MountedFinding> stop_tempo = {};
   std::set<MountedFinding> others = {};
   std::vector<MountedBreach> breaches = {};
-  // Why a ConfigMap with one of Tempo's files was not read, by its name.
+  // Maps the name of each unread ConfigMap with one of Tempo's files to the reason.
   std::map<std::string, std::string> unread = {};
-  std::set<std::string> absent = {};     // those of them that do not exist
-  std::set<std::string> too_large = {};  // and those that are beyond a limit
-  std::set<std::string> secrets = {};    // the names of those that hold one of Tempo's files
-  std::string with_config = {};  // the name of the ConfigMap that has tempo.yaml, if it was read
-  // For the rule about losses, which knows what it must not quote: one for each Tempo of the pod.
+  std::set<std::string> absent = {};     // These unread ConfigMaps do not exist.
+  std::set<std::string> too_large = {};  // These unread ConfigMaps exceed a limit.
+  std::set<std::string> secrets = {};    // These Secrets hold one of Tempo's files.
+  // Names the ConfigMap that has tempo.yaml, if it was read.
+  std::string with_config = {};
+  // Each Tempo of the pod has a setup: its version, flags and files. The check for lost traces
+  // needs them, and knows what it must not quote.
   std::vector<policy::Setup> setups = {};
 
   [[nodiscard]] bool loads_all_files() const {
@@ -68,8 +73,8 @@ struct MountedVerdict {
   }
 };
 
-// The stored ConfigMaps of one review. Each is decoded once, and each of their files parsed once.
-// Borrows the rollout.
+// Reads the stored ConfigMaps of one review. Each is decoded once, and each of their files parsed
+// once. The class borrows `rollout`, the review of the workload.
 class MountedFiles {
  public:
   explicit MountedFiles(const Rollout& rollout);
@@ -77,9 +82,12 @@ class MountedFiles {
   // Each call has the budget that the review of a ConfigMap has for its new files. If the server
   // may read no ConfigMap, the verdict has only what the pod shows.
   [[nodiscard]] MountedVerdict judge(const Workload& workload);
-  [[nodiscard]] policy::SharedWork for_comparing() { return {&for_comparing_, &cache_}; }
+  // Returns the budget of work and the parsed files for comparing the old workload with the new.
+  [[nodiscard]] policy::SharedWork for_comparing() {
+    return {.effort = &comparison_effort_, .cache = &cache_};
+  }
 
-  // The error completes "was not checked, because ".
+  // Returns the ConfigMap, or an error that completes "was not checked, because ".
   [[nodiscard]] Result<kube::Object> read(const std::string& name);
 
  private:
@@ -88,7 +96,7 @@ class MountedFiles {
   const Rollout& rollout_;
   std::map<std::string, policy::FetchedObject> decoded_;
   tempo::ParseCache cache_;
-  Effort for_comparing_;
+  Effort comparison_effort_;
 };
 
 }  // namespace tempo_admission::admission

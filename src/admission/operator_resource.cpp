@@ -1,5 +1,6 @@
-// TempoStack and TempoMonolithic: the findings of `check`, and on an update those of `check
-// --base`.
+// Reviews a TempoStack or TempoMonolithic of tempo-operator. It gets the findings of the command
+// `check`, and on an update those of `check --base`, which looks for lost traces. An Effort is a
+// budget of work, counted in steps.
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -42,7 +43,7 @@ constexpr std::size_t max_resource_values = 10'000;
 constexpr std::size_t max_resource_bytes = 256U << 10;
 constexpr std::uint64_t max_resource_steps = 1'000'000;
 
-// nullopt if the object is too large.
+// Returns nullopt if the object is too large.
 std::optional<check::CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
                                               const kube::Object& object) {
   Effort effort(max_resource_steps);
@@ -59,7 +60,7 @@ std::optional<check::CheckRun> check_resource(const Rollout& rollout, const poli
   return run;
 }
 
-// The parts of `spec` from which the operator takes retentions, storage and tenants.
+// The operator takes retentions, storage and tenants from these parts of `spec`.
 constexpr std::array parts_that_keep_traces = {
     "env",       "envFrom",          "extraConfig",
     "images",    "limits.perTenant", "multitenancy",
@@ -78,45 +79,50 @@ bool changes_what_keeps_traces(const kube::AdmissionRequest& request) {
 }
 
 bool has_certain_loss(check::CheckReport& report) {
-  bool has_one = false;
+  bool has_loss = false;
   for (check::CheckResult& result : report.results)
-    for_each_finding(result, [&](const check::ReportedFinding& found) {
-      has_one |= found.finding.what.code == code::change_loses_traces.code;
+    for_each_finding(result, [&](const check::ReportedFinding& reported) {
+      has_loss |= reported.finding.what.code == code::change_loses_traces.code;
     });
-  return has_one;
+  return has_loss;
 }
 
 check::CheckReport changes_between(Rollout& rollout, const policy::Policy& policy,
                                    check::CheckRun before, check::CheckRun after) {
-  // A third is enough for as many tenants as fit into a resource.
+  // A third of the budget is enough for as many tenants as fit into a resource.
   Effort effort(policy::budget_of(rollout.policy).steps / 3);
   check::CheckOptions options = rollout.options();
   options.effort_for_losses = &effort;
-  const check::State old{join_parts(policy, options.tempo, std::move(before.parts))};
-  const check::State now{join_parts(policy, options.tempo, std::move(after.parts))};
+  const check::State old_state{join_parts(policy, options.tempo, std::move(before.parts))};
+  const check::State new_state{join_parts(policy, options.tempo, std::move(after.parts))};
   // An error that is only a warning stops nothing, so it must not hide a loss.
   const check::Errors errors =
       rollout.rule.mode == policy::Mode::enforce ? check::Errors::reported : check::Errors::hidden;
-  auto report = compare(policy, options, old, now, pair_installations(old, now), errors).report;
+  auto report = compare(policy, options, old_state, new_state,
+                        pair_installations(old_state, new_state), errors)
+                    .report;
   if (!effort.is_spent() || has_certain_loss(report)) return report;
   if (changes_what_keeps_traces(rollout.request)) rollout.add_uncompared(resource_field);
   return {};
 }
 
-std::set<std::string> findings_in(const check::CheckReport& report) {
-  std::set<std::string> all;
+std::set<std::string> finding_identities_in(const check::CheckReport& report) {
+  std::set<std::string> identities;
   for (const check::CheckResult& result : report.results)
-    for (const check::ReportedFinding& found : result.findings)
-      all.insert(policy::identity_across_states(found.finding.what));
-  return all;
+    for (const check::ReportedFinding& reported : result.findings)
+      identities.insert(policy::identity_across_states(reported.finding.what));
+  return identities;
 }
 
-// The engine has weighed these findings, but it knows neither `operatorMode` nor what is `old`.
-void take_findings(check::CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
+// Moves the findings of `check` into the decision, and applies what `check` does not know: the
+// policy's `operatorMode`, and the ratchet, which turns an error that the stored resource has too
+// into a warning. `old_identities` identifies the findings of the stored resource.
+void take_findings(check::CheckReport report, const std::set<std::string>& old_identities,
+                   Rollout& rollout) {
   const policy::FindingCollector collector = rollout.collector();
-  const auto in_review = [&](policy::Finding finding) {
+  const auto adapt_to_review = [&](policy::Finding finding) {
     finding.mode = collector.mode_in_rollout(finding);
-    if (old.contains(policy::identity_across_states(finding.what)) &&
+    if (old_identities.contains(policy::identity_across_states(finding.what)) &&
         has_ratchet_for(rollout.policy, finding)) {
       finding.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
       collector.weigh(finding);
@@ -125,41 +131,47 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old, 
   };
   policy::Decision& decision = rollout.decision;
   for (check::CheckResult& result : report.results) {
-    for (check::ReportedFinding& found : result.findings)
-      decision.findings.push_back(in_review(std::move(found.finding)));
-    for (check::SuppressedReport& one : result.suppressed)
-      decision.suppressed.push_back({in_review(std::move(one.reported.finding)), one.reason});
+    for (check::ReportedFinding& reported : result.findings)
+      decision.findings.push_back(adapt_to_review(std::move(reported.finding)));
+    for (check::SuppressedReport& suppressed : result.suppressed)
+      decision.suppressed.push_back(
+          {.finding = adapt_to_review(std::move(suppressed.reported.finding)),
+           .reason = suppressed.reason});
     decision.suppressed_count += result.suppressed_count;
   }
 }
 
 void note_too_large(Rollout& rollout) {
-  const bool may_lose =
+  const bool may_lose_traces =
       rollout.request.old_object.present() && changes_what_keeps_traces(rollout.request);
-  rollout.add_too_large(resource_field, may_lose);
+  rollout.add_too_large(resource_field, may_lose_traces);
 }
 
 }  // namespace
 
-// The operator writes finalizers and annotations, and must never be held up.
+// An update that keeps `spec` passes, because the operator writes finalizers and annotations, and
+// must never be held up.
 void judge_operator_resource(Rollout& rollout) {
   // Two states are judged, each for every Tempo that the operator may run, and each judgement has a
   // budget of its own.
-  constexpr std::size_t shares = 12;
-  const kube::Object& now = rollout.request.object;
-  const kube::Object& old = rollout.request.old_object;
-  if (old.present() && are_equal(old.json()[resource_field], now.json()[resource_field])) return;
+  constexpr std::size_t budget_shares = 12;
+  const kube::Object& new_resource = rollout.request.object;
+  const kube::Object& old_resource = rollout.request.old_object;
+  if (old_resource.present() &&
+      are_equal(old_resource.json()[resource_field], new_resource.json()[resource_field]))
+    return;
   const policy::Policy policy =
-      policy::with_steps(rollout.policy, policy::budget_of(rollout.policy).steps / shares);
-  auto after = check_resource(rollout, policy, now);
-  auto before = old.present() ? check_resource(rollout, policy, old) : check::CheckRun();
+      policy::with_steps(rollout.policy, policy::budget_of(rollout.policy).steps / budget_shares);
+  auto after = check_resource(rollout, policy, new_resource);
+  auto before =
+      old_resource.present() ? check_resource(rollout, policy, old_resource) : check::CheckRun();
   if (!after || !before) note_too_large(rollout);
   if (!after) return;
-  take_findings(std::exchange(after->report, {}),
-                before ? findings_in(before->report) : std::set<std::string>(), rollout);
-  if (before && old.present())
-    take_findings(changes_between(rollout, policy, *std::move(before), *std::move(after)), {},
-                  rollout);
+  take_findings(std::exchange(after->report, check::CheckReport()),
+                before ? finding_identities_in(before->report) : std::set<std::string>(), rollout);
+  if (before && old_resource.present())
+    take_findings(changes_between(rollout, policy, *std::move(before), *std::move(after)),
+                  /*old_identities=*/{}, rollout);
 }
 
 }  // namespace tempo_admission::admission

@@ -1,3 +1,5 @@
+// Finds the containers that may run Tempo in a workload's pod template, within fixed limits of size
+// and work, and compares them between two workloads.
 #include "admission/pod_template.hpp"
 
 #include <algorithm>
@@ -33,20 +35,20 @@ constexpr std::uint64_t max_pod_steps = 400'000;
 constexpr std::size_t max_containers = 4;
 
 bool run_alike(const Container& a, const Container& b) {
-  const auto process = [](const Container& one) {
-    const auto& own = one.reader.process;
-    return std::tie(one.reader.image, own.arguments, own.directory, own.file_systems,
-                    own.probed_ports);
+  const auto process_fields = [](const Container& container) {
+    const auto& tempo_process = container.reader.process;
+    return std::tie(container.reader.image, tempo_process.arguments, tempo_process.directory,
+                    tempo_process.file_systems, tempo_process.probed_ports);
   };
-  const auto mount = [](const discovery::Mount& one) {
-    return std::tie(one.path, one.object, one.source);
+  const auto mount_fields = [](const discovery::Mount& mount) {
+    return std::tie(mount.path, mount.object, mount.source);
   };
-  const auto variable = [](const helm::DeclaredVariable& one) {
-    return std::tie(one.name, one.fingerprint, one.object, one.key);
+  const auto variable_fields = [](const helm::DeclaredVariable& variable) {
+    return std::tie(variable.name, variable.fingerprint, variable.object, variable.key);
   };
-  return process(a) == process(b) &&
-         std::ranges::equal(a.reader.mounts, b.reader.mounts, {}, mount, mount) &&
-         std::ranges::equal(a.variables, b.variables, {}, variable, variable);
+  return process_fields(a) == process_fields(b) &&
+         std::ranges::equal(a.reader.mounts, b.reader.mounts, {}, mount_fields, mount_fields) &&
+         std::ranges::equal(a.variables, b.variables, {}, variable_fields, variable_fields);
 }
 
 }  // namespace
@@ -55,14 +57,14 @@ bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
   const kube::JsonValue before = pod_of(request.old_object)["spec"];
   const kube::JsonValue after = pod_of(request.object)["spec"];
   const kube::JsonValue old_containers = before["containers"];
-  auto old = old_containers.begin();
+  auto old_container = old_containers.begin();
   for (const auto& [index, container] : after["containers"]) {
-    if (old == old_containers.end()) return false;
+    if (old_container == old_containers.end()) return false;
     for (const std::string_view key : {"command", "args", "volumeMounts"})
-      if (!are_equal((*old).value[key], container[key])) return false;
-    ++old;
+      if (!are_equal((*old_container).value[key], container[key])) return false;
+    ++old_container;
   }
-  return old == old_containers.end() && are_equal(before["volumes"], after["volumes"]);
+  return old_container == old_containers.end() && are_equal(before["volumes"], after["volumes"]);
 }
 
 std::string config_map_in(std::string_view source) {
@@ -83,15 +85,15 @@ std::vector<std::string> Workload::config_maps() const {
 }
 
 std::string Workload::tag() const {
-  const auto found = std::ranges::find(containers(), true, &Container::is_evident);
-  return found == containers().end() ? "" : found->reader.tag;
+  const auto tempo_container = std::ranges::find(containers(), true, &Container::is_evident);
+  return tempo_container == containers().end() ? "" : tempo_container->reader.tag;
 }
 
 bool Workload::runs_like(const Workload& other) const {
   return std::ranges::equal(containers(), other.containers(), run_alike);
 }
 
-// The file has a name that no ConfigMap can have.
+// The manifest gets the file name "Workload", which no ConfigMap can have.
 std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
   if (!object.present()) return Workload();
   Effort effort(max_pod_steps);

@@ -1,4 +1,4 @@
-// The pod template of a workload, as far as it says how Tempo runs.
+// Reads the pod template of a workload, as far as it says how Tempo runs.
 #pragma once
 
 #include <optional>
@@ -25,28 +25,29 @@ inline constexpr std::string_view pod_field = "spec.template";
   return !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
 }
 
-// Whether each container keeps its command line and its mounts, as with a new image.
+// Returns whether each container keeps its command line and its mounts, as with a new image.
 [[nodiscard]] bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request);
 
-// "a" of "ConfigMap/a" and of "ConfigMap/a/KEY"; empty for other sources.
+// Returns "a" for "ConfigMap/a" and for "ConfigMap/a/KEY", and "" for other sources.
 [[nodiscard]] std::string config_map_in(std::string_view source);
 
 struct Workload {
   discovery::FileFacts facts = {};
 
-  // Those that may run Tempo.
+  // Returns the containers that may run Tempo.
   [[nodiscard]] const std::vector<discovery::Container>& containers() const {
     return facts.declared.containers;
   }
-  // The names of those that the containers mount.
+  // Returns the names of the ConfigMaps that those containers mount.
   [[nodiscard]] std::vector<std::string> config_maps() const;
-  // Empty unless an image is evidently Tempo's, and its tag is a version.
+  // Returns the tag of Tempo's image. It is empty unless an image is evidently Tempo's, and its tag
+  // is a version.
   [[nodiscard]] std::string tag() const;
-  // Tempo has the same image, arguments, variables and mounts in both.
+  // Returns whether Tempo has the same image, arguments, variables and mounts in both.
   [[nodiscard]] bool runs_like(const Workload& other) const;
 };
 
-// nullopt if it is too large. An object that is not present has no containers.
+// Returns nullopt if the object is too large. An object that is not present has no containers.
 [[nodiscard]] std::optional<Workload> read_workload(const Rollout& rollout,
                                                     const kube::Object& object);
 

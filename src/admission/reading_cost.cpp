@@ -15,14 +15,16 @@ namespace {
 
 using helm::Packing;
 
+// Parses a manifest and the YAML in its long strings only to charge the cost to an Effort, which is
+// a budget of work.
 class TrialReader {
  public:
   explicit TrialReader(Effort& effort) : effort_(effort), texts_(effort) {}
 
-  void read(std::string_view manifest) { look_into(texts_.read(manifest, {})); }
+  void read(std::string_view manifest) { look_into(texts_.read(manifest, /*origin=*/{})); }
 
  private:
-  // Texts refuses strings that are nested too deeply, which ends the recursion.
+  // helm::Texts refuses strings that are nested too deeply, which ends the recursion.
   void look_into(const Result<std::vector<yaml::Value>, Diagnostic>& documents) {
     if (!documents) return;
     for (const yaml::Value& document : *documents) look_into(document, Packing::none);

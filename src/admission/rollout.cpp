@@ -1,3 +1,5 @@
+// Gathers the findings of a rollout, which is the review of a workload or of a resource of
+// tempo-operator. A loss is a finding that the write may lose stored traces.
 #include "admission/rollout.hpp"
 
 #include <chrono>
@@ -8,6 +10,7 @@
 
 #include "admission/manifest.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -43,7 +46,8 @@ ManifestForm Rollout::form(std::size_t max_values, std::size_t max_bytes) const 
 policy::Finding Rollout::as_own(std::string_view field, policy::Finding finding) const {
   finding.rule = policy.rules()[rule.rule].name;
   finding.key = field;
-  finding.what.position = {};  // It is in a text that nobody has written.
+  // The position refers to a generated manifest, which the writer has never seen.
+  finding.what.position = Position();
   return finding;
 }
 
@@ -52,9 +56,9 @@ void Rollout::add(std::string_view field, policy::Finding finding,
   collector().add(as_own(field, std::move(finding)), decision, handling);
 }
 
-void Rollout::add(std::string_view field, Diagnostic what, policy::EvidenceSet evidence) {
+void Rollout::add(std::string_view field, Diagnostic problem, policy::EvidenceSet evidence) {
   add(field, policy::Finding{
-                 .mode = policy::Mode::enforce, .what = std::move(what), .evidence = evidence});
+                 .mode = policy::Mode::enforce, .what = std::move(problem), .evidence = evidence});
 }
 
 void Rollout::add_uncompared(std::string_view field) {
@@ -62,17 +66,18 @@ void Rollout::add_uncompared(std::string_view field) {
     add(field, std::move(loss.finding), loss.handling);
 }
 
-void Rollout::add_too_large(std::string_view field, bool may_lose) {
-  if (may_lose) {
+void Rollout::add_too_large(std::string_view field, bool may_lose_traces) {
+  if (may_lose_traces) {
     // As a warning, the loss would only repeat the finding below.
     for (policy::Loss& loss : losses_if_too_large(policy, question))
       if (collector().is_error(code::change_not_known) ||
           collector().severity_of(loss.finding.what, loss.finding.evidence) == Severity::error)
         add(field, std::move(loss.finding), loss.handling);
   }
-  Diagnostic what = diagnostic(code::yaml_too_large, {}, "is too large for the webhook to check",
-                               "give its manifest to tempo-admission check");
-  add(field, std::move(what), {policy::Evidence::advice});
+  Diagnostic problem =
+      diagnostic(code::yaml_too_large, Position(), "is too large for the webhook to check",
+                 "give its manifest to tempo-admission check");
+  add(field, std::move(problem), {policy::Evidence::advice});
 }
 
 }  // namespace tempo_admission::admission

@@ -1,5 +1,6 @@
-// The review of an object that runs Tempo, and the judges of such objects. They only ask the engine
-// and say its findings in the words of a review.
+// A rollout is the review of an object that runs Tempo: a workload, or a resource of
+// tempo-operator. It runs the same checks as the command `check`, and words their findings for the
+// writer.
 #pragma once
 
 #include <algorithm>
@@ -20,7 +21,9 @@
 
 namespace tempo_admission::admission {
 
-// Borrows the policy and the question.
+// Gathers the decision about one such object. Each finding comes with evidence, the facts that it
+// rests on, by which a collector decides whether it refuses the write or only warns. The struct
+// borrows the policy and the question.
 struct Rollout {
   const policy::Policy& policy;
   const policy::Question& question;
@@ -38,25 +41,26 @@ struct Rollout {
                                     question.write())
         .for_rollout(rule.mode);
   }
-  // Whether a finding with this evidence is too weak to refuse the write.
+  // Returns whether a finding with this evidence is too weak to refuse the write.
   [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
     return collector().enforcement_of(evidence) == policy::Enforcement::warn;
   }
-  // Makes it a finding of the rule about this field of the object. It keeps its mode and evidence.
+  // Returns the finding as one of `rule` about this field of the object, with its mode and
+  // evidence.
   [[nodiscard]] policy::Finding as_own(std::string_view field, policy::Finding finding) const;
-  // Hands such a finding to the collector.
+  // Adds the finding to the decision, as one of `rule` about this field.
   void add(std::string_view field, policy::Finding finding, const policy::Handling& handling = {});
   // Adds a finding that no rule or limit has given a mode.
-  void add(std::string_view field, Diagnostic what, policy::EvidenceSet evidence = {});
+  void add(std::string_view field, Diagnostic problem, policy::EvidenceSet evidence = {});
   // Says that the update changes something that is too large to compare, and so may lose traces.
   void add_uncompared(std::string_view field);
   // Says that the object is not judged, because it is larger than any real one. If the update
-  // `may_lose` traces, it also needs a confirmation where the policy asks for one.
-  void add_too_large(std::string_view field, bool may_lose);
+  // may lose traces, it also needs a confirmation where the policy asks for one.
+  void add_too_large(std::string_view field, bool may_lose_traces);
 };
 
 void judge_workload(Rollout& rollout);
-// The names of the ConfigMaps that judge_workload() would use.
+// Returns the names of the ConfigMaps that judge_workload() would use.
 [[nodiscard]] std::vector<std::string> config_maps_of_workload(const Rollout& rollout);
 
 void judge_operator_resource(Rollout& rollout);

@@ -1,3 +1,5 @@
+// Runs one test of a policy without a cluster. It builds the requests that an API server would
+// send, applies the webhook's patch, and collects the findings.
 #include "tempo_admission/admission/test_run.hpp"
 
 #include <algorithm>
@@ -26,7 +28,8 @@ namespace {
 
 using nlohmann::json;
 
-// Null for an empty text. The API server gives each object the namespace of its request.
+// Parses an object, or returns null for an empty text. The API server gives each object the
+// namespace of its request.
 json object_in(const std::string& namespace_name, const std::string& text) {
   if (text.empty()) return nullptr;
   json object = json::parse(text);
@@ -54,14 +57,14 @@ json request_of_test(const policy::PolicyTest& test) {
   const auto slash = api_version.find('/');
   const std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
   const std::string version = api_version.substr(slash + 1);
-  const char* write = test.old_object.empty() ? "CREATE" : "UPDATE";
+  const char* write_operation = test.old_object.empty() ? "CREATE" : "UPDATE";
   return {
       {"uid", "test"},
       {"kind", {{"group", group}, {"version", version}, {"kind", kind}}},
       {"resource", {{"group", group}, {"version", version}, {"resource", lower_case(kind) + 's'}}},
       {"name", subject.at("metadata").value("name", "")},
       {"namespace", namespace_name},
-      {"operation", test.object.empty() ? "DELETE" : write},
+      {"operation", test.object.empty() ? "DELETE" : write_operation},
       {"userInfo", {{"username", test.user}, {"groups", groups_of_writer(test)}}},
       {"object", object_in(namespace_name, test.object)},
       {"oldObject", object_in(namespace_name, test.old_object)}};
@@ -92,13 +95,13 @@ json patched(const json& object, const policy::Decision& decision) {
 }
 
 // The writer owns each annotation that the webhook has not added. A test may say otherwise.
-void add_field_manager(const Annotations& of_webhook, json& service) {
-  json owned = json::object();
+void add_field_manager(const Annotations& webhook_annotations, json& service) {
+  json owned_fields = json::object();
   for (const auto& annotation : annotations_of(service))
-    if (std::ranges::count(of_webhook, annotation) == 0)
-      owned["f:" + annotation.first] = json::object();
+    if (std::ranges::count(webhook_annotations, annotation) == 0)
+      owned_fields["f:" + annotation.first] = json::object();
   json manager;
-  manager["fieldsV1"]["f:metadata"]["f:annotations"] = owned;
+  manager["fieldsV1"]["f:metadata"]["f:annotations"] = owned_fields;
   service.at("metadata").emplace("managedFields", json::array({manager}));
 }
 
@@ -116,9 +119,9 @@ class TestRun {
     if (kind == "Secret" && !policy::checks_secrets(policy_))
       return TestOutcome{.why_unselected = "a Secret is sent only to a rule with secrets: true"};
     if (kind == "Service" && request.at("operation") == "UPDATE") {
-      const Annotations of_webhook = annotations_from_webhook(request);
-      add_field_manager(of_webhook, request.at("oldObject"));
-      add_field_manager(of_webhook, request.at("object"));
+      const Annotations webhook_annotations = annotations_from_webhook(request);
+      add_field_manager(webhook_annotations, request.at("oldObject"));
+      add_field_manager(webhook_annotations, request.at("object"));
     }
     return through_both_phases(std::move(request));
   }
@@ -138,8 +141,9 @@ class TestRun {
     return admitter_.admit(policy_, phase, {body_}, nullptr, now_, fetched);
   }
 
-  // A stored annotation is taken for the webhook's if its record names the key, or if the Service
-  // would get that very value when it is created without annotations.
+  // Returns the stored annotations that count as the webhook's. One does if the record, an
+  // annotation in which the webhook lists its additions, names it, or if the Service would get that
+  // very value when it is created without annotations.
   Annotations annotations_from_webhook(json request) {
     Annotations stored = annotations_of(request.at("oldObject"));
     request["operation"] = "CREATE";

@@ -1,3 +1,5 @@
+// Notices a workload that was made for a tempo.yaml which is not stored, for example because its
+// ConfigMap was refused. The sign is a checksum on the pods that does not fit the stored file.
 #include "admission/unstored_config.hpp"
 
 #include <algorithm>
@@ -8,6 +10,7 @@
 #include "admission/config_checksum.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -21,41 +24,47 @@ namespace {
 
 constexpr std::string_view allowing_annotation = "tempo-admission.io/allow-checksum";
 
-// The word is a string to YAML, whatever the digits are.
-std::string word_for(std::string_view checksum) {
+// Returns the value of `allowing_annotation` that lets this checksum pass. The prefix makes it a
+// string to YAML, whatever the digits are.
+std::string allowing_value_for(std::string_view checksum) {
   constexpr std::size_t digits = 12;
   return "sha-" + std::string(checksum.substr(0, digits));
 }
 
 bool is_allowed_by(const kube::Object& workload, std::string_view checksum) {
-  const std::string word = word_for(checksum);
-  return workload.annotations().find(allowing_annotation) == word ||
-         kube::Object(pod_of(workload)).annotations().find(allowing_annotation) == word;
+  const std::string allowing_value = allowing_value_for(checksum);
+  return workload.annotations().find(allowing_annotation) == allowing_value ||
+         kube::Object(pod_of(workload)).annotations().find(allowing_annotation) == allowing_value;
 }
 
 // A restart is meant for the stored file. A dry run stores no ConfigMap, so it would be warned of
 // each harmless upgrade.
 bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& change) {
-  const bool only_restarts = change.now == change.old && !changes_pod_spec(request);
-  return !change.now.empty() && !only_restarts && !request.dry_run &&
-         !is_allowed_by(request.object, change.now);
+  const bool only_restarts = change.after == change.before && !changes_pod_spec(request);
+  return !change.after.empty() && !only_restarts && !request.dry_run &&
+         !is_allowed_by(request.object, change.after);
 }
 
-// The API server has entered this write in managedFields before it asks. Another manager, such as
-// `kubectl rollout undo`, does not mean to write the ConfigMap. Times are whole seconds.
+// Returns whether the client that writes the checksum also manages the ConfigMap's data, but has
+// not written it since its previous write of the workload. The API server has entered this write in
+// managedFields before it asks. Another manager, such as `kubectl rollout undo`, does not mean to
+// write the ConfigMap. Times are whole seconds.
 bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_view annotation,
                             const kube::Object& config_map) {
-  const auto of_checksum = [&](const kube::Object& workload) {
+  const auto checksum_managers_of = [&](const kube::Object& workload) {
     return kube::managers_of(workload, {"spec", "template", "metadata", "annotations", annotation});
   };
-  const auto writers = of_checksum(request.object);
-  const auto earlier = of_checksum(request.old_object);
-  return std::ranges::any_of(kube::managers_of(config_map, {"data"}), [&](const auto& of_files) {
-    const auto is_same = [&](const kube::FieldManager& one) { return one.is(of_files); };
-    const auto stored = std::ranges::find_if(earlier, is_same);
-    return std::ranges::any_of(writers, is_same) && stored != earlier.end() &&
-           of_files.time <= stored->time;
-  });
+  const auto new_managers = checksum_managers_of(request.object);
+  const auto old_managers = checksum_managers_of(request.old_object);
+  return std::ranges::any_of(
+      kube::managers_of(config_map, {"data"}), [&](const auto& data_manager) {
+        const auto is_data_manager = [&](const kube::FieldManager& manager) {
+          return manager.is(data_manager);
+        };
+        const auto old_manager = std::ranges::find_if(old_managers, is_data_manager);
+        return std::ranges::any_of(new_managers, is_data_manager) &&
+               old_manager != old_managers.end() && data_manager.time <= old_manager->time;
+      });
 }
 
 }  // namespace
@@ -66,13 +75,14 @@ void check_config_is_stored(Rollout& rollout, const kube::Object& config_map) {
   if (!needs_check(request, change) ||
       !has_skipped_config_map(request, change.annotation, config_map))
     return;
-  const auto stored = checksums_of(config_map, change.annotation);
-  if (is_one_of(change.now, stored) || !is_one_of(change.old, stored)) return;
+  const auto stored_checksums = checksums_of(config_map, change.annotation);
+  if (is_one_of(change.after, stored_checksums) || !is_one_of(change.before, stored_checksums))
+    return;
   const policy::EvidenceSet evidence{policy::Evidence::incomplete,
                                      policy::Evidence::awaits_config_map};
   const std::string name = "ConfigMap " + in_quotes(config_map.name());
   rollout.add(pod_field,
-              diagnostic(code::manifest_config_not_stored, {},
+              diagnostic(code::manifest_config_not_stored, Position(),
                          rollout.only_warns(evidence)
                              ? name + " was not updated, so the pods restart on the old file"
                              : "waits for the update of " + name),
@@ -85,7 +95,7 @@ void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);
   if (request.old_object.present() || error == rollout.decision.findings.end() ||
       !needs_check(request, change) ||
-      is_one_of(change.now, checksums_of(config_map, change.annotation)))
+      is_one_of(change.after, checksums_of(config_map, change.annotation)))
     return;
   error->what.hint =
       "the update of ConfigMap " + in_quotes(config_map.name()) + " may not be stored yet";

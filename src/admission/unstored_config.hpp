@@ -7,9 +7,10 @@
 
 namespace tempo_admission::admission {
 
-// In both, `config_map` has the tempo.yaml that the new pods read.
+// In both functions, `rollout` is the review of the workload, and `config_map` has the tempo.yaml
+// that the new pods read.
 
-// Holds an update, if it is proven that its ConfigMap was not written.
+// Refuses an update, or warns of it, if it is proven that its ConfigMap was not written.
 void check_config_is_stored(Rollout& rollout, const kube::Object& config_map);
 
 // A new workload that is refused may have been made for a file that was refused too. Its first

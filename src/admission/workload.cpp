@@ -1,4 +1,8 @@
-// Deployments, StatefulSets and DaemonSets: what is judged, and when a refusal would not help.
+// Reviews a Deployment, StatefulSet or DaemonSet: whether Tempo would start with the files that it
+// mounts, whether traces would be lost, and whether a refusal would help. Throughout, `rollout` is
+// the review, `stored` is the result of checking the stored workload with its files, and `verdict`
+// is the result for the new one. A finding's evidence is the set of facts that decides whether it
+// refuses the write or only warns.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -17,6 +21,7 @@
 #include "admission/workload_losses.hpp"
 #include "admission/workload_warnings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -48,9 +53,12 @@ constexpr std::size_t max_reasons = 5;
 
 // A creation, a change and a restart differ only in `before`.
 struct Change {
-  Workload before;                // without containers for a new workload, or one that is too large
-  std::optional<Workload> after;  // nullopt if it is too large
-  bool is_comparable = true;      // neither is too large
+  // The stored workload has no containers here if there is none, or if it is too large.
+  Workload before;
+  // The new workload is nullopt if it is too large.
+  std::optional<Workload> after;
+  // The two are comparable if neither is too large.
+  bool is_comparable = true;
 };
 
 std::int64_t replicas_of(const kube::Object& workload) {
@@ -63,9 +71,10 @@ bool starts_pods(const kube::AdmissionRequest& request) {
          (replicas_of(request.old_object) == 0 && replicas_of(request.object) > 0);
 }
 
-bool deletes_claims(const kube::AdmissionRequest& request) {
-  const auto of_claims = request.object.json()["spec"]["persistentVolumeClaimRetentionPolicy"];
-  return of_claims["whenScaled"].string_or_empty() == "Delete" &&
+bool deletes_volume_claims(const kube::AdmissionRequest& request) {
+  const auto claim_retention =
+      request.object.json()["spec"]["persistentVolumeClaimRetentionPolicy"];
+  return claim_retention["whenScaled"].string_or_empty() == "Delete" &&
          replicas_of(request.object) < replicas_of(request.old_object);
 }
 
@@ -77,7 +86,7 @@ bool checks_restarts(const Rollout& rollout) {
 // The match condition `changes-pods` makes the same choice in the API server.
 bool is_of_concern(const Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
-  return checks_restarts(rollout) ? starts_pods(request) || deletes_claims(request)
+  return checks_restarts(rollout) ? starts_pods(request) || deletes_volume_claims(request)
                                   : changes_pod_spec(request);
 }
 
@@ -90,22 +99,24 @@ std::optional<Change> change_in(const Rollout& rollout) {
   const bool is_comparable = before && after;
   if (after && after->containers().empty()) return std::nullopt;
   if (is_comparable && !checks_restarts(rollout) && before->runs_like(*after)) return std::nullopt;
-  return Change{std::move(before).value_or(Workload()), std::move(after), is_comparable};
+  return Change{.before = std::move(before).value_or(Workload()),
+                .after = std::move(after),
+                .is_comparable = is_comparable};
 }
 
-// Empty unless it is a version.
-std::string label_of(const kube::Object& workload) {
+// Returns the version label of the workload or of its pods, or "" if that is no version.
+std::string labelled_version_of(const kube::Object& workload) {
   auto label = workload.labels().find(policy::pinned_version_label);
   if (!label) label = workload.labels().find(kube::version_label);
   if (!label) label = kube::Object(pod_of(workload)).labels().find(kube::version_label);
   return label && tempo::parse_version(*label) ? std::string(*label) : "";
 }
 
-// The releases of the image and of the label; nullopt unless both are known, and differ.
+// Returns the releases of Tempo that the image and the label name, if both are known and differ.
 std::optional<std::pair<std::string, std::string>> contradiction_in(const kube::Object& object,
                                                                     const Workload& workload) {
   const std::string tag = workload.tag();
-  const std::string label = label_of(object);
+  const std::string label = labelled_version_of(object);
   if (tag.empty() || label.empty()) return std::nullopt;
   std::pair releases{tempo::release_of(tag), tempo::release_of(label)};
   return releases.first == releases.second ? std::nullopt : std::optional(std::move(releases));
@@ -113,31 +124,34 @@ std::optional<std::pair<std::string, std::string>> contradiction_in(const kube::
 
 // Whether the update is to another release is known only if both tags are versions.
 bool changes_release(const Workload& before, const Workload& after) {
-  const std::string old = before.tag();
-  const std::string now = after.tag();
-  return !old.empty() && !now.empty() && tempo::release_of(old) != tempo::release_of(now);
+  const std::string old_tag = before.tag();
+  const std::string new_tag = after.tag();
+  return !old_tag.empty() && !new_tag.empty() &&
+         tempo::release_of(old_tag) != tempo::release_of(new_tag);
 }
 
-std::string scan_for(const Rollout& rollout, const Workload& workload) {
+std::string scan_command_for(const Rollout& rollout, const Workload& workload) {
   return policy::scan_command(rollout.request.namespace_name)
       .add({"--tempo-version", workload.tag()})
       .text();
 }
 
-// It was said when the contradiction came about, so a patch release stays quiet.
+// Warns of a version label that contradicts the image. Only a new contradiction is reported, so a
+// patch release stays quiet.
 void check_label(Rollout& rollout, const Workload& before, const Workload& after) {
-  const auto found = contradiction_in(rollout.request.object, after);
-  if (!found || found == contradiction_in(rollout.request.old_object, before)) return;
+  const auto contradiction = contradiction_in(rollout.request.object, after);
+  if (!contradiction || contradiction == contradiction_in(rollout.request.old_object, before))
+    return;
   rollout.add(pod_field,
-              diagnostic(code::manifest_version_differs, {},
+              diagnostic(code::manifest_version_differs, Position(),
                          "the image is Tempo " + after.tag() + ", but the version label is " +
-                             label_of(rollout.request.object),
-                         "check its files with: " + scan_for(rollout, after)));
+                             labelled_version_of(rollout.request.object),
+                         "check its files with: " + scan_command_for(rollout, after)));
 }
 
-// They quote only the request.
+// Returns warnings about flags that the image's Tempo does not know. They quote only the request.
 Diagnostics unknown_flags_in(const Workload& workload) {
-  Diagnostics found;
+  Diagnostics warnings;
   for (const Container& container : workload.containers()) {
     const auto release = tempo::parse_version(container.reader.tag);
     if (!release || release->fit != tempo::ParsedVersion::Fit::known) continue;
@@ -146,18 +160,19 @@ Diagnostics unknown_flags_in(const Workload& workload) {
     settings.later = release->later;
     settings.containers = {container.reader.process};
     tempo::FileResult result = tempo::judge_flags(settings);
-    for (Diagnostic& what : result.diagnostics) {
-      what.path.clear();
-      lower_to_warning(what);
-      found.push_back(std::move(what));
+    for (Diagnostic& problem : result.diagnostics) {
+      problem.path.clear();
+      lower_to_warning(problem);
+      warnings.push_back(std::move(problem));
     }
   }
-  return found;
+  return warnings;
 }
 
-// A scan knows the stored workload, so it shows only what another release makes of the same flags.
+// Returns a hint with the command that shows the cause of a finding. `scan` reads the stored
+// workload, so it shows only what another release makes of the same flags.
 std::string command_for(const Rollout& rollout, const Workload& before, const Workload& after) {
-  if (changes_release(before, after)) return "run: " + scan_for(rollout, after);
+  if (changes_release(before, after)) return "run: " + scan_command_for(rollout, after);
   ShellCommand get{"kubectl", "-n", rollout.request.namespace_name, "get", "configmap"};
   // The API server takes any text as a volume's ConfigMap, and kubectl could take that for a flag.
   for (const std::string& name : after.config_maps())
@@ -180,20 +195,21 @@ bool lacks_pods(const kube::Object& workload) {
          count("readyReplicas") < count("replicas");
 }
 
-bool goes_back(const Workload& before, const Workload& after) {
-  const auto old = tempo::parse_version(before.tag());
-  const auto now = tempo::parse_version(after.tag());
-  return old && now && now->version < old->version;
+bool downgrades_tempo(const Workload& before, const Workload& after) {
+  const auto old_release = tempo::parse_version(before.tag());
+  const auto new_release = tempo::parse_version(after.tag());
+  return old_release && new_release && new_release->version < old_release->version;
 }
 
 // Pods keep the files with which they started, so a stored workload that would not start again may
 // still serve, and a refusal protects it. It protects nothing once they are failing.
 bool protects_no_pod(const Rollout& rollout, const Change& change, const MountedVerdict& stored) {
-  const kube::Object& old = rollout.request.old_object;
-  if (!starts_pods(rollout.request) || (!stored.absent.empty() && !has_ready_pods(old)))
+  const kube::Object& old_workload = rollout.request.old_object;
+  if (!starts_pods(rollout.request) || (!stored.absent.empty() && !has_ready_pods(old_workload)))
     return true;
   const bool would_not_start_again = !stored.stop_tempo.empty() || !stored.absent.empty();
-  return would_not_start_again && (lacks_pods(old) || goes_back(change.before, *change.after));
+  return would_not_start_again &&
+         (lacks_pods(old_workload) || downgrades_tempo(change.before, *change.after));
 }
 
 policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& change,
@@ -205,11 +221,14 @@ policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& chang
 }
 
 // Every ConfigMap gets its first reason before any gets a second.
-std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& all) {
+std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& reasons) {
   std::vector<MountedFinding> first;
   std::vector<MountedFinding> later;
-  for (const MountedFinding& one : all)
-    (first.empty() || first.back().config_map != one.config_map ? first : later).push_back(one);
+  for (const MountedFinding& reason : reasons) {
+    const bool is_first_of_config_map =
+        first.empty() || first.back().config_map != reason.config_map;
+    (is_first_of_config_map ? first : later).push_back(reason);
+  }
   first.insert(first.end(), later.begin(), later.end());
   first.resize(std::min(first.size(), max_reasons));
   return first;
@@ -218,26 +237,26 @@ std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& all) {
 // A missing ConfigMap may be the next object to be applied, but it may also have been refused.
 void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& stored,
                       const MountedVerdict& verdict) {
-  policy::EvidenceSet of_absence = evidence_against(rollout, change, stored, verdict);
-  if (change.before.containers().empty()) of_absence.add(Evidence::protects_no_pod);
-  for (const auto& [name, why] : verdict.unread) {
+  policy::EvidenceSet absence_evidence = evidence_against(rollout, change, stored, verdict);
+  if (change.before.containers().empty()) absence_evidence.add(Evidence::protects_no_pod);
+  for (const auto& [name, reason] : verdict.unread) {
     const std::string subject = "ConfigMap " + in_quotes(name);
-    if (verdict.absent.contains(name) && !rollout.only_warns(of_absence))
+    if (verdict.absent.contains(name) && !rollout.only_warns(absence_evidence))
       rollout.add(
           pod_field,
-          diagnostic(code::manifest_would_not_start, {},
+          diagnostic(code::manifest_would_not_start, Position(),
                      "Tempo would not start, because " + subject + " does not exist",
                      "store the ConfigMap first; if it was refused, that refusal has the cause"));
     else
-      rollout.add(
-          pod_field,
-          diagnostic(code::configmap_not_read, {}, subject + " was not checked, because " + why),
-          {Evidence::advice});
+      rollout.add(pod_field,
+                  diagnostic(code::configmap_not_read, Position(),
+                             subject + " was not checked, because " + reason),
+                  {Evidence::advice});
   }
   if (policy::checks_secrets(rollout.policy)) return;
   for (const std::string& name : verdict.secrets)
     rollout.add(pod_field,
-                diagnostic(code::configmap_not_read, {},
+                diagnostic(code::configmap_not_read, Position(),
                            "Tempo's file in the Secret " + in_quotes(name) + " is not checked",
                            "set secrets: true in the policy's rule 'config'"),
                 {Evidence::unchecked_secret});
@@ -249,26 +268,27 @@ Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
   const Diagnostics flags =
       reason.code == code::manifest_unknown_flag.code ? unknown_flags_in(after) : Diagnostics();
   if (!flags.empty())
-    return diagnostic(code::manifest_would_not_start, {},
+    return diagnostic(code::manifest_would_not_start, Position(),
                       tempo + " would not start because of " + std::string(reason.code) + ": " +
                           flags.front().message,
                       flags.front().hint);
   return diagnostic(
-      code::manifest_would_not_start, {},
+      code::manifest_would_not_start, Position(),
       tempo + " would not start with " + reason.place() + " because of " + std::string(reason.code),
       "store a file that it loads first; for the cause, " + command);
 }
 
-// Whether one of the pods reads a ConfigMap that is too large, and the other does not mount it.
+// Returns whether the old or the new pod reads a ConfigMap that is too large to check, and the
+// other does not mount it.
 bool swaps_large_file(const Change& change, const MountedVerdict& stored,
                       const MountedVerdict& verdict) {
-  const auto lacks_one = [](const Workload& other, const MountedVerdict& own) {
-    return !std::ranges::all_of(own.too_large, [&](const std::string& name) {
-      return is_one_of(name, other.config_maps());
+  const auto lacks_large_file = [](const Workload& workload, const MountedVerdict& other_verdict) {
+    return !std::ranges::all_of(other_verdict.too_large, [&](const std::string& name) {
+      return is_one_of(name, workload.config_maps());
     });
   };
   return !stored.setups.empty() &&
-         (lacks_one(change.before, verdict) || lacks_one(*change.after, stored));
+         (lacks_large_file(change.before, verdict) || lacks_large_file(*change.after, stored));
 }
 
 // Returns whether all files of the new workload were read, and load.
@@ -278,7 +298,8 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   MountedVerdict verdict = files.judge(after);
   const auto config = files.read(verdict.with_config);
   if (config) check_config_is_stored(rollout, *config);
-  if (rollout.is_refused()) return false;  // the stored files are not those that it is meant for
+  // A refusal here means that the workload is meant for other files than the stored ones.
+  if (rollout.is_refused()) return false;
   const MountedVerdict stored =
       change.before.runs_like(after) ? verdict : files.judge(change.before);
   add_unread_files(rollout, change, stored, verdict);
@@ -309,7 +330,7 @@ void check_scrapes(Rollout& rollout) {
   rollout.add(
       pod_field,
       diagnostic(
-          code::manifest_scraped_twice, {},
+          code::manifest_scraped_twice, Position(),
           "the pods are scraped twice if their Service is annotated too",
           "remove prometheus.io/scrape from the pods, or set it to \"false\" on the Service"),
       {Evidence::advice});
@@ -326,15 +347,16 @@ void check_scaling_down(Rollout& rollout) {
     const TempoContainer& after = container.reader.process;
     TempoContainer before = after;
     before.replicas = replicas_of(request.old_object);
-    if (auto what = tempo::check_fewer_live_stores({&before, 1}, {&after, 1}))
-      return rollout.add("spec.replicas", *std::move(what), {Evidence::advice});
+    if (auto problem = tempo::check_fewer_live_stores({&before, 1}, {&after, 1}))
+      return rollout.add("spec.replicas", *std::move(problem), {Evidence::advice});
   }
 }
 
-// All else was judged on files that are not those which the workload is meant for.
+// If a refusal waits for the update of a ConfigMap, drops all other findings and returns true. They
+// rest on files that the workload is not meant for.
 bool keep_only_refusal_to_wait(std::vector<policy::Finding>& findings) {
-  const auto waiting = std::ranges::find_if(findings, [](const policy::Finding& one) {
-    return one.evidence.has(Evidence::awaits_config_map) && denies(one);
+  const auto waiting = std::ranges::find_if(findings, [](const policy::Finding& finding) {
+    return finding.evidence.has(Evidence::awaits_config_map) && denies(finding);
   });
   if (waiting == findings.end()) return false;
   findings = {*waiting};
@@ -351,9 +373,10 @@ int importance_of(const policy::Finding& finding) {
 }
 
 void check_change(Rollout& rollout, const Change& change) {
-  const bool may_lose = rollout.request.old_object.present() && changes_pod_spec(rollout.request);
-  if (!change.after) return rollout.add_too_large(pod_field, may_lose);
-  if (!change.is_comparable && may_lose) rollout.add_uncompared(pod_field);
+  const bool may_lose_traces =
+      rollout.request.old_object.present() && changes_pod_spec(rollout.request);
+  if (!change.after) return rollout.add_too_large(pod_field, may_lose_traces);
+  if (!change.is_comparable && may_lose_traces) rollout.add_uncompared(pod_field);
   const Workload& after = *change.after;
   const bool loads_all_files = check_with_files(rollout, change);
   auto& findings = rollout.decision.findings;
@@ -362,7 +385,7 @@ void check_change(Rollout& rollout, const Change& change) {
   const bool is_brief = is_strict_dry_run(rollout) && !findings.empty();
   if (is_brief) findings = {std::ranges::max(findings, {}, importance_of)};
   if (!loads_all_files && !is_brief) check_label(rollout, change.before, after);
-  for (Diagnostic& what : unknown_flags_in(after)) rollout.add(pod_field, std::move(what));
+  for (Diagnostic& problem : unknown_flags_in(after)) rollout.add(pod_field, std::move(problem));
 }
 
 }  // namespace

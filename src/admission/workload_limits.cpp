@@ -1,3 +1,6 @@
+// Reports the breaches of the policy's limits that a workload causes by its flags, image or
+// variables. Throughout, `stored` is the result of checking the stored workload with its files, and
+// `verdict` is the result for the new workload.
 #include "admission/workload_limits.hpp"
 
 #include <algorithm>
@@ -12,6 +15,7 @@
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -39,14 +43,14 @@ Diagnostic describe_breach(const MountedBreach& breach, const Flags& before, con
   const policy::BrokenLimit& limit = breach.limit;
   const bool is_removed = after.empty();
   const std::string flag = "the flag -" + std::string((is_removed ? before : after).front().flag);
-  Diagnostic what =
-      diagnostic(*find_finding(breach.finding.code), {},
+  Diagnostic problem =
+      diagnostic(*find_finding(breach.finding.code), Position(),
                  (is_removed ? "removing " : "") + flag + " breaks a limit: " + limit.demand,
                  is_removed ? "keep the flag, or first set " + limit.field + " in tempo.yaml"
                             : "change the flag");
-  if (!limit.reason.empty()) what.hint += "; " + limit.reason;
-  what.from_policy = true;
-  return what;
+  if (!limit.reason.empty()) problem.hint += "; " + limit.reason;
+  problem.from_policy = true;
+  return problem;
 }
 
 bool is_refused_default(const MountedBreach& breach) {
@@ -54,19 +58,20 @@ bool is_refused_default(const MountedBreach& breach) {
          !breach.evidence.has(policy::Evidence::advice);
 }
 
-// Then only the image or a variable can have changed a value of that file.
+// Returns whether both workloads read the same tempo.yaml, and the stored one starts with it. Then
+// only the image or a variable can have changed a value of that file.
 bool reads_same_config(const MountedVerdict& stored, const MountedVerdict& verdict) {
   return !verdict.with_config.empty() && stored.with_config == verdict.with_config &&
          stored.stop_tempo.empty();
 }
 
 Diagnostic describe_raised_default(const MountedBreach& breach) {
-  Diagnostic what =
-      diagnostic(code::configmap_defaults_above_limit, {},
+  Diagnostic problem =
+      diagnostic(code::configmap_defaults_above_limit, Position(),
                  "in the new pods, the default breaks a limit: " + breach.limit.demand,
                  "first set " + breach.limit.field + " in " + breach.finding.place());
-  what.from_policy = true;
-  return what;
+  problem.from_policy = true;
+  return problem;
 }
 
 bool was_reported(const policy::Finding& finding, const policy::Decision& decision) {
@@ -77,9 +82,9 @@ bool was_reported(const policy::Finding& finding, const policy::Decision& decisi
 }
 
 // Refusing a new workload would leave an upgrade to Tempo 3, which creates some, half applied.
-void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic what) {
+void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic problem) {
   policy::Finding finding{
-      .mode = breach.finding.mode, .what = std::move(what), .evidence = breach.evidence};
+      .mode = breach.finding.mode, .what = std::move(problem), .evidence = breach.evidence};
   finding.evidence.add(rollout.request.old_object.present() ? policy::Evidence::workload
                                                             : policy::Evidence::advice);
   rollout.collector().weigh(finding);
@@ -91,11 +96,11 @@ void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic wha
 
 std::set<MountedFinding> check_limited_flags(Rollout& rollout, const MountedVerdict& stored,
                                              const MountedVerdict& verdict) {
-  std::set<std::string_view> old;
-  for (const MountedBreach& breach : stored.breaches) old.insert(breach.identity);
-  std::set<MountedFinding> of_files;
+  std::set<std::string_view> old_identities;
+  for (const MountedBreach& breach : stored.breaches) old_identities.insert(breach.identity);
+  std::set<MountedFinding> caused_by_files;
   for (const MountedBreach& breach : verdict.breaches) {
-    if (old.contains(breach.identity)) continue;
+    if (old_identities.contains(breach.identity)) continue;
     const Flags before = flags_for(breach.limit.field, stored);
     const Flags after = flags_for(breach.limit.field, verdict);
     if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
@@ -103,9 +108,9 @@ std::set<MountedFinding> check_limited_flags(Rollout& rollout, const MountedVerd
     else if (is_refused_default(breach) && reads_same_config(stored, verdict))
       report_breach(rollout, breach, describe_raised_default(breach));
     else if (!breach.finding.config_map.empty())
-      of_files.insert(breach.finding);
+      caused_by_files.insert(breach.finding);
   }
-  return of_files;
+  return caused_by_files;
 }
 
 }  // namespace tempo_admission::admission

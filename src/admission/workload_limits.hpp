@@ -1,4 +1,5 @@
-// The policy's limits, as far as a workload decides whether Tempo meets them.
+// Checks the policy's limits on Tempo's settings, as far as a workload decides whether they are
+// met. A breach is a setting that breaks such a limit.
 #pragma once
 
 #include <set>

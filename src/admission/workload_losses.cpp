@@ -1,3 +1,6 @@
+// Reports the traces that a write of a workload would lose. It compares the setups (the version,
+// flags and files of each Tempo) of the stored workload, in `stored`, with the new ones, in
+// `verdict`.
 #include "admission/workload_losses.hpp"
 
 #include <algorithm>
@@ -25,7 +28,8 @@
 namespace tempo_admission::admission {
 namespace {
 
-// The target is left out, so that one confirmation serves the components of a release.
+// Returns the text that identifies the pod when a user confirms a loss. The flag -target is left
+// out, so that one confirmation serves all components of a Helm release.
 std::string settings_of_pod(const Workload& workload) {
   std::string text = joined(workload.config_maps());
   for (const discovery::Container& container : workload.containers()) {
@@ -37,25 +41,27 @@ std::string settings_of_pod(const Workload& workload) {
   return text;
 }
 
-// The compactor is another workload of the same release, which Helm leaves after a refusal.
+// Warns if a compactor would ignore the retention in the stored tempo.yaml. The compactor is
+// another workload of the same release, which Helm leaves running after a refusal.
 void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& stored,
                            const MountedVerdict& verdict, policy::SharedWork work) {
-  policy::Setup files = (stored.setups.empty() ? verdict : stored).setups.front();
+  policy::Setup compactor_setup = (stored.setups.empty() ? verdict : stored).setups.front();
   // An upgrade to Tempo 3 creates workloads, and nothing here says which version ran before.
   if (stored.setups.empty()) {
-    if (files.version->version < tempo::Version::v3_0) return;
-    files.version =
+    if (compactor_setup.version->version < tempo::Version::v3_0) return;
+    compactor_setup.version =
         policy::ChosenVersion{.version = tempo::Version::v2_10, .doubt = {}, .others = {}};
   }
-  files.containers = {{.name = "compactor", .arguments = {"-target=compactor"}}};
-  auto what = check_unread_retention(rollout.policy, files, code::change_not_known, work);
-  if (!what) return;
-  const auto is_same = [](const policy::Finding& one) {
-    return one.what.detail == Detail::unread_retention;
+  compactor_setup.containers = {{.name = "compactor", .arguments = {"-target=compactor"}}};
+  auto warning =
+      check_unread_retention(rollout.policy, compactor_setup, code::change_not_known, work);
+  if (!warning) return;
+  const auto is_same_warning = [](const policy::Finding& finding) {
+    return finding.what.detail == Detail::unread_retention;
   };
-  if (std::ranges::any_of(rollout.decision.findings, is_same)) return;
-  what->hint.insert(0, "if one runs, ");
-  rollout.add(pod_field, *std::move(what), {policy::Evidence::advice});
+  if (std::ranges::any_of(rollout.decision.findings, is_same_warning)) return;
+  warning->hint.insert(0, "if one runs, ");
+  rollout.add(pod_field, *std::move(warning), {policy::Evidence::advice});
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// The traces that a workload loses by its flags, variables, volumes or mounted files.
+// Reports the traces that a workload would lose by its flags, variables, volumes or mounted files.
 #pragma once
 
 #include "admission/mounted_files.hpp"
@@ -8,8 +8,9 @@
 
 namespace tempo_admission::admission {
 
-// Compares each new setup with the old one in its place. If the workload is refused, it also warns
-// of a loss that the stored one faces at its next restart.
+// Compares the version, flags and files of each Tempo in the new pod (`verdict`) with those of the
+// one in its place in the stored pod (`stored`). If the workload is refused, it also warns of a
+// loss that the stored one faces at its next restart.
 void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedVerdict& verdict,
                   const Workload& workload, policy::SharedWork work);
 

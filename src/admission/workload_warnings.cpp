@@ -1,3 +1,6 @@
+// Warns of the findings in a workload's files that leave Tempo running. The workloads of a Helm
+// release share those files, so most warnings come from only one of them. `stored` is the result of
+// checking the stored workload with its files, and `verdict` is the result for the new one.
 #include "admission/workload_warnings.hpp"
 
 #include <algorithm>
@@ -15,6 +18,7 @@
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -36,10 +40,11 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Every release has one workload that takes spans. It says what all its components would repeat.
+// Every release has one workload that takes spans. That one gets the warnings that all components
+// would otherwise repeat.
 bool speaks_for_release(const Workload& workload) {
-  return std::ranges::any_of(workload.containers(), [](const discovery::Container& one) {
-    return is_one_of(one.reader.process.value_of("target"),
+  return std::ranges::any_of(workload.containers(), [](const discovery::Container& container) {
+    return is_one_of(container.reader.process.value_of("target"),
                      {"", "all", "distributor", "scalable-single-binary"});
   });
 }
@@ -58,7 +63,7 @@ bool has_probes_of_release(const discovery::Container& container) {
          std::ranges::all_of(process.probed_ports, is_declared);
 }
 
-// These keep spans or queries from working, so an edit of tempo.yaml may repeat them.
+// These findings keep spans or queries from working, so an edit of tempo.yaml may repeat them.
 bool is_outage(const MountedFinding& finding) {
   return is_one_of(finding.code,
                    {code::config_unexpanded_env.code, code::config_unreachable_receiver.code,
@@ -73,7 +78,7 @@ FindingKind kind_of(const MountedFinding& finding) {
   return {finding.code, finding.detail};
 }
 
-std::ptrdiff_t count_like(const MountedFinding& finding, const MountedVerdict& verdict) {
+std::ptrdiff_t count_of_same_kind(const MountedFinding& finding, const MountedVerdict& verdict) {
   return std::ranges::count_if(verdict.others, [&](const MountedFinding& other) {
     return kind_of(other) == kind_of(finding);
   });
@@ -92,16 +97,16 @@ bool is_just_created(const kube::Object& config_map, const policy::Question& que
          kube::last_write_of(config_map, {"data"}) <= created;
 }
 
-// What the writer was told when this ConfigMap was created.
-std::set<std::string, std::less<>> codes_of_own_review(const Rollout& rollout,
-                                                       const kube::Object& config_map) {
+// Returns the codes of the findings that the writer got when this ConfigMap was created.
+std::set<std::string, std::less<>> codes_of_config_map_review(const Rollout& rollout,
+                                                              const kube::Object& config_map) {
   const kube::AdmissionRequest request =
-      kube::config_map_request(rollout.request.namespace_name, {}, config_map);
+      kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, config_map);
   std::set<std::string, std::less<>> codes;
   const policy::Terms terms{.asker = policy::Asker::rollout};
-  for (const policy::Finding& one :
+  for (const policy::Finding& finding :
        decide(rollout.policy, {.request = request, .terms = terms}).findings)
-    if (!one.what.is_of_some_versions) codes.insert(one.what.code);
+    if (!finding.what.is_of_some_versions) codes.insert(finding.what.code);
   return codes;
 }
 
@@ -112,9 +117,9 @@ class ReleaseWarnings {
                   const MountedVerdict& stored, const MountedVerdict& verdict)
       : rollout_(rollout), files_(files), workload_(workload), stored_(stored), verdict_(verdict) {}
 
-  [[nodiscard]] bool should_say(const MountedFinding& finding) {
+  [[nodiscard]] bool should_report(const MountedFinding& finding) {
     return is_news(finding) && (speaks_for_release(workload_) || is_caused_by_own_pod(finding)) &&
-           !was_said_of_config_map(finding);
+           !was_reported_for_config_map(finding);
   }
 
  private:
@@ -125,7 +130,7 @@ class ReleaseWarnings {
       return rolls_for_new_file() && finding.code == code::configmap_defaults_above_limit.code;
     // The running pods may have started with another port, so a failing probe is always news.
     return finding.detail == Detail::probes_closed_port ||
-           count_like(finding, verdict_) > count_like(finding, stored_);
+           count_of_same_kind(finding, verdict_) > count_of_same_kind(finding, stored_);
   }
 
   [[nodiscard]] bool is_caused_by_own_pod(const MountedFinding& finding) {
@@ -136,16 +141,16 @@ class ReleaseWarnings {
     if (!rollout_.request.old_object.present())
       return finding.code == code::config_unexpanded_env.code && !is_first_install();
     if (!std::ranges::equal(stored_.setups, verdict_.setups, have_same_arguments))
-      return count_like(finding, verdict_) > count_like(finding, stored_);
+      return count_of_same_kind(finding, verdict_) > count_of_same_kind(finding, stored_);
     const bool is_of_release = !std::ranges::all_of(workload_.containers(), &std::string::empty,
                                                     &discovery::Container::release);
     return !is_of_release && !rolls_for_new_file() && stored_.with_config == verdict_.with_config;
   }
 
-  // A dry run has not stored that file.
+  // Returns whether the pods restart for a new tempo.yaml. A dry run has not stored that file.
   [[nodiscard]] bool rolls_for_new_file() const {
     const ChecksumChange checksum = checksum_change_in(rollout_.request);
-    return checksum.now != checksum.old && !rollout_.request.dry_run;
+    return checksum.after != checksum.before && !rollout_.request.dry_run;
   }
 
   [[nodiscard]] bool is_first_install() {
@@ -153,10 +158,10 @@ class ReleaseWarnings {
     return config && is_just_created(*config, rollout_.question);
   }
 
-  [[nodiscard]] bool was_said_of_config_map(const MountedFinding& finding) {
+  [[nodiscard]] bool was_reported_for_config_map(const MountedFinding& finding) {
     const auto [codes, is_first] = codes_by_config_map_.try_emplace(finding.config_map);
     if (const auto object = files_.read(finding.config_map); object && is_first)
-      codes->second = codes_of_own_review(rollout_, *object);
+      codes->second = codes_of_config_map_review(rollout_, *object);
     return codes->second.contains(finding.code);
   }
 
@@ -168,18 +173,19 @@ class ReleaseWarnings {
   std::map<std::string, std::set<std::string, std::less<>>> codes_by_config_map_;
 };
 
-std::string hint_for(const Rollout& rollout, const MountedFinding& found) {
-  if (const auto advice = policy::advice_for(found.detail); !advice.empty())
+std::string hint_for(const Rollout& rollout, const MountedFinding& finding) {
+  if (const auto advice = policy::advice_for(finding.detail); !advice.empty())
     return std::string(advice);
-  if (found.code == code::config_unexpanded_env.code)
+  if (finding.code == code::config_unexpanded_env.code)
     return "give every component -config.expand-env=true";
   return "run: " + policy::scan_command(rollout.request.namespace_name).text();
 }
 
-policy::Finding warning_of(const Rollout& rollout, const MountedFinding& found) {
-  const std::string message = "in " + found.place() + ": " + std::string(found.meaning);
-  return {.mode = found.mode,
-          .what = diagnostic(*find_finding(found.code), {}, message, hint_for(rollout, found)),
+policy::Finding warning_of(const Rollout& rollout, const MountedFinding& finding) {
+  const std::string message = "in " + finding.place() + ": " + std::string(finding.meaning);
+  return {.mode = finding.mode,
+          .what = diagnostic(*find_finding(finding.code), Position(), message,
+                             hint_for(rollout, finding)),
           .evidence = {policy::Evidence::advice}};
 }
 
@@ -189,9 +195,10 @@ void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& wor
                       const MountedVerdict& stored, const MountedVerdict& verdict) {
   if (rollout.is_refused()) return;
   ReleaseWarnings warnings(rollout, files, workload, stored, verdict);
-  std::set<std::pair<FindingKind, policy::Mode>> seen;
+  std::set<std::pair<FindingKind, policy::Mode>> seen_kinds;
   for (const MountedFinding& finding : verdict.others)
-    if (seen.emplace(kind_of(finding), finding.mode).second && warnings.should_say(finding))
+    if (seen_kinds.emplace(kind_of(finding), finding.mode).second &&
+        warnings.should_report(finding))
       rollout.add(pod_field, warning_of(rollout, finding));
 }
 

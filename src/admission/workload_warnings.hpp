@@ -1,4 +1,4 @@
-// The findings in a workload's files that leave Tempo running, as far as this write causes them.
+// Warns of the findings in a workload's files that leave Tempo running, if this write causes them.
 #pragma once
 
 #include "admission/mounted_files.hpp"

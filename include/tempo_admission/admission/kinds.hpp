@@ -1,4 +1,4 @@
-// The one switch over the kinds of objects that the webhook reviews. Both functions are pure.
+// Hands each reviewed object to the checks for its kind. Both functions are pure.
 #pragma once
 
 #include <string>
@@ -10,8 +10,8 @@
 
 namespace tempo_admission::admission {
 
-// The stored ConfigMaps that decide_any_kind() would use, the most important first. Names may
-// repeat.
+// Returns the names of the stored ConfigMaps that decide_any_kind() would use, the most important
+// first. Names may repeat.
 [[nodiscard]] std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
                                                               const policy::Question& question);
 

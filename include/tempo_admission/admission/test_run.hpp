@@ -1,4 +1,5 @@
-// Sends the write of a test through both phases of the webhook, as an API server does.
+// Sends the write that a policy test describes through both phases of the webhook, mutate and
+// validate, as an API server does.
 #pragma once
 
 #include <chrono>
@@ -23,15 +24,19 @@ struct TestOutcome {
     friend bool operator==(const Finding&, const Finding&) = default;
   };
 
-  std::set<std::string> rules = {};  // that select the object
-  std::string why_unselected = {};   // empty if a rule selects it
+  // These rules select the object.
+  std::set<std::string> rules = {};
+  // The reason is empty if a rule selects the object.
+  std::string why_unselected = {};
   std::vector<Finding> findings = {};
-  std::map<std::string, std::string> annotations = {};  // of the stored object; they may be secret
+  // The object would be stored with these annotations, whose values may be secret.
+  std::map<std::string, std::string> annotations = {};
 
   friend bool operator==(const TestOutcome&, const TestOutcome&) = default;
 };
 
-// The test's own date wins over `now`. Error: why the webhook would not take the request.
+// Runs the test at its own date, or at `now` if it has none. An error says why the webhook would
+// not take the request.
 [[nodiscard]] Result<TestOutcome> run_test(const policy::Policy& policy,
                                            const policy::PolicyTest& test,
                                            std::chrono::sys_seconds now);
