@@ -1,3 +1,5 @@
+// Reads and writes the record of the annotations that the webhook has added to a Service, with a
+// line "KEY RULE DIGEST" for each. A claim is an annotation that a rule gives the Service.
 #include "policy/services/added_annotations.hpp"
 
 #include <cstddef>
@@ -41,7 +43,8 @@ std::optional<std::string_view> built_in_value(const Claim& claim) {
   return std::nullopt;
 }
 
-// The stored Service shows whether a template has given it its port.
+// A port from a template needs no record, because the stored Service shows whether the template has
+// produced it.
 bool needs_record(const Claim& claim) {
   if (claim.is_templated()) return claim.annotation->key != scraped_port_key;
   const auto* value = std::get_if<ValueTemplate>(&claim.annotation->value);
@@ -51,11 +54,12 @@ bool needs_record(const Claim& claim) {
 AddedAnnotations::AddedAnnotations(std::string_view text) {
   for (std::size_t lines = 0; !text.empty() && lines < max_recorded_annotations; ++lines) {
     const std::string_view line = take_line(text);
-    const auto first = line.find(' ');
-    const auto last = line.rfind(' ');
-    if (first == last) continue;
-    entries_[std::string(line.substr(0, first))] = {
-        std::string(line.substr(first + 1, last - first - 1)), std::string(line.substr(last + 1))};
+    const auto first_space = line.find(' ');
+    const auto last_space = line.rfind(' ');
+    if (first_space == last_space) continue;
+    entries_[std::string(line.substr(0, first_space))] = {
+        .rule = std::string(line.substr(first_space + 1, last_space - first_space - 1)),
+        .digest = std::string(line.substr(last_space + 1))};
   }
 }
 
@@ -66,7 +70,7 @@ std::string_view AddedAnnotations::rule_of(std::string_view key, std::string_vie
 }
 
 void AddedAnnotations::set(const Claim& claim, std::string_view value) {
-  entries_[claim.annotation->key] = {claim.rule->name, digest_of_value(value)};
+  entries_[claim.annotation->key] = {.rule = claim.rule->name, .digest = digest_of_value(value)};
 }
 
 void AddedAnnotations::keep_if(const std::function<bool(std::string_view)>& is_present) {

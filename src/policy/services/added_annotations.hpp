@@ -1,5 +1,6 @@
-// Which rule has added which annotation of a Service. The API server records no owner for what any
-// webhook adds, so only this record tells ours from another's.
+// Records which rule has added which annotation of a Service. The API server names no owner for
+// what any webhook adds, so only this record, itself an annotation, tells ours from another's. A
+// claim is an annotation that a rule gives the Service.
 #pragma once
 
 #include <functional>
@@ -12,18 +13,19 @@
 
 namespace tempo_admission::policy {
 
-// What the built-in rule of the claim's name gives its key. Such values need no record, so the
-// default policy writes none.
+// Returns the value that a built-in rule with the name of the claim's rule gives the claim's key.
+// Such values need no record, so the default policy writes none.
 [[nodiscard]] std::optional<std::string_view> built_in_value(const Claim& claim);
 [[nodiscard]] bool needs_record(const Claim& claim);
 
-// Its text has a line "KEY RULE DIGEST" for each annotation. Other lines are dropped.
+// Reads and writes the record, whose text has a line "KEY RULE DIGEST" for each annotation. Other
+// lines are dropped.
 class AddedAnnotations {
  public:
   explicit AddedAnnotations(std::string_view text);
 
   [[nodiscard]] bool has(std::string_view key) const { return entries_.contains(key); }
-  // The rule that has added exactly this value; empty if none has.
+  // Returns the name of the rule that has added exactly this value, or "" if none has.
   [[nodiscard]] std::string_view rule_of(std::string_view key, std::string_view value) const;
 
   void set(const Claim& claim, std::string_view value);

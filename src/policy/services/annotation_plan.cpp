@@ -1,3 +1,6 @@
+// Plans the patch of a Service's annotations. A claim is an annotation that a rule gives the
+// Service. An unmet claim becomes an addition, which the patch writes, or a deviation, which stays.
+// The record is an annotation that lists what the webhook has added.
 #include "policy/services/annotation_plan.hpp"
 
 #include <algorithm>
@@ -34,9 +37,9 @@ class AnnotationPatch {
   }
 
   [[nodiscard]] std::vector<kube::PatchOp> operations() && {
-    auto all = kube::add_missing(present_, std::move(added_));
-    std::ranges::move(replaced_, std::back_inserter(all));
-    return all;
+    auto patch_operations = kube::add_missing(present_, std::move(added_));
+    std::ranges::move(replaced_, std::back_inserter(patch_operations));
+    return patch_operations;
   }
 
  private:
@@ -62,18 +65,22 @@ AnnotationPlan::AnnotationPlan(ServiceWrite& write) : write_(write) {
 void AnnotationPlan::plan(const Claim& claim) {
   const auto present = write_.service().annotations().find(claim.annotation->key);
   auto wanted = write_.wanted().value_of(claim);
-  if (!wanted) return deviations_.push_back({claim, present, std::move(wanted)});
+  if (!wanted)
+    return deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
   if (!present) return add_or_put_back(claim, *std::move(wanted));
   if (*present == *wanted) return;
-  if (write_.follows_service(claim, *present) || write_.follows_rule(claim, *present) ||
-      write_.renews_own_value(claim, *present))
-    additions_.push_back({claim, *std::move(wanted), present});
+  const bool may_replace = write_.follows_service(claim, *present) ||
+                           write_.follows_rule(claim, *present) ||
+                           write_.renews_own_value(claim, *present);
+  if (may_replace)
+    additions_.push_back({.claim = claim, .value = *std::move(wanted), .replaced = present});
   else
-    deviations_.push_back({claim, present, std::move(wanted)});
+    deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
 }
 
-// To put back a stored value changes nothing for the cloud. What a client wrote is the client's to
-// remove, unless the rule demands just that value.
+// Plans an annotation that the written Service lacks. Putting the stored value back changes nothing
+// for a cloud's load balancer. What a client wrote is the client's to remove, unless the rule
+// demands just that value.
 void AnnotationPlan::add_or_put_back(const Claim& claim, std::string wanted) {
   const auto& key = claim.annotation->key;
   const auto stored = write_.stored().annotations().find(key);
@@ -83,8 +90,9 @@ void AnnotationPlan::add_or_put_back(const Claim& claim, std::string wanted) {
        (claim.rule->makes_demands() && *stored == wanted));
   if (claim.only_keeps && !is_put_back) return;
   if (is_put_back && *stored != wanted)
-    deviations_.push_back({claim, stored, std::exchange(wanted, std::string(*stored))});
-  additions_.push_back({claim, std::move(wanted)});
+    deviations_.push_back(
+        {.claim = claim, .value = stored, .wanted = std::exchange(wanted, std::string(*stored))});
+  additions_.push_back({.claim = claim, .value = std::move(wanted)});
 }
 
 // Without a port, Prometheus would scrape every port. What other rules add stays, because one that
@@ -92,9 +100,9 @@ void AnnotationPlan::add_or_put_back(const Claim& claim, std::string wanted) {
 void AnnotationPlan::drop_scraping_without_port() {
   for (const Deviation& unfilled : deviations_) {
     if (unfilled.value || unfilled.claim.annotation->key != scraped_port_key) continue;
-    std::erase_if(additions_, [&](const Addition& one) {
-      return one.claim.rule == unfilled.claim.rule &&
-             one.claim.annotation->key.starts_with("prometheus.io/");
+    std::erase_if(additions_, [&](const Addition& addition) {
+      return addition.claim.rule == unfilled.claim.rule &&
+             addition.claim.annotation->key.starts_with("prometheus.io/");
     });
   }
 }
@@ -103,33 +111,37 @@ void AnnotationPlan::drop_what_does_not_fit() {
   if (additions_.empty()) return;
   const std::size_t bytes = bytes_after_patch();
   if (bytes <= kube::total_annotation_limit_bytes) return;
-  overflow_ = {additions_.front().claim.rule, bytes};
+  overflow_ = Overflow{.rule = additions_.front().claim.rule, .bytes = bytes};
   additions_.clear();
 }
 
 std::size_t AnnotationPlan::bytes_after_patch() const {
   std::size_t bytes = write_.service().annotations().total_bytes();
-  for (const Addition& one : additions_) {
-    bytes += one.value.size();
-    bytes = one.replaced ? bytes - one.replaced->size() : bytes + one.claim.annotation->key.size();
+  for (const Addition& addition : additions_) {
+    bytes += addition.value.size();
+    bytes = addition.replaced ? bytes - addition.replaced->size()
+                              : bytes + addition.claim.annotation->key.size();
   }
   return bytes;
 }
 
 const Addition* AnnotationPlan::addition_of(const Claim& claim) const {
-  for (const Addition& one : additions_)
-    if (one.claim.annotation == claim.annotation && one.claim.rule == claim.rule) return &one;
+  for (const Addition& addition : additions_)
+    if (addition.claim.annotation == claim.annotation && addition.claim.rule == claim.rule)
+      return &addition;
   return nullptr;
 }
 
 std::string_view AnnotationPlan::value_after(std::string_view key) const {
-  for (const Addition& one : additions_)
-    if (one.claim.annotation->key == key && (!one.replaced || one.claim.is_enforced()))
-      return one.value;
+  for (const Addition& addition : additions_)
+    if (addition.claim.annotation->key == key &&
+        (!addition.replaced || addition.claim.is_enforced()))
+      return addition.value;
   return write_.service().annotations().find(key).value_or("");
 }
 
-// Its entry must follow, whoever owns the record, or the next restore would not know the value.
+// Returns whether the patch writes a key that the record lists. Its entry must then be updated,
+// whoever owns the record, or the value would not be recognized after a restore from a backup.
 bool AnnotationPlan::writes_recorded_key(const Claim& claim) const {
   return claim.is_enforced() && addition_of(claim) != nullptr &&
          write_.service().annotations().contains(added_annotation) &&
@@ -146,31 +158,32 @@ bool AnnotationPlan::belongs_in_record(const Claim& claim) const {
 
 // The record alone is no reason to change a live load balancer.
 bool AnnotationPlan::may_write_record() const {
-  if (std::ranges::any_of(additions_,
-                          [&](const Addition& one) { return writes_recorded_key(one.claim); }))
+  if (std::ranges::any_of(additions_, [&](const Addition& addition) {
+        return writes_recorded_key(addition.claim);
+      }))
     return true;
   return kube::author_of_annotation(write_.service(), added_annotation) == kube::Author::webhook &&
          !(additions_.empty() && write_.is_live_load_balancer()) &&
          std::ranges::any_of(write_.wanted().claims(), &Claim::is_enforced);
 }
 
-// nullopt if the Service has the right record, or is to get none.
+// Returns nullopt if the Service has the right record, or is to get none.
 std::optional<std::string> AnnotationPlan::new_record() const {
   const std::vector<Claim>& claims = write_.wanted().claims();
-  const auto written = write_.service().annotations().find(added_annotation);
-  if (!written && std::ranges::none_of(claims, needs_record)) return std::nullopt;
+  const auto written_record = write_.service().annotations().find(added_annotation);
+  if (!written_record && std::ranges::none_of(claims, needs_record)) return std::nullopt;
   if (!may_write_record()) return std::nullopt;
-  AddedAnnotations added = write_.record();
+  AddedAnnotations record = write_.record();
   for (const Claim& claim : claims) {
     const auto& key = claim.annotation->key;
     const bool lacks_entry =
-        (needs_record(claim) || added.has(key)) && added.rule_of(key, value_after(key)).empty();
-    if (lacks_entry && belongs_in_record(claim)) added.set(claim, value_after(key));
+        (needs_record(claim) || record.has(key)) && record.rule_of(key, value_after(key)).empty();
+    if (lacks_entry && belongs_in_record(claim)) record.set(claim, value_after(key));
   }
-  added.keep_if([&](std::string_view key) { return !value_after(key).empty(); });
-  std::string text = added.text();
+  record.keep_if([&](std::string_view key) { return !value_after(key).empty(); });
+  std::string text = record.text();
   const std::size_t bytes = bytes_after_patch() + added_annotation.size() + text.size();
-  if (bytes > kube::total_annotation_limit_bytes || text == written.value_or(""))
+  if (bytes > kube::total_annotation_limit_bytes || text == written_record.value_or(""))
     return std::nullopt;
   return text;
 }
@@ -185,12 +198,13 @@ void AnnotationPlan::hand_out(Decision& decision) && {
     else
       sent.add(added_annotation, *std::move(record));
   }
-  for (Addition& one : additions_) {
-    const Claim& claim = one.claim;
+  for (Addition& addition : additions_) {
+    const Claim& claim = addition.claim;
     decision.rules[claim.hit].would_patch = true;
     AnnotationPatch& patch = claim.is_enforced() ? sent : held_back;
-    auto value = claim.is_enforced() ? std::move(one.value) : redacted_value(claim, one.value);
-    if (one.replaced)
+    auto value =
+        claim.is_enforced() ? std::move(addition.value) : redacted_value(claim, addition.value);
+    if (addition.replaced)
       patch.replace(claim.annotation->key, std::move(value));
     else
       patch.add(claim.annotation->key, std::move(value));

@@ -1,5 +1,5 @@
-// What the rules would change in the annotations of a Service, and the patch that does it. Knows
-// nothing of findings.
+// Plans what the rules would change in the annotations of a Service, and builds the patch. It knows
+// nothing of findings. A claim is an annotation that a rule gives the Service.
 #pragma once
 
 #include <cstddef>
@@ -16,30 +16,32 @@
 
 namespace tempo_admission::policy {
 
-// An annotation that the Service lacks, or whose value is to follow the Service or the rule.
+// Describes an annotation that the Service lacks, or whose value is replaced because the Service or
+// the rule has changed.
 struct Addition {
   Claim claim;
   std::string value;
   std::optional<std::string_view> replaced = std::nullopt;
 };
 
-// An annotation that stays other than its rule says.
+// Describes an annotation that will still differ from its rule after the patch.
 struct Deviation {
   Claim claim;
-  std::optional<std::string_view> value;  // nullopt: it stays absent
-  Result<std::string> wanted;             // Error: why the template cannot be filled in
+  std::optional<std::string_view> value;  // It is nullopt if the annotation stays absent.
+  Result<std::string> wanted;             // An error says why the template has no value.
 };
 
-// The additions that were given up, because the API server would reject the Service with them.
+// Says that all additions were given up, because the annotations would be too large with them.
 struct Overflow {
   const ServiceRule* rule;
   std::size_t bytes;
 };
 
-// A value as it may be shown: an injected one is hidden.
+// Returns the value as it may be shown. A value from a file is replaced by the file's name.
 [[nodiscard]] std::string redacted_value(const Claim& claim, std::string_view value);
 
-// Borrows the write.
+// Sorts the claims that a Service does not meet into additions and deviations. It borrows the
+// write.
 class AnnotationPlan {
  public:
   explicit AnnotationPlan(ServiceWrite& write);
@@ -47,9 +49,9 @@ class AnnotationPlan {
   [[nodiscard]] const std::vector<Addition>& additions() const { return additions_; }
   [[nodiscard]] const std::vector<Deviation>& deviations() const { return deviations_; }
   [[nodiscard]] const std::optional<Overflow>& overflow() const { return overflow_; }
-  // Null if the claim adds nothing.
+  // Returns null if the claim adds nothing.
   [[nodiscard]] const Addition* addition_of(const Claim& claim) const;
-  // The value of the annotation after the patch; empty if there is none.
+  // Returns the value of the annotation after the patch, or "" if there is none.
   [[nodiscard]] std::string_view value_after(std::string_view key) const;
 
   // Gives the decision the patch of the enforced rules, and the one that the others hold back.

@@ -26,15 +26,17 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A rule that the owner has narrowed, or turned off, tells more than one for another component.
+// Ranks how nearly a rule selects a Service, the nearest last. A rule that the owner has narrowed,
+// or turned off, tells more than one for another component.
 enum class Closeness : std::uint8_t { other_component, other_ports, other_type, left_out };
 
 struct MissedCondition {
   Closeness closeness;
-  std::string words;  // the rest of a sentence about the rule
+  std::string words;  // They complete a sentence that starts with the rule's name.
 };
 
-// presets/default.yaml gives the reasons.
+// Returns whether the built-in policies skip this Service on purpose. presets/default.yaml says
+// why.
 bool is_left_out_by_presets(const kube::Object& service) {
   const auto label = [&](std::string_view key) { return service.labels().find(key).value_or(""); };
   const std::string_view component = label("app.kubernetes.io/component");
@@ -55,22 +57,27 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
   const kube::AdmissionRequest& request = review.request;
   const std::vector<kube::ServicePort> ports = request.object.service_ports();
   std::vector<MissedCondition> missed;
-  if (rule.mode == Mode::off) missed.push_back({Closeness::left_out, "is off"});
-  if (const Mismatch why = mismatch(rule.filter, request.object, request); why != Mismatch::none) {
-    const bool is_for_other = why == Mismatch::labels || why == Mismatch::chart;
-    missed.push_back({is_for_other ? Closeness::other_component : Closeness::left_out,
-                      missed_condition(rule.filter, request)});
+  if (rule.mode == Mode::off)
+    missed.push_back({.closeness = Closeness::left_out, .words = "is off"});
+  if (const Mismatch cause = mismatch(rule.filter, request.object, request);
+      cause != Mismatch::none) {
+    const bool is_for_other_component = cause == Mismatch::labels || cause == Mismatch::chart;
+    missed.push_back(
+        {.closeness = is_for_other_component ? Closeness::other_component : Closeness::left_out,
+         .words = missed_condition(rule.filter, request)});
   }
   if (!takes_type(rule, request.object))
-    missed.push_back({Closeness::other_type, type_wanted_by(rule)});
+    missed.push_back({.closeness = Closeness::other_type, .words = type_wanted_by(rule)});
   if (!rule.ports.empty() && !has_port(ports, rule.ports))
-    missed.push_back(
-        {Closeness::other_ports, "needs a TCP port named " + joined(rule.ports, " or ")});
+    missed.push_back({.closeness = Closeness::other_ports,
+                      .words = "needs a TCP port named " + joined(rule.ports, " or ")});
   if (has_port(ports, rule.without_ports))
-    missed.push_back({Closeness::other_ports, "is not for a Service with a port named " +
-                                                  joined(rule.without_ports, " or ")});
+    missed.push_back(
+        {.closeness = Closeness::other_ports,
+         .words = "is not for a Service with a port named " + joined(rule.without_ports, " or ")});
   if (missed.empty())
-    missed.push_back({Closeness::left_out, "adds nothing in this operation (operations)"});
+    missed.push_back(
+        {.closeness = Closeness::left_out, .words = "adds nothing in this operation (operations)"});
   return missed;
 }
 
@@ -78,44 +85,49 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
 // own annotation turns off.
 std::optional<std::string> skipped_by_annotation(const WantedAnnotations& wanted,
                                                  const kube::Object& service) {
-  const auto is_missing = [&](const AnnotationRule& one) {
-    return !service.annotations().contains(one.key);
+  const auto is_missing = [&](const AnnotationRule& annotation) {
+    return !service.annotations().contains(annotation.key);
   };
   std::vector<std::string> skips;
   for (const ServiceRule* rule : wanted.hits())
     for (const LabelGlobs& skip : rule->skip_when_annotation) {
-      const auto gives_it = [&](const Claim& claim) { return claim.annotation->key == skip.key; };
+      const auto gives_skip_key = [&](const Claim& claim) {
+        return claim.annotation->key == skip.key;
+      };
       if (has_any({skip}, service.annotations()) &&
           std::ranges::any_of(rule->annotations, is_missing) &&
-          std::ranges::none_of(wanted.claims(), gives_it))
+          std::ranges::none_of(wanted.claims(), gives_skip_key))
         skips.push_back("rule " + in_quotes(rule->name) + " skips it because of its annotation " +
                         skip.key + " (skipWhenAnnotation)");
     }
   return skips.empty() ? std::nullopt : std::optional(joined(skips, "; "));
 }
 
-// A policy that extends a preset has lost the rules that it turns off.
+// A policy that extends a built-in one has lost the rules that it turns off. This function puts
+// them back in the mode `off`, so that they can be named.
 std::vector<ServiceRule> with_removed_rules(std::vector<ServiceRule> rules) {
   static const Policy built_in = load_policy(*preset("default")).value().policy;
-  const auto is_kept = [&](const ServiceRule& one) {
-    return std::ranges::count(rules, one.name, &ServiceRule::name) > 0;
+  const auto is_kept = [&](const ServiceRule& built_in_rule) {
+    return std::ranges::count(rules, built_in_rule.name, &ServiceRule::name) > 0;
   };
   if (std::ranges::none_of(built_in.model().services, is_kept)) return rules;
-  for (const ServiceRule& one : built_in.model().services)
-    if (!is_kept(one)) rules.emplace_back(one).mode = Mode::off;
+  for (const ServiceRule& built_in_rule : built_in.model().services)
+    if (!is_kept(built_in_rule)) rules.emplace_back(built_in_rule).mode = Mode::off;
   return rules;
 }
 
+// Describes the first unmet condition of the rule that has the fewest. Closeness breaks a tie.
 std::optional<std::string> miss_of_nearest_rule(const Review& review) {
   std::optional<std::string> nearest;
-  std::size_t fewest = 0;
+  std::size_t fewest_misses = 0;
   Closeness closest = Closeness::other_component;
   for (const ServiceRule& rule : with_removed_rules(review.model.services)) {
     const auto missed = conditions_missed(rule, review);
     const Closeness closeness = missed.front().closeness;
-    if (nearest && std::pair(missed.size(), closest) >= std::pair(fewest, closeness)) continue;
+    if (nearest && std::pair(missed.size(), closest) >= std::pair(fewest_misses, closeness))
+      continue;
     nearest = "rule " + in_quotes(rule.name) + ' ' + missed.front().words;
-    fewest = missed.size();
+    fewest_misses = missed.size();
     closest = closeness;
   }
   return nearest;

@@ -1,4 +1,6 @@
-// Decides which findings a write of a Service gets.
+// Decides which findings a write of a Service gets. A claim is an annotation that a rule gives the
+// Service, and a demand is the claim of a rule with `required` or `exact`. The plan lists the
+// additions, which the patch makes, and the deviations, which stay different from their rule.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -36,22 +38,22 @@ Finding as_error(Finding finding) {
 }
 
 // Only untyped clients can send malformed metadata, and no rule can judge it.
-void note_malformed(const Review& review, const ServiceRule& rule, std::string message,
-                    Decision& decision) {
-  Finding finding = annotation_finding(rule, code::service_malformed_metadata, {},
+void report_malformed_metadata(const Review& review, const ServiceRule& rule, std::string message,
+                               Decision& decision) {
+  Finding finding = annotation_finding(rule, code::service_malformed_metadata, /*key=*/{},
                                        std::move(message), "nothing was changed");
   finding.what.path = "metadata";
   review.collector().add(std::move(finding), decision);
 }
 
 // Without labels, nobody knows which rules select the Service, so the strictest one reports it.
-bool note_unreadable_labels(const Review& review, Decision& decision) {
+bool report_unreadable_labels(const Review& review, Decision& decision) {
   const kube::Object& service = review.request.object;
   const bool has_bad_labels = service.labels().state() == kube::StringMap::State::malformed;
   if (service.has_metadata() && !has_bad_labels) return false;
   const auto rule = std::ranges::max_element(review.model.services, {}, &ServiceRule::mode);
   if (rule != review.model.services.end() && rule->mode != Mode::off)
-    note_malformed(
+    report_malformed_metadata(
         review, *rule,
         has_bad_labels ? "metadata.labels is not a map of strings" : "the Service has no metadata",
         decision);
@@ -63,11 +65,13 @@ bool scrapes_memberlist(std::string_view scrape, std::string_view port,
                         const kube::Object& service) {
   if (!port.empty()) return port == memberlist_port && scrape != "false";
   return scrape == "true" &&
-         std::ranges::any_of(service.service_ports(), [](const kube::ServicePort& one) {
-           return one.target_port.value_or(one.port) == memberlist_port_number;
+         std::ranges::any_of(service.service_ports(), [](const kube::ServicePort& service_port) {
+           return service_port.target_port.value_or(service_port.port) == memberlist_port_number;
          });
 }
 
+// Adds the findings about one write to the decision: unmet claims, and faults in well-known
+// annotations. It borrows its arguments.
 class ServiceJudge {
  public:
   ServiceJudge(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
@@ -84,7 +88,7 @@ class ServiceJudge {
       if (!is_settled(deviation.claim)) report(deviation);
     if (const auto& overflow = plan_.overflow()) report(*overflow);
     check_memberlist();
-    report_well_known();
+    report_lint_faults();
     for (const Addition& addition : plan_.additions())
       if (!is_settled(addition.claim)) report(addition);
   }
@@ -105,7 +109,8 @@ class ServiceJudge {
     const auto value = final_value(claim);
     const auto wanted = write_.wanted().value_of(claim);
     if (!value || wanted == *value || write_.already_differed(claim, *value)) return;
-    note(as_error(different_value(write_, {claim, value, wanted}, Purpose::refusal)));
+    add_finding(as_error(different_value(write_, {.claim = claim, .value = value, .wanted = wanted},
+                                         Purpose::refusal)));
     settled_.push_back(claim.annotation);
   }
 
@@ -115,18 +120,18 @@ class ServiceJudge {
     if (write_.service().annotations().contains(demand.annotation->key) ||
         write_.already_lacked(demand))
       return;
-    const bool is_planned = std::ranges::any_of(plan_.additions(), [&](const Addition& one) {
-      return one.claim.annotation->key == demand.annotation->key &&
-             (one.claim.is_enforced() || !demand.is_enforced());
+    const bool is_planned = std::ranges::any_of(plan_.additions(), [&](const Addition& addition) {
+      return addition.claim.annotation->key == demand.annotation->key &&
+             (addition.claim.is_enforced() || !demand.is_enforced());
     });
     if (is_planned && !(demand.rule->required && is_validating())) return;
     settled_.push_back(demand.annotation);
     if (!is_validating()) return;
     const auto wanted = write_.wanted().value_of(demand);
-    Finding finding = is_planned && wanted
-                          ? not_added(write_, {demand, *wanted}, code::service_missing_annotation)
-                          : lacking_annotation(write_, demand);
-    note(demand.rule->required ? as_error(std::move(finding)) : std::move(finding));
+    Finding finding = is_planned && wanted ? not_added(write_, {.claim = demand, .value = *wanted},
+                                                       code::service_missing_annotation)
+                                           : lacking_annotation(write_, demand);
+    add_finding(demand.rule->required ? as_error(std::move(finding)) : std::move(finding));
   }
 
   [[nodiscard]] bool is_settled(const Claim& claim) const {
@@ -136,12 +141,11 @@ class ServiceJudge {
   void report(const Deviation& deviation) {
     const auto& [claim, value, wanted] = deviation;
     if (!value) {
-      if (!claim.only_keeps)
-        note_with_ratchet(unresolved_template(write_, deviation), claim, value);
+      if (!claim.only_keeps) add_with_ratchet(unresolved_template(write_, deviation), claim, value);
     } else if (claim.is_exact || (wanted && is_worth_a_warning(deviation))) {
-      note_with_ratchet(different_value(write_, deviation, Purpose::advice), claim, value);
+      add_with_ratchet(different_value(write_, deviation, Purpose::advice), claim, value);
     } else if (!wanted && write_.follows_service(claim, *value)) {
-      note(unresolved_template(write_, deviation));
+      add_finding(unresolved_template(write_, deviation));
     }
   }
 
@@ -150,17 +154,17 @@ class ServiceJudge {
     const FindingInfo& info = !is_validating()    ? code::service_would_patch
                               : addition.replaced ? code::service_different_value
                                                   : code::service_missing_annotation;
-    note_with_ratchet(not_added(write_, addition, info), addition.claim, addition.replaced);
+    add_with_ratchet(not_added(write_, addition, info), addition.claim, addition.replaced);
   }
 
   void report(const Overflow& overflow) {
     const bool is_no_larger =
         write_.service().annotations().total_bytes() <= write_.stored().annotations().total_bytes();
-    note(annotation_finding(*overflow.rule, code::service_annotations_too_large, {},
-                            "the annotations would take " + std::to_string(overflow.bytes) +
-                                " bytes; Kubernetes allows 262144",
-                            "nothing was added"),
-         old_if(is_no_larger && write_.was_under(*overflow.rule)));
+    add_finding(annotation_finding(*overflow.rule, code::service_annotations_too_large, /*key=*/{},
+                                   "the annotations would take " + std::to_string(overflow.bytes) +
+                                       " bytes; Kubernetes allows 262144",
+                                   "nothing was added"),
+                old_if(is_no_larger && write_.was_under(*overflow.rule)));
   }
 
   // Only the policy's author can replace what a rule writes, and is told when the policy loads.
@@ -174,26 +178,26 @@ class ServiceJudge {
     });
   }
 
-  void report_well_known() {
+  void report_lint_faults() {
     if (faults_.empty()) return;
     const kube::Object& stored = write_.stored();
-    const std::vector<AnnotationFault> of_stored = lint_annotations(stored, stored);
+    const std::vector<AnnotationFault> stored_faults = lint_annotations(stored, stored);
     for (AnnotationFault& fault : faults_) {
       if (is_reported_with_policy(fault)) continue;
-      const auto is_same = [&](const AnnotationFault& old) {
-        return old.info == fault.info && old.key == fault.key;
+      const auto is_same = [&](const AnnotationFault& stored_fault) {
+        return stored_fault.info == fault.info && stored_fault.key == fault.key;
       };
       const ServiceRule& rule = rule_that_gives(fault.key);
       const bool is_old =
-          std::ranges::any_of(of_stored, is_same) && write_.was_under(rule) &&
+          std::ranges::any_of(stored_faults, is_same) && write_.was_under(rule) &&
           stored.annotations().find(fault.key) == write_.service().annotations().find(fault.key);
-      note(annotation_finding(rule, *fault.info, fault.key, std::move(fault.message),
-                              std::move(fault.hint)),
-           old_if(is_old));
+      add_finding(annotation_finding(rule, *fault.info, fault.key, std::move(fault.message),
+                                     std::move(fault.hint)),
+                  old_if(is_old));
     }
   }
 
-  // What nobody can read is not also called another value.
+  // A value that is reported as unreadable is not also reported as different from the rule's.
   [[nodiscard]] bool is_worth_a_warning(const Deviation& deviation) {
     if (deviation.claim.only_keeps && !write_.is_live_load_balancer()) return false;
     const std::string& key = deviation.claim.annotation->key;
@@ -206,8 +210,8 @@ class ServiceJudge {
   // A Service may keep the port 3100 in front of pods that have moved to 3200. With a named
   // targetPort, the template cannot see that.
   [[nodiscard]] bool corrects_guessed_port(const Deviation& deviation) {
-    const auto is_guess = [](const kube::ServicePort& one) {
-      return one.port == 3100 && !one.target_name.empty();
+    const auto is_guess = [](const kube::ServicePort& port) {
+      return port.port == 3100 && !port.target_name.empty();
     };
     return deviation.claim.annotation->key == scraped_port_key && deviation.wanted == "3100" &&
            deviation.value == "3200" &&
@@ -227,13 +231,14 @@ class ServiceJudge {
     const bool is_old =
         write_.was_under(rule) && scrapes_memberlist(stored(kube::scrape_annotation),
                                                      stored(scraped_port_key), write_.stored());
-    note(annotation_finding(
-             rule, code::service_scrapes_memberlist,
-             port.empty() ? kube::scrape_annotation : scraped_port_key,
-             "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
-             "target is down",
-             "set prometheus.io/scrape: \"false\"; the pods serve their metrics on the HTTP port"),
-         old_if(is_old));
+    add_finding(
+        annotation_finding(
+            rule, code::service_scrapes_memberlist,
+            port.empty() ? kube::scrape_annotation : scraped_port_key,
+            "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
+            "target is down",
+            "set prometheus.io/scrape: \"false\"; the pods serve their metrics on the HTTP port"),
+        old_if(is_old));
   }
 
   [[nodiscard]] const ServiceRule& rule_that_gives(std::string_view key) const {
@@ -244,24 +249,26 @@ class ServiceJudge {
 
   static EvidenceSet old_if(bool is_old) { return evidence_if(is_old, Evidence::old_annotation); }
 
-  void note(Finding finding, EvidenceSet evidence = {}) {
+  void add_finding(Finding finding, EvidenceSet evidence = {}) {
     finding.evidence = evidence;
     write_.review().collector().add(std::move(finding), decision_);
   }
 
-  // A raised severity refuses only what the stored Service did not have.
-  void note_with_ratchet(Finding finding, const Claim& claim,
-                         std::optional<std::string_view> value) {
+  // Applies the ratchet: a finding that the stored Service had too is marked as old, so that it
+  // only warns even if the policy has raised its severity.
+  void add_with_ratchet(Finding finding, const Claim& claim,
+                        std::optional<std::string_view> value) {
     const bool is_old =
         value ? write_.already_differed(claim, *value) : write_.already_lacked(claim);
-    note(std::move(finding), old_if(is_old));
+    add_finding(std::move(finding), old_if(is_old));
   }
 
   ServiceWrite& write_;
   const AnnotationPlan& plan_;
   Decision& decision_;
   std::vector<AnnotationFault> faults_;
-  std::vector<const AnnotationRule*> settled_;  // those that a demand has reported, or will
+  // The check of a demand has reported these annotations, or will in the validating phase.
+  std::vector<const AnnotationRule*> settled_;
 };
 
 }  // namespace
@@ -270,7 +277,7 @@ void judge_service(const Review& review, Decision& decision) {
   const kube::AdmissionRequest& request = review.request;
   const bool is_write =
       request.operation == kube::Operation::create || request.operation == kube::Operation::update;
-  if (!is_write || !request.object.present() || note_unreadable_labels(review, decision)) return;
+  if (!is_write || !request.object.present() || report_unreadable_labels(review, decision)) return;
   ServiceWrite write(review);
   const std::vector<const ServiceRule*>& rules = write.wanted().hits();
   if (rules.empty()) return;
@@ -278,8 +285,8 @@ void judge_service(const Review& review, Decision& decision) {
     decision.rules.push_back({.rule = static_cast<std::size_t>(rule - review.model.services.data()),
                               .mode = rule->mode});
   if (request.object.annotations().state() == kube::StringMap::State::malformed)
-    return note_malformed(review, *rules.front(), "metadata.annotations is not a map of strings",
-                          decision);
+    return report_malformed_metadata(review, *rules.front(),
+                                     "metadata.annotations is not a map of strings", decision);
   AnnotationPlan plan(write);
   ServiceJudge(write, plan, decision).judge();
   if (review.phase == kube::Phase::mutate) std::move(plan).hand_out(decision);

@@ -1,3 +1,6 @@
+// Answers questions about the rules for Services, such as which annotations no rule wants any more.
+// A claim is an annotation that a rule gives a Service, and the record is an annotation that lists
+// what the webhook has added.
 #include "tempo_admission/policy/service_annotations.hpp"
 
 #include <algorithm>
@@ -36,15 +39,15 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   if (is_exempt(policy.model().exempt, question.request)) return keys;
   const AddedAnnotations record(service.annotations().find(added_annotation).value_or(""));
   const WantedAnnotations wanted({question, policy.model()}, service);
-  const auto is_left = [&](std::string_view key) {
+  const auto is_left_over = [&](std::string_view key) {
     return std::ranges::none_of(wanted.claims(),
-                                [&](const Claim& one) { return one.annotation->key == key; }) &&
+                                [&](const Claim& claim) { return claim.annotation->key == key; }) &&
            author_of_annotation(service, key) == kube::Author::webhook;
   };
   // The built-in rules keep no record. Their values matter if they cause scrapes, or if the user
   // has turned every rule off, as before cleaning up.
   const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
-                                is_left(kube::scrape_annotation);
+                                is_left_over(kube::scrape_annotation);
   const bool annotates_nothing = std::ranges::all_of(
       policy.model().services, [](const ServiceRule& rule) { return rule.mode == Mode::off; });
   const auto is_built_in = [&](std::string_view key) {
@@ -53,7 +56,7 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   };
   for (const auto& [key, value] : service.annotations().entries()) {
     const bool is_ours = !record.rule_of(key, value.string_or_empty()).empty() || is_built_in(key);
-    if (is_ours && is_left(key)) keys.emplace_back(key);
+    if (is_ours && is_left_over(key)) keys.emplace_back(key);
   }
   return keys;
 }
@@ -77,15 +80,16 @@ bool is_recognized(const Policy& policy, const kube::Object& object) {
          });
 }
 
-// The ports of the Service decide among the rules, so one that leaves the release out speaks for
-// all.
+// The ports of the Service decide among the rules, and a workload does not show them. So the answer
+// is false as soon as one rule for scrapes skips the workload, or selects it but is off.
 bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload) {
   bool is_selected = false;
   for (const ServiceRule& rule : policy.model().services) {
     if (std::ranges::none_of(rule.annotations, asks_for_scrapes)) continue;
-    const Mismatch why = mismatch(rule.filter, workload.object, workload);
-    if (why == Mismatch::skipped || (why == Mismatch::none && rule.mode == Mode::off)) return false;
-    is_selected |= why == Mismatch::none;
+    const Mismatch cause = mismatch(rule.filter, workload.object, workload);
+    if (cause == Mismatch::skipped || (cause == Mismatch::none && rule.mode == Mode::off))
+      return false;
+    is_selected |= cause == Mismatch::none;
   }
   return is_selected;
 }

@@ -1,3 +1,6 @@
+// Words the findings about a Service and their hints. A claim is an annotation that a rule gives
+// the Service. An addition is a claim that the patch would write, and a deviation one that stays
+// unmet.
 #include "policy/services/service_findings.hpp"
 
 #include <algorithm>
@@ -11,6 +14,7 @@
 #include "policy/services/annotation_plan.hpp"
 #include "policy/services/service_write.hpp"
 #include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -21,8 +25,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// One `helm upgrade` prints the warnings of many Services.
-std::string of_service(const ServiceWrite& write, const Claim& claim) {
+// Returns the start of a message. It names the Service, because one `helm upgrade` prints the
+// warnings of many.
+std::string service_and_key(const ServiceWrite& write, const Claim& claim) {
   const std::string_view name = write.review().request.name;
   return "Service " + std::string(name.empty() ? write.service().generate_name() : name) + ": " +
          claim.annotation->key;
@@ -57,7 +62,7 @@ Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& cla
   const bool is_in_no_manifest =
       write.stored().present() && write.author_of(key) != kube::Author::client;
   hint = is_in_no_manifest ? "" : hint + "; if it is not written there, ";
-  finding.step = Step{hint.size(), is_put_back};
+  finding.step = Step{.start = hint.size(), .needs_webhook = is_put_back};
   const ShellCommand annotate = write.review().terms.kubectl.with(
       {"annotate", "service", request.name, "-n", request.namespace_name});
   const ShellCommand repair =
@@ -66,13 +71,14 @@ Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& cla
   return finding;
 }
 
-// The write that passes in place of one that `exact` refuses.
+// Describes a write that passes in place of one that a rule with `exact` refuses.
 std::string way_to_exact_value(ServiceWrite& write, const Deviation& deviation) {
   const Claim& claim = deviation.claim;
   if (!deviation.wanted) {
-    const bool is_required = std::ranges::any_of(write.wanted().demands(), [&](const Claim& one) {
-      return one.rule->required && one.annotation->key == claim.annotation->key;
-    });
+    const bool is_required =
+        std::ranges::any_of(write.wanted().demands(), [&](const Claim& demand) {
+          return demand.rule->required && demand.annotation->key == claim.annotation->key;
+        });
     return std::string("give the Service what the value needs") +
            (is_required ? "" : ", or remove the annotation in the same write");
   }
@@ -88,19 +94,20 @@ Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std
                            std::string message, std::string hint) {
   std::string path = "metadata.annotations";
   if (!key.empty()) path.append("[").append(key).append("]");
-  return {.rule = rule.name,
-          .mode = rule.mode,
-          .key = {},
-          .what = diagnostic(info, {}, std::move(message), std::move(hint), std::move(path))};
+  return {
+      .rule = rule.name,
+      .mode = rule.mode,
+      .key = {},
+      .what = diagnostic(info, Position(), std::move(message), std::move(hint), std::move(path))};
 }
 
 Finding different_value(ServiceWrite& write, const Deviation& deviation, Purpose purpose) {
   const auto& [claim, value, wanted] = deviation;
-  const std::string how = wanted
-                              ? " is not " + shown_value(claim, *wanted) + ", the value of the rule"
-                              : " cannot have the value of the rule: " + wanted.error().message;
+  const std::string complaint =
+      wanted ? " is not " + shown_value(claim, *wanted) + ", the value of the rule"
+             : " cannot have the value of the rule: " + wanted.error().message;
   Finding finding = claim_finding(claim, code::service_different_value,
-                                  of_service(write, claim) + how, claim.rule->reason);
+                                  service_and_key(write, claim) + complaint, claim.rule->reason);
   if (purpose == Purpose::refusal) {
     std::string& hint = finding.what.hint;
     hint += (hint.empty() ? "" : "; ") + way_to_exact_value(write, deviation);
@@ -111,43 +118,46 @@ Finding different_value(ServiceWrite& write, const Deviation& deviation, Purpose
 
 Finding unresolved_template(ServiceWrite& write, const Deviation& deviation) {
   const Claim& claim = deviation.claim;
-  const std::string& why = deviation.wanted.error().message;
+  const std::string& reason = deviation.wanted.error().message;
   if (deviation.value)
     return claim_finding(claim, code::service_unresolved_template,
-                         of_service(write, claim) + " may be stale: " + why, "it was kept");
+                         service_and_key(write, claim) + " may be stale: " + reason, "it was kept");
   return claim_finding(claim, code::service_unresolved_template,
-                       "annotation " + claim.annotation->key + " cannot be added: " + why,
+                       "annotation " + claim.annotation->key + " cannot be added: " + reason,
                        claim.annotation->key == scraped_port_key
                            ? "without a port, Prometheus would scrape every port, so the rule "
                              "adds no prometheus.io/ annotation"
                            : "only this annotation is left out");
 }
 
-// The same message in both phases, so that the API server, which drops duplicates, shows it once.
+// The message is the same in both phases, so that the API server, which drops duplicates, shows it
+// once.
 Finding not_added(ServiceWrite& write, const Addition& addition, const FindingInfo& info) {
   const Claim& claim = addition.claim;
   const std::string& key = claim.annotation->key;
   const std::string shown = shown_value(claim, addition.value);
   if (addition.replaced) {
-    const char* how =
+    const char* complaint =
         claim.is_enforced() ? " is stale and must be " : " is stale and would become ";
-    return with_repair(claim_finding(claim, info, of_service(write, claim) + how + shown), write,
-                       claim, addition.value);
+    return with_repair(
+        claim_finding(claim, info, service_and_key(write, claim) + complaint + shown), write, claim,
+        addition.value);
   }
-  const char* how = claim.is_enforced() ? " is missing" : " is missing and would be added";
-  Finding finding =
-      claim_finding(claim, info, "annotation " + key + ": " + shown + how, claim.rule->reason);
+  const char* complaint = claim.is_enforced() ? " is missing" : " is missing and would be added";
+  Finding finding = claim_finding(claim, info, "annotation " + key + ": " + shown + complaint,
+                                  claim.rule->reason);
   finding.missing = key + "=" + redacted_value(claim, addition.value);
   return finding;
 }
 
 Finding lacking_annotation(ServiceWrite& write, const Claim& demand) {
   const auto wanted = write.wanted().value_of(demand);
-  const std::string how = wanted ? " is missing and is not added in this write; set it to " +
-                                       shown_value(demand, *wanted)
-                                 : " is missing and cannot be added: " + wanted.error().message;
-  return claim_finding(demand, code::service_missing_annotation, of_service(write, demand) + how,
-                       demand.rule->reason);
+  const std::string complaint =
+      wanted
+          ? " is missing and is not added in this write; set it to " + shown_value(demand, *wanted)
+          : " is missing and cannot be added: " + wanted.error().message;
+  return claim_finding(demand, code::service_missing_annotation,
+                       service_and_key(write, demand) + complaint, demand.rule->reason);
 }
 
 }  // namespace tempo_admission::policy

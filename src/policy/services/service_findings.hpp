@@ -1,4 +1,5 @@
-// The words and the advice of the findings about a Service. Knows nothing of when they apply.
+// Words the findings about a Service and their hints. It knows nothing of when they apply. A claim
+// is an annotation that a rule gives the Service.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,7 @@
 
 namespace tempo_admission::policy {
 
-// A finding about one annotation; with an empty key, about all of them.
+// Returns a finding about one annotation, or about all of them if the key is empty.
 [[nodiscard]] Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info,
                                          std::string_view key, std::string message,
                                          std::string hint);
@@ -25,14 +26,15 @@ enum class Purpose : std::uint8_t { advice, refusal };
 [[nodiscard]] Finding different_value(ServiceWrite& write, const Deviation& deviation,
                                       Purpose purpose);
 
-// The template cannot be filled in.
+// Returns the finding that the template of a value cannot be filled in.
 [[nodiscard]] Finding unresolved_template(ServiceWrite& write, const Deviation& deviation);
 
-// The addition has not been made, because of the mode or because the mutation did not run.
+// Returns the finding that an addition was not made, because of the rule's mode or because the
+// mutation did not run.
 [[nodiscard]] Finding not_added(ServiceWrite& write, const Addition& addition,
                                 const FindingInfo& info);
 
-// The Service lacks an annotation that the rule demands and does not add.
+// Returns the finding that the Service lacks an annotation which the rule demands and does not add.
 [[nodiscard]] Finding lacking_annotation(ServiceWrite& write, const Claim& demand);
 
 }  // namespace tempo_admission::policy

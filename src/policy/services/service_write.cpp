@@ -1,3 +1,6 @@
+// Works out where the value of a Service's annotation comes from, and so whether the webhook may
+// change it. A claim is an annotation that a rule gives the Service, and the record is an
+// annotation that lists what the webhook has added.
 #include "policy/services/service_write.hpp"
 
 #include <algorithm>
@@ -13,7 +16,8 @@
 
 namespace tempo_admission::policy {
 
-// `scan` says so. `check` knows the output of `kubectl get` by its resourceVersion.
+// Returns whether the Service was read from a cluster, and is not being written. The command `scan`
+// says so, and `check` knows the output of `kubectl get` by its resourceVersion.
 bool ServiceWrite::is_from_cluster() const {
   return review_.terms.is_stored || (!review_.has_writer() && !stored().present() &&
                                      service().metadata()["resourceVersion"].string());
@@ -26,23 +30,25 @@ bool ServiceWrite::is_live_load_balancer() const {
 
 // An update may have stripped the record with all other annotations.
 AddedAnnotations ServiceWrite::record() const {
-  const auto written = service().annotations().find(added_annotation);
+  const auto written_record = service().annotations().find(added_annotation);
   return AddedAnnotations(
-      written.value_or(stored().annotations().find(added_annotation).value_or("")));
+      written_record.value_or(stored().annotations().find(added_annotation).value_or("")));
 }
 
 // Either object may show that a client wrote the value; only the new one can show that none did.
 kube::Author ServiceWrite::author_of(std::string_view key) const {
-  const auto of_stored = kube::author_of_annotation(stored(), key);
-  return of_stored == kube::Author::client ? of_stored : kube::author_of_annotation(service(), key);
+  const auto stored_author = kube::author_of_annotation(stored(), key);
+  return stored_author == kube::Author::client ? stored_author
+                                               : kube::author_of_annotation(service(), key);
 }
 
 bool ServiceWrite::is_from_template(const Claim& claim, std::string_view value) {
   const auto& key = claim.annotation->key;
   if (!claim.is_templated() || stored().annotations().find(key) != value) return false;
-  return std::ranges::any_of(wanted_of_stored().claims(), [&](const Claim& old) {
-    return old.annotation->key == key && old.is_templated() &&
-           wanted_of_stored().value_of(old) == value && (old.is_enforced() || !claim.is_enforced());
+  return std::ranges::any_of(wanted_of_stored().claims(), [&](const Claim& stored_claim) {
+    return stored_claim.annotation->key == key && stored_claim.is_templated() &&
+           wanted_of_stored().value_of(stored_claim) == value &&
+           (stored_claim.is_enforced() || !claim.is_enforced());
   });
 }
 
@@ -51,7 +57,8 @@ bool ServiceWrite::follows_service(const Claim& claim, std::string_view value) {
          author_of(claim.annotation->key) == kube::Author::webhook;
 }
 
-// Any other value without an owner may be another webhook's.
+// Only a recorded or built-in value counts, because any other without an owner may be another
+// webhook's.
 bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) const {
   const auto& key = claim.annotation->key;
   if (keeps_stored_value(claim) || author_of(key) != kube::Author::webhook) return false;
@@ -62,7 +69,8 @@ bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) cons
   return std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
 }
 
-// `kubectl get` hides the field managers, so an unknown author does not count against it.
+// `kubectl get` hides the field managers, so a value with an unknown author may follow its rule
+// too.
 bool ServiceWrite::follows_at_next_update(const Claim& claim) const {
   return !is_live_load_balancer() && covers(claim.rule->filter, kube::Operation::update) &&
          author_of(claim.annotation->key) != kube::Author::client;
@@ -97,9 +105,9 @@ bool ServiceWrite::already_lacked(const Claim& claim) {
 // A value that stays can still break the rule anew, if the write changes what the template reads.
 bool ServiceWrite::already_differed(const Claim& claim, std::string_view value) {
   if (counts_as_new() || stored().annotations().find(claim.annotation->key) != value) return false;
-  return std::ranges::count(wanted_of_stored().claims(), claim.annotation, &Claim::annotation) >
-             0 &&
-         wanted_of_stored().value_of(claim) != value;
+  const bool was_claimed =
+      std::ranges::count(wanted_of_stored().claims(), claim.annotation, &Claim::annotation) > 0;
+  return was_claimed && wanted_of_stored().value_of(claim) != value;
 }
 
 WantedAnnotations& ServiceWrite::wanted_of_stored() {

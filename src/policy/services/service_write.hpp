@@ -1,5 +1,5 @@
-// One write of a Service under the policy: what the new and the stored object have, and who wrote
-// it. Knows nothing of patches or findings.
+// Describes one write of a Service: what the new and the stored object have, and who wrote it. It
+// knows nothing of patches or findings. A claim is an annotation that a rule gives the Service.
 #pragma once
 
 #include <optional>
@@ -14,7 +14,8 @@
 
 namespace tempo_admission::policy {
 
-// Borrows the review.
+// Tells where the value of an annotation comes from, and so whether the webhook may change it. It
+// borrows the review.
 class ServiceWrite {
  public:
   explicit ServiceWrite(const Review& review)
@@ -25,29 +26,32 @@ class ServiceWrite {
   [[nodiscard]] const kube::Object& stored() const { return review_.request.old_object; }
   [[nodiscard]] WantedAnnotations& wanted() { return wanted_; }
 
-  // A cloud may replace or expose a load balancer whose annotations change.
+  // Returns true if the Service has a load balancer already. A cloud may replace or expose one
+  // whose annotations change.
   [[nodiscard]] bool is_live_load_balancer() const;
   [[nodiscard]] bool keeps_stored_value(const Claim& claim) const {
     return claim.only_keeps || is_live_load_balancer();
   }
 
+  // Returns the record, an annotation that lists what the webhook has added.
   [[nodiscard]] AddedAnnotations record() const;
   [[nodiscard]] kube::Author author_of(std::string_view key) const;
-  // True if a template gave this value to the stored Service.
+  // Returns true if a template gave this value to the stored Service.
   [[nodiscard]] bool is_from_template(const Claim& claim, std::string_view value);
-  // True if no client wrote the value either, so that it may change with the Service.
+  // Returns true if a template gave the value and no client wrote it, so that it may change with
+  // the Service.
   [[nodiscard]] bool follows_service(const Claim& claim, std::string_view value);
-  // True if a rule of this policy has added the value, so that it may change with the rule.
+  // Returns true if a rule of this policy has added the value, so that it may change with the rule.
   [[nodiscard]] bool follows_rule(const Claim& claim, std::string_view value) const;
 
-  // True if the record shows that the webhook once wrote the value, and the write creates the
-  // Service or would be refused for that value. Field managers say nothing here, because whoever
-  // restores a backup owns all of its fields.
+  // Returns true if the record shows that the webhook once wrote the value, and the write creates
+  // the Service or would be refused for that value. Field managers say nothing here, because
+  // whoever restores a backup owns all of its fields.
   [[nodiscard]] bool renews_own_value(const Claim& claim, std::string_view value);
 
-  // True if the rule selected the stored Service too, and no load balancer is created.
+  // Returns true if the rule selected the stored Service too, and no load balancer is created.
   [[nodiscard]] bool was_under(const ServiceRule& rule);
-  // These two are true if the stored Service broke the claim in the same way.
+  // These two return true if the stored Service broke the claim in the same way.
   [[nodiscard]] bool already_lacked(const Claim& claim);
   [[nodiscard]] bool already_differed(const Claim& claim, std::string_view value);
 

@@ -1,3 +1,5 @@
+// Finds the rules that select a Service (the hits) and the annotations that they give it (the
+// claims), and settles which rule provides a key that several of them name.
 #include "policy/services/wanted_annotations.hpp"
 
 #include <algorithm>
@@ -27,21 +29,25 @@ bool Claim::is_templated() const {
 WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& service)
     : review_(review), request_(review.request), service_(service) {
   const Model& model = review.model;
-  std::size_t most = 0;
+  std::size_t max_claims = 0;
   for (const auto& rule : model.services) {
     if (!is_selected_by(rule)) continue;
     if (!may_add(rule) && !rule.makes_demands() && !has_something_to_keep(rule)) continue;
     hits_.push_back(&rule);
-    most += rule.annotations.size() + model.common_annotations.size();
+    max_claims += rule.annotations.size() + model.common_annotations.size();
   }
-  claims_.reserve(most);
+  claims_.reserve(max_claims);
   // A rule that insists on a value comes first, so that no other can lift its demand.
   for (const bool is_exact : {true, false})
     for (std::size_t hit = 0; hit < hits_.size(); ++hit)
       if (hits_[hit]->is_exact == is_exact) claim_own_annotations(hit);
   for (std::size_t hit = 0; hit < hits_.size(); ++hit)
     for (const auto& annotation : model.common_annotations)
-      claim({&annotation, hits_[hit], hit, false, !may_add(*hits_[hit])});
+      claim({.annotation = &annotation,
+             .rule = hits_[hit],
+             .hit = hit,
+             .is_exact = false,
+             .only_keeps = !may_add(*hits_[hit])});
 }
 
 bool WantedAnnotations::is_selected_by(const ServiceRule& rule) {
@@ -68,9 +74,13 @@ void WantedAnnotations::claim_own_annotations(std::size_t hit) {
   if (has_any(rule->skip_when_annotation, service_.annotations())) return;
   const bool only_keeps = !may_add(*rule);
   for (const auto& annotation : rule->annotations) {
-    const Claim own{&annotation, rule, hit, rule->is_exact, only_keeps};
-    claim(own);
-    if (rule->makes_demands()) demands_.push_back(own);
+    const Claim rule_claim{.annotation = &annotation,
+                           .rule = rule,
+                           .hit = hit,
+                           .is_exact = rule->is_exact,
+                           .only_keeps = only_keeps};
+    claim(rule_claim);
+    if (rule->makes_demands()) demands_.push_back(rule_claim);
   }
 }
 

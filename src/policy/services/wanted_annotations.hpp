@@ -1,5 +1,5 @@
-// Which rules select one Service, and which annotations they give it. Knows nothing of the values
-// that the Service has, or of findings.
+// Finds the rules that select one Service, and the annotations that they give it. It knows nothing
+// of the values that the Service has, or of findings.
 #pragma once
 
 #include <cstddef>
@@ -20,31 +20,34 @@ namespace tempo_admission::policy {
 // Prometheus connects to the pods at this port, not to the Service.
 inline constexpr std::string_view scraped_port_key = "prometheus.io/port";
 
-// An annotation that a rule gives the Service.
+// A claim is an annotation that a rule gives the Service.
 struct Claim {
   const AnnotationRule* annotation;
   const ServiceRule* rule;
-  std::size_t hit;  // index into WantedAnnotations::hits()
+  std::size_t hit;  // The rule has this index in WantedAnnotations::hits().
   bool is_exact = false;
-  bool only_keeps = false;  // the rule's `operations` let it add nothing in this write
+  bool only_keeps = false;  // The rule's `operations` let it add nothing in this write.
 
   [[nodiscard]] bool is_enforced() const { return rule->mode == Mode::enforce; }
-  // True if the value is made from the Service, and so can change with it.
+  // Returns true if the value is made from the Service, and so can change with it.
   [[nodiscard]] bool is_templated() const;
 };
 
-// `service` is the request's new or stored object. Borrows everything it is given.
+// Collects the claims on `service`, which is the request's new or stored object. It borrows its
+// arguments.
 class WantedAnnotations {
  public:
   WantedAnnotations(const Review& review, const kube::Object& service);
 
-  // The rules that select the Service and have something to do in this write, in policy order.
+  // Returns the rules that select the Service and have something to do in this write, in policy
+  // order.
   [[nodiscard]] const std::vector<const ServiceRule*>& hits() const { return hits_; }
-  // Those whose value counts, because no earlier rule provides their key.
+  // Returns the claims whose value counts, because no earlier rule provides their key.
   [[nodiscard]] const std::vector<Claim>& claims() const { return claims_; }
-  // The own annotations of every rule with `required` or `exact`, whichever rule provides the key.
+  // Returns the annotations listed in every rule with `required` or `exact`, whichever rule
+  // provides the key.
   [[nodiscard]] const std::vector<Claim>& demands() const { return demands_; }
-  // Error: what the Service lacks for the template.
+  // Returns the value, or an error that says what the Service lacks for the template.
   [[nodiscard]] Result<std::string> value_of(const Claim& claim);
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
@@ -64,7 +67,7 @@ class WantedAnnotations {
   std::vector<Claim> demands_;
 };
 
-// The cloud creates a load balancer then, so the Service counts as new.
+// Returns whether the write makes the cloud create a load balancer. The Service then counts as new.
 [[nodiscard]] bool becomes_load_balancer(const kube::AdmissionRequest& request);
 
 }  // namespace tempo_admission::policy
