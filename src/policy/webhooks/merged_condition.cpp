@@ -1,3 +1,5 @@
+// Builds one short match condition in CEL that lets through at least what several rules select, and
+// tests whether a condition that is registered in the cluster covers a rule.
 #include "policy/webhooks/merged_condition.hpp"
 
 #include <algorithm>
@@ -19,7 +21,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The objects that match any of these globs.
+// Selects the objects that match any of its globs for labels, names or namespaces.
 class CoarseSelection {
  public:
   // Takes one of the selection's demands: that which other programs' objects are least likely to
@@ -45,24 +47,24 @@ class CoarseSelection {
     }
   }
 
-  // Each is an expression in parentheses.
+  // Returns expressions in parentheses, of which a selected object meets at least one.
   [[nodiscard]] std::vector<std::string> alternatives(std::string_view resource) const {
     if (is_everything_) return {"(true)"};
     const auto listed = [](const GlobSet& globs) { return Globs(globs.begin(), globs.end()); };
-    std::vector<std::string> all;
-    const auto append = [&](const std::string& test) { all.push_back('(' + test + ')'); };
+    std::vector<std::string> expressions;
+    const auto append = [&](const std::string& test) { expressions.push_back('(' + test + ')'); };
     for (const auto& [key, globs] : labels_) append(label_test(key, listed(globs)));
     if (!names_.empty()) append(name_condition(resource, listed(names_)).expression);
     if (!namespaces_.empty()) append(namespace_condition(listed(namespaces_)).expression);
-    return all;
+    return expressions;
   }
 
  private:
   using GlobSet = std::set<std::string>;
 
-  void add_label(const kube::SelectorRequirement& wanted) {
-    labels_[wanted.key].insert(wanted.values.begin(), wanted.values.end());
-    if (wanted.op == kube::SelectorOperator::exists) labels_[wanted.key].insert("*");
+  void add_label(const kube::SelectorRequirement& requirement) {
+    labels_[requirement.key].insert(requirement.values.begin(), requirement.values.end());
+    if (requirement.op == kube::SelectorOperator::exists) labels_[requirement.key].insert("*");
   }
   void add_chart(const std::string& chart) {
     labels_[std::string(helm_chart_label)].insert(chart + "-*");
@@ -76,30 +78,30 @@ class CoarseSelection {
 
 // Splits at each || outside parentheses. No string in our expressions has an unbalanced one.
 std::vector<std::string_view> alternatives_in(std::string_view expression) {
-  std::vector<std::string_view> all;
+  std::vector<std::string_view> alternatives;
   std::size_t start = 0;
   int depth = 0;
   for (std::size_t i = 0; i < expression.size(); ++i) {
     if (expression[i] == '(') ++depth;
     if (expression[i] == ')') --depth;
     if (depth != 0 || !expression.substr(i).starts_with("||")) continue;
-    all.push_back(expression.substr(start, i - start));
+    alternatives.push_back(expression.substr(start, i - start));
     start = ++i + 1;
   }
-  all.push_back(expression.substr(start));
-  return all;
+  alternatives.push_back(expression.substr(start));
+  return alternatives;
 }
 
 }  // namespace
 
-MatchCondition merged_condition(const std::vector<RuleNeeds>& all) {
+MatchCondition merged_condition(const std::vector<RuleNeeds>& rules) {
   CoarseSelection selected;
   DataKeys keys;
-  for (const RuleNeeds& needs : all) {
+  for (const RuleNeeds& needs : rules) {
     selected.add(needs.selection);
     keys.insert(needs.selection.keys.begin(), needs.selection.keys.end());
   }
-  std::string expression = joined(selected.alternatives(all.front().exact.resource), " ||\n");
+  std::string expression = joined(selected.alternatives(rules.front().exact.resource), " ||\n");
   if (const auto has_files = key_condition(keys))
     expression = '(' + expression + ") &&\n" + *has_files;
   return {.name = merged_condition_name, .expression = expression};

@@ -1,6 +1,7 @@
-// The condition of the one mutating webhook that serves all rules for a resource. The API server
-// compiles it during somebody else's write, in more than linear time, so it is coarse: each rule
-// adds a few words to a list. That widens no outage, because no mutating webhook fails closed.
+// Builds the match condition of the one mutating webhook that serves all rules for a resource. The
+// API server compiles it during somebody else's write, in more than linear time, so it is coarse:
+// each rule adds a few words to a list. That widens no outage, because no mutating webhook fails
+// closed.
 #pragma once
 
 #include <string_view>
@@ -13,11 +14,11 @@ namespace tempo_admission::policy {
 
 inline constexpr const char* merged_condition_name = "is-selected";
 
-// It is true for all that these select. They must be about one resource.
-[[nodiscard]] MatchCondition merged_condition(const std::vector<RuleNeeds>& all);
+// Returns a condition that holds for all that the rules select. They must be about one resource.
+[[nodiscard]] MatchCondition merged_condition(const std::vector<RuleNeeds>& rules);
 
-// Whether a registered condition for Services, of this release or an earlier one, lets through all
-// that the rule selects.
+// Returns whether a registered condition for Services, of this release or an earlier one, lets
+// through all that the rule selects.
 [[nodiscard]] bool merged_condition_sends(std::string_view expression, const RuleNeeds& needs);
 
 }  // namespace tempo_admission::policy

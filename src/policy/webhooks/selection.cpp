@@ -1,3 +1,5 @@
+// Translates the filter of a rule into the selectors and match conditions of a webhook, so that the
+// API server sends what the rule selects and little else.
 #include "policy/webhooks/selection.hpp"
 
 #include <algorithm>
@@ -28,33 +30,34 @@ bool is_plain_namespace(const std::string& glob) {
 }
 
 std::vector<std::string> sorted_set(const std::vector<std::string>& values) {
-  const std::set<std::string> all(values.begin(), values.end());
-  return {all.begin(), all.end()};
+  const std::set<std::string> distinct(values.begin(), values.end());
+  return {distinct.begin(), distinct.end()};
 }
 
+// Returns an empty list, which restricts nothing, if one of the globs is "*".
 Globs unless_all(const Globs& globs) {
   return is_one_of("*", globs) ? Globs() : globs;
 }
 
 // A skipped value that is no glob can be left out by the selector.
 std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
-  std::vector<SelectorRequirement> all = filter.selector.requirements;
+  std::vector<SelectorRequirement> requirements = filter.selector.requirements;
   for (const auto& [key, globs] : filter.skip_when_label) {
     SelectorRequirement not_skipped{.key = key, .op = SelectorOperator::not_in, .values = {}};
     for (const std::string& glob : globs)
       if (kube::check_label_value(glob)) not_skipped.values.push_back(glob);
-    if (!not_skipped.values.empty()) all.push_back(std::move(not_skipped));
+    if (!not_skipped.values.empty()) requirements.push_back(std::move(not_skipped));
   }
-  return all;
+  return requirements;
 }
 
-void ask_for_namespaces(const Model& model, const Globs& wanted, Webhook& webhook) {
-  if (wanted.empty()) return;
-  if (!are_plain_namespaces(wanted)) {
-    webhook.conditions.push_back(namespace_condition(wanted));
+void ask_for_namespaces(const Model& model, const Globs& namespace_globs, Webhook& webhook) {
+  if (namespace_globs.empty()) return;
+  if (!are_plain_namespaces(namespace_globs)) {
+    webhook.conditions.push_back(namespace_condition(namespace_globs));
     return;
   }
-  std::vector<std::string> names = sorted_set(wanted);
+  std::vector<std::string> names = sorted_set(namespace_globs);
   std::erase_if(names, [&](const auto& name) { return is_one_of(name, model.exempt.namespaces); });
   if (names.empty()) webhook.operations.reset();
   webhook.namespaces.requirements = {
@@ -98,8 +101,9 @@ kube::LabelSelector judged_namespaces(const Model& model) {
   std::vector<std::string> exempt = sorted_set(model.exempt.namespaces);
   std::erase_if(exempt, std::not_fn(is_plain_namespace));
   if (exempt.empty()) return {};
-  return {
-      {{.key = namespace_name_label, .op = SelectorOperator::not_in, .values = std::move(exempt)}}};
+  return {.requirements = {{.key = namespace_name_label,
+                            .op = SelectorOperator::not_in,
+                            .values = std::move(exempt)}}};
 }
 
 Webhook webhook_for(const Model& model, const Selection& selection) {
@@ -120,19 +124,19 @@ Webhook webhook_for(const Model& model, const Selection& selection) {
   return webhook;
 }
 
-Webhook without_the_name_label(Webhook webhook, const SelectorRequirement& wanted) {
-  std::ranges::find(webhook.objects.requirements, wanted)->op = SelectorOperator::not_in;
+Webhook without_the_name_label(Webhook webhook, const SelectorRequirement& name_requirement) {
+  std::ranges::find(webhook.objects.requirements, name_requirement)->op = SelectorOperator::not_in;
   webhook.objects.requirements = in_order(std::move(webhook.objects.requirements));
   return webhook;
 }
 
-Webhook by_chart(Webhook webhook, const SelectorRequirement& wanted,
+Webhook by_chart(Webhook webhook, const SelectorRequirement& name_requirement,
                  const std::vector<kube::ChartRange>& charts) {
   webhook.name = by_chart_name(webhook.name);
   webhook.objects.requirements.push_back(
       {.key = std::string(helm_chart_label), .op = SelectorOperator::exists, .values = {}});
   webhook.conditions.insert(webhook.conditions.begin(), chart_condition(charts));
-  return without_the_name_label(std::move(webhook), wanted);
+  return without_the_name_label(std::move(webhook), name_requirement);
 }
 
 std::string by_chart_name(std::string name) {

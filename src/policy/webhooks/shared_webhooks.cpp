@@ -1,3 +1,5 @@
+// Lets rules share one webhook if their selections, which say what the API server must send them,
+// differ in one list alone: the namespaces, the names, or the values of one label.
 #include "policy/webhooks/shared_webhooks.hpp"
 
 #include <algorithm>
@@ -15,10 +17,11 @@
 namespace tempo_admission::policy {
 namespace {
 
-// One of the lists of a selection, and a text that is equal where all else is.
+// Points to one list of a selection. Selections that differ only in that list have the same
+// `group_key`.
 struct VaryingList {
   std::vector<std::string>* items;
-  std::string all_else;
+  std::string group_key;
 };
 
 std::string selection_text(const Selection& selection) {
@@ -32,25 +35,26 @@ std::string selection_text(const Selection& selection) {
       "\n");
 }
 
-// Returns them in the order in which they are tried. They point into the selection.
+// Returns the lists in the order in which they are tried. They point into the selection.
 std::vector<VaryingList> varying_lists(Selection& selection) {
-  std::vector<VaryingList> all;
+  std::vector<VaryingList> lists;
   const auto add = [&](std::vector<std::string>& items, const std::string& kind) {
     if (items.empty()) return;
-    auto kept = std::exchange(items, {});
-    all.push_back({.items = &items, .all_else = kind + '\n' + selection_text(selection)});
-    items = std::move(kept);
+    auto saved_items = std::exchange(items, {});
+    lists.push_back({.items = &items, .group_key = kind + '\n' + selection_text(selection)});
+    items = std::move(saved_items);
   };
-  // One glob among them would turn the selector of all into a costlier condition.
+  // Globs are grouped apart, because one would turn a group's selector into a costlier condition.
   add(selection.namespaces, are_plain_namespaces(selection.namespaces) ? "namespaces" : "globs");
   add(selection.names, "names");
   for (kube::SelectorRequirement& label : selection.labels)
     if (label.op == kube::SelectorOperator::in && label != selection.name_requirement)
       add(label.values, "label");
-  return all;
+  return lists;
 }
 
-// The selections that share a webhook.
+// Gathers the selections that share a webhook. `items` is the union of the lists in which they
+// differ.
 struct Group {
   Selection* first;
   std::vector<std::string>* list_of_first;
@@ -60,18 +64,18 @@ struct Group {
 
 // Each selection joins the first group for which enough of them qualify.
 std::vector<Group> groups_of(std::vector<Selection>& selections) {
-  std::map<std::string, std::size_t> qualified;
+  std::map<std::string, std::size_t> count_by_key;
   for (Selection& selection : selections)
-    for (const VaryingList& list : varying_lists(selection)) ++qualified[list.all_else];
+    for (const VaryingList& list : varying_lists(selection)) ++count_by_key[list.group_key];
   std::vector<Group> groups;
-  std::map<std::string, std::size_t> index_of;
+  std::map<std::string, std::size_t> index_by_key;
   for (Selection& selection : selections) {
     const std::vector<VaryingList> lists = varying_lists(selection);
     const auto list = std::ranges::find_if(lists, [&](const VaryingList& candidate) {
-      return qualified[candidate.all_else] >= min_sharing_rules;
+      return count_by_key[candidate.group_key] >= min_sharing_rules;
     });
     if (list == lists.end()) continue;
-    const auto [index, is_new] = index_of.emplace(list->all_else, groups.size());
+    const auto [index, is_new] = index_by_key.emplace(list->group_key, groups.size());
     if (is_new) groups.push_back({.first = &selection, .list_of_first = list->items});
     groups[index->second].items.insert(list->items->begin(), list->items->end());
     groups[index->second].webhooks.push_back(selection.webhook);
