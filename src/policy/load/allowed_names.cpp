@@ -1,3 +1,6 @@
+// Reads `tenantIds.allow`, the globs that a tenant's name must match. A glob may be a template,
+// such as "{{ namespace }}_*", which gives each namespace tenants of its own. Warns if the
+// templates let two namespaces write the same tenant.
 #include "policy/load/allowed_names.hpp"
 
 #include <algorithm>
@@ -26,7 +29,7 @@ namespace {
 ValueTemplate read_name_template(const Location& item) {
   using enum ValueTemplate::Piece::Kind;
   const auto written = read_string(item);
-  if (!written) return {};
+  if (!written) return ValueTemplate();
   auto parsed = parse_template(*written);
   const auto is_supported = [](const ValueTemplate::Piece& piece) {
     return piece.kind == text || piece.kind == namespace_name;
@@ -34,7 +37,7 @@ ValueTemplate read_name_template(const Location& item) {
   if (!parsed || !std::ranges::all_of(parsed->pieces, is_supported)) {
     item.error(code::policy_bad_template,
                parsed ? "a tenant's name may have only {{ namespace }}" : parsed.error().message);
-    return {};
+    return ValueTemplate();
   }
   const std::string fault =
       written->empty() ? "must not be empty" : glob_fault(with_namespace(*parsed, "*"));
@@ -43,23 +46,24 @@ ValueTemplate read_name_template(const Location& item) {
   return *std::move(parsed);
 }
 
-// A tenant that the form gives to this namespace.
-std::string example_tenant(const ValueTemplate& form, const std::string& namespace_name) {
+// Returns one tenant name that the template allows in this namespace.
+std::string example_tenant(const ValueTemplate& name_template, const std::string& namespace_name) {
   std::string name;
-  for (const char c : with_namespace(form, namespace_name))
+  for (const char c : with_namespace(name_template, namespace_name))
     name += c == '*' ? "shop" : std::string(1, c == '?' ? 'x' : c);
   return name.substr(0, max_tenant_bytes);
 }
 
-// A namespace that a form gives the tenant to is a part of the tenant's name.
+// Returns a namespace other than `owner` in which the template allows the tenant. Its name must be
+// a part of the tenant's name, so only those parts are tried.
 std::optional<std::string> other_owner(const std::string& tenant, const std::string& owner,
-                                       const ValueTemplate& form) {
+                                       const ValueTemplate& name_template) {
   for (std::size_t size = tenant.size(); size > 0; --size)
     for (std::size_t start = 0; start + size <= tenant.size(); ++start) {
-      std::string other = tenant.substr(start, size);
-      if (other != owner && has_dns_label_form(other) &&
-          matches_glob(with_namespace(form, other), tenant))
-        return other;
+      std::string candidate = tenant.substr(start, size);
+      if (candidate != owner && has_dns_label_form(candidate) &&
+          matches_glob(with_namespace(name_template, candidate), tenant))
+        return candidate;
     }
   return std::nullopt;
 }
@@ -70,28 +74,28 @@ struct SharedTenant {
   std::string other_owner;
 };
 
-// Looks for a tenant that `form` gives to one namespace, and `rival` to another. It tries a plain
-// namespace, and one whose own name fits the rival. For example, "team-web-dev" goes to "web-dev"
-// by "team-{{ namespace }}", and to "team-web" by "{{ namespace }}-dev".
-std::optional<SharedTenant> tenant_shared_by(const ValueTemplate& form,
+// Looks for a tenant that `name_template` gives to one namespace, and `rival` to another. It tries
+// a plain namespace, and one whose own name fits the rival. For example, "team-web-dev" goes to
+// "web-dev" by "team-{{ namespace }}", and to "team-web" by "{{ namespace }}-dev".
+std::optional<SharedTenant> tenant_shared_by(const ValueTemplate& name_template,
                                              const ValueTemplate& rival) {
   if (rival.literal()) return std::nullopt;
   for (const std::string& owner : {std::string("web"), example_tenant(rival, "web")}) {
     if (!has_dns_label_form(owner)) continue;
-    const std::string tenant = example_tenant(form, owner);
-    if (const auto other = other_owner(tenant, owner, rival))
-      return SharedTenant{tenant, owner, *other};
+    const std::string tenant = example_tenant(name_template, owner);
+    if (const auto rival_owner = other_owner(tenant, owner, rival))
+      return SharedTenant{.name = tenant, .owner = owner, .other_owner = *rival_owner};
   }
   return std::nullopt;
 }
 
-// The work grows with the pairs of forms, so only the first ones are compared.
-void warn_of_shared_tenants(const Location& allow, std::span<const ValueTemplate> forms) {
-  constexpr std::size_t max_compared_forms = 10;
-  forms = forms.first(std::min(forms.size(), max_compared_forms));
-  for (const ValueTemplate& form : forms)
-    for (const ValueTemplate& rival : forms)
-      if (const auto shared = tenant_shared_by(form, rival))
+// The work grows with the pairs of templates, so only the first ones are compared.
+void warn_of_shared_tenants(const Location& allow, std::span<const ValueTemplate> templates) {
+  constexpr std::size_t max_compared_templates = 10;
+  templates = templates.first(std::min(templates.size(), max_compared_templates));
+  for (const ValueTemplate& name_template : templates)
+    for (const ValueTemplate& rival : templates)
+      if (const auto shared = tenant_shared_by(name_template, rival))
         return allow.warning(code::policy_no_effect,
                              "the namespaces " + in_quotes(shared->owner) + " and " +
                                  in_quotes(shared->other_owner) + " could both write the tenant " +
@@ -107,8 +111,8 @@ void read_allowed_names(const Section& tenant_ids, TenantNameRules& names) {
   const auto has_template = [](const Location& item) {
     return item.node.text().find("{{") != std::string::npos;
   };
-  if (allow == nullptr || !allow->is(yaml::NodeKind::sequence) ||
-      std::ranges::none_of(read_list(*allow), has_template))
+  const bool is_sequence = allow != nullptr && allow->is(yaml::NodeKind::sequence);
+  if (!is_sequence || std::ranges::none_of(read_list(*allow), has_template))
     return tenant_ids.read_restriction("allow", "allows every name", names.allow, read_name_globs,
                                        NameOf::tenant);
   for (const Location& item : read_list(*allow)) {

@@ -6,7 +6,8 @@
 
 namespace tempo_admission::policy {
 
-// With a template, it also forbids the entry "*", which would set the limits of other teams.
+// Stores the globs in `names`. If one of them has a template, this also forbids the tenant "*",
+// whose entry would set the limits of other teams.
 void read_allowed_names(const Section& tenant_ids, TenantNameRules& names);
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,6 @@
+// Builds the policy that the Helm chart tempo-admission would render from its values. The values
+// below `policy` are added either to the text of `policy.inline`, or to a policy that only extends
+// a preset (a built-in policy).
 #include "policy/load/chart_values.hpp"
 
 #include <algorithm>
@@ -23,8 +26,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// What the chart writes itself.
-const PolicyTree& of_chart(std::string_view key) {
+// Returns a piece of YAML that the chart's template writes itself.
+const PolicyTree& chart_constant(std::string_view key) {
   static const auto document =
       yaml::read(
           "head: {apiVersion: tempo-admission.io/v1alpha1, kind: Policy, extends: default}\n"
@@ -35,23 +38,26 @@ const PolicyTree& of_chart(std::string_view key) {
   return *tree.find(key);
 }
 
-// Helm applies merge keys, and reads yes and off as booleans.
+// Returns the value as Helm reads it: with merge keys applied, and with words such as yes and off
+// as booleans. For a mode, the chart turns false back into "off".
 PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
   PolicyTree tree{.key = key, .value = value.source, .from = from, .children = {}};
   if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
-    const char* no = tree.name() == "mode" || tree.name().ends_with("Mode") ? "off" : "false";
-    tree.value = of_chart(*is_true ? "true" : no).value;
+    const bool is_mode_key = tree.name() == "mode" || tree.name().ends_with("Mode");
+    const char* word_for_false = is_mode_key ? "off" : "false";
+    tree.value = chart_constant(*is_true ? "true" : word_for_false).value;
     if (from == PolicyTree::From::file) tree.rewritten_at = (key ? key : value.source).written_at();
     tree.from = PolicyTree::From::preset;
   }
   for (const yaml::Value& item : value.items)
-    tree.children.push_back(as_helm_reads(item, {}, from));
-  for (const yaml::Member& one : value.members)
-    tree.children.push_back(as_helm_reads(one.value, one.written, from));
+    tree.children.push_back(as_helm_reads(item, yaml::Node(), from));
+  for (const yaml::Member& member : value.members)
+    tree.children.push_back(as_helm_reads(member.value, member.written, from));
   return tree;
 }
 
-// `strictUpdates: false` has content, because the preset may say otherwise.
+// Returns whether the value is set, and neither empty nor false. `strictUpdates: false` counts too,
+// because the preset may say otherwise.
 bool has_content(const PolicyTree* value) {
   if (value == nullptr) return false;
   if (value->name() == "strictUpdates") return !is_left_empty(value->value);
@@ -59,20 +65,23 @@ bool has_content(const PolicyTree* value) {
          (!is_left_empty(value->value) && !is_one_of(value->value.text(), {"", "false"}));
 }
 
-// The chart's values, if they have `policy`.
+// Returns the chart's values in a values file, a Flux HelmRelease or an Argo CD Application.
+// Returns null unless they have the mapping `policy`.
 const yaml::Value* values_in(const yaml::Value& root) {
   using Path = std::initializer_list<const char*>;
   for (const Path& path :
        {Path{}, Path{"spec", "values"}, Path{"spec", "source", "helm", "valuesObject"}}) {
-    const yaml::Value* at = &root;
-    for (const char* key : path) at = at == nullptr ? nullptr : find_member(*at, key);
-    const yaml::Value* policy = at == nullptr ? nullptr : find_member(*at, "policy");
-    if (policy != nullptr && policy->kind == yaml::NodeKind::mapping) return at;
+    const yaml::Value* section = &root;
+    for (const char* key : path)
+      section = section == nullptr ? nullptr : find_member(*section, key);
+    const yaml::Value* policy = section == nullptr ? nullptr : find_member(*section, "policy");
+    if (policy != nullptr && policy->kind == yaml::NodeKind::mapping) return section;
   }
   return nullptr;
 }
 
-// The chart has a value `mode` of its own.
+// Returns a warning for each key of a policy that is beside `policy` instead of below it. `mode`
+// gets none, because the chart has a value of that name.
 Diagnostics keys_beside_policy(const yaml::Value& values) {
   Diagnostics warnings;
   for (const yaml::Member& member : values.members) {
@@ -86,16 +95,16 @@ Diagnostics keys_beside_policy(const yaml::Value& values) {
 }
 
 // Helm reads an unquoted `off` as false, which the chart takes for that mode.
-void read_chart_mode(const yaml::Value& values, PolicyOfValues& made) {
+void read_chart_mode(const yaml::Value& values, PolicyOfValues& rendered) {
   const yaml::Value* written = find_member(values, "mode");
   if (written == nullptr) return;
   const bool* flag = std::get_if<bool>(&written->scalar);
   const std::string_view word = flag != nullptr && !*flag ? "off" : written->source.text();
   for (const Mode mode : {Mode::off, Mode::audit, Mode::warn, Mode::enforce})
-    if (word == to_string(mode)) made.chart.mode = mode;
-  made.chart.has_invalid_mode = !made.chart.mode;
-  if (made.chart.has_invalid_mode)
-    made.warnings.push_back(
+    if (word == to_string(mode)) rendered.chart.mode = mode;
+  rendered.chart.has_invalid_mode = !rendered.chart.mode;
+  if (rendered.chart.has_invalid_mode)
+    rendered.warnings.push_back(
         diagnostic(code::policy_no_effect, written->source.position(),
                    in_quotes(word) + " is not a mode, so Helm refuses these values",
                    "write enforce, warn, audit or off", "mode"));
@@ -125,13 +134,14 @@ tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::s
                                    "policy." + std::string(value.name()) + ' ' + why));
 }
 
-// False if the policy has another value for one of them.
+// Merges the settings into the policy. Returns false if the policy has another value for one of
+// them.
 bool add_settings(const PolicyTree& settings, PolicyTree& policy) {
   for (const PolicyTree& setting : settings.children) {
-    PolicyTree* own = policy.find(setting.name());
-    if (own == nullptr)
+    PolicyTree* existing = policy.find(setting.name());
+    if (existing == nullptr)
       policy.children.push_back(setting);
-    else if (own->value.text() != setting.value.text() || !add_settings(setting, *own))
+    else if (existing->value.text() != setting.value.text() || !add_settings(setting, *existing))
       return false;
   }
   return true;
@@ -158,7 +168,7 @@ Result<void, Diagnostic> add_values(const PolicyTree& values, PolicyTree& policy
     if (auto added = add_value(value, policy); !added) return added;
   }
   if (const PolicyTree* value = values.find("refuseLosses");
-      has_content(value) && !add_settings(of_chart("refuseLosses"), policy))
+      has_content(value) && !add_settings(chart_constant("refuseLosses"), policy))
     return bad_chart_value(
         *value, "contradicts the policy's lossMode or its severity of change/loses-traces");
   if (values.text_of("preset") == "recommended" && policy.text_of("extends") != "recommended")
@@ -167,17 +177,18 @@ Result<void, Diagnostic> add_values(const PolicyTree& values, PolicyTree& policy
   return {};
 }
 
-Result<PolicyOfValues, Diagnostic> without_file(const PolicyTree& values,
-                                                const yaml::Limits& limits) {
-  PolicyTree policy = of_chart("head");
+Result<PolicyOfValues, Diagnostic> policy_from_preset(const PolicyTree& values,
+                                                      const yaml::Limits& limits) {
+  PolicyTree policy = chart_constant("head");
   if (const PolicyTree* preset = values.find("preset"); has_content(preset))
     policy.find("extends")->value = preset->value;
   return add_values(values, policy).map([&] {
-    return PolicyOfValues{{policy, values.value.position(), limits.max_bytes}};
+    return PolicyOfValues{.flat = FlatPolicy(policy, values.value.position(), limits.max_bytes)};
   });
 }
 
-Result<PolicyOfValues, Diagnostic> with_file(const PolicyTree& values, const yaml::Limits& limits) {
+Result<PolicyOfValues, Diagnostic> policy_from_inline(const PolicyTree& values,
+                                                      const yaml::Limits& limits) {
   const PolicyTree& file = *values.find("inline");
   const auto document = yaml::read(file.value.text(), limits);
   if (!document)
@@ -189,7 +200,8 @@ Result<PolicyOfValues, Diagnostic> with_file(const PolicyTree& values, const yam
     return bad_chart_value(file, "must be the text of one policy file");
   PolicyTree policy = tree_of(document->root(), PolicyTree::From::file);
   return add_values(values, policy).map([&] {
-    return PolicyOfValues{{policy, {1, 1}, limits.max_bytes}, file.key.position().line};
+    return PolicyOfValues{.flat = FlatPolicy(policy, {.line = 1, .column = 1}, limits.max_bytes),
+                          .lines_before = file.key.position().line};
   });
 }
 
@@ -197,21 +209,23 @@ Result<PolicyOfValues, Diagnostic> with_file(const PolicyTree& values, const yam
 
 std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::Node& root,
                                                                    const yaml::Limits& limits) {
-  const auto all = yaml::to_value(root);
-  const yaml::Value* values = all ? values_in(*all) : nullptr;
+  const auto root_value = yaml::to_value(root);
+  const yaml::Value* values = root_value ? values_in(*root_value) : nullptr;
   if (values == nullptr) return std::nullopt;
   const yaml::Value& policy = *find_member(*values, "policy");
-  const PolicyTree tree = as_helm_reads(policy, {}, PolicyTree::From::file);
-  // With an inline file, positions are those in it, so the other values must bring none.
-  auto made = has_content(tree.find("inline"))
-                  ? with_file(as_helm_reads(policy, {}, PolicyTree::From::preset), limits)
-                  : without_file(tree, limits);
-  if (!made) return made;
-  made->warnings = keys_beside_policy(*values);
-  read_chart_mode(*values, *made);
-  made->chart.reads_config_maps = written_read_config_maps(*values);
-  made->chart.selectors = written_selectors(*values);
-  return made;
+  const PolicyTree tree = as_helm_reads(policy, yaml::Node(), PolicyTree::From::file);
+  // With `policy.inline`, positions refer to its text. The other values are then marked as coming
+  // from a preset, so that their positions are not used.
+  auto rendered = has_content(tree.find("inline"))
+                      ? policy_from_inline(
+                            as_helm_reads(policy, yaml::Node(), PolicyTree::From::preset), limits)
+                      : policy_from_preset(tree, limits);
+  if (!rendered) return rendered;
+  rendered->warnings = keys_beside_policy(*values);
+  read_chart_mode(*values, *rendered);
+  rendered->chart.reads_config_maps = written_read_config_maps(*values);
+  rendered->chart.selectors = written_selectors(*values);
+  return rendered;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,5 @@
-// The policy that the chart tempo-admission makes of its values. templates/_policy.tpl is the
-// model, and tests/e2e/test_chart_policy.py holds the two equal.
+// Builds the policy that the Helm chart tempo-admission renders from its values. This mirrors the
+// chart's templates/_policy.tpl, and tests/e2e/test_chart_policy.py checks that the two agree.
 #pragma once
 
 #include <cstdint>
@@ -16,13 +16,15 @@ namespace tempo_admission::policy {
 
 struct PolicyOfValues {
   FlatPolicy flat;
-  std::uint32_t lines_before = 0;  // the text of policy.inline
-  Diagnostics warnings = {};       // with their positions in the values
+  // The values have this many lines before the text of `policy.inline`.
+  std::uint32_t lines_before = 0;
+  Diagnostics warnings = {};  // Their positions refer to the values.
   ChartSettings chart = {};
 };
 
-// Takes a values file, a HelmRelease or an Application. nullopt if `root` has no value `policy`.
-// Error: the chart would not render, or the policy is not in the values.
+// Reads a values file, a Flux HelmRelease or an Argo CD Application. Returns nullopt if `root` has
+// no value `policy`. Returns an error if the chart would not render, or if the values only name a
+// ConfigMap that has the policy.
 [[nodiscard]] std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(
     const yaml::Node& root, const yaml::Limits& limits);
 

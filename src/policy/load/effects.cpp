@@ -1,3 +1,7 @@
+// Summarizes all that a policy can refuse or patch, in rows such as "tenants/overrides: enforce in
+// all: refuses a bad overrides.yaml". The modes rise from off over audit and warn to enforce. A
+// "ceiling" is the strictest mode that some setting permits. A "weakening" is the ceiling that a
+// suppression, a severity or a rule's `operations` sets, with the words that explain it.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -21,6 +25,7 @@
 #include "policy/model/service_rule.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -34,7 +39,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// By Mode.
+// A row starts with one of these verbs, indexed by its Mode.
 using Verbs = std::array<std::string_view, mode_count>;
 constexpr Verbs refusing{"ignores", "records", "warns of", "refuses"};
 constexpr Verbs adding{"does not add", "records that it would add", "warns that it would add",
@@ -42,7 +47,7 @@ constexpr Verbs adding{"does not add", "records that it would add", "warns that 
 
 const std::vector<kube::Operation> writes{kube::Operation::create, kube::Operation::update};
 
-// "ingestion.rate_limit_bytes max 50MB, for shop"
+// Returns a text such as "ingestion.rate_limit_bytes max 50MB, for shop".
 std::string bounds_of(const Limit& limit) {
   if (!limit.allowed_fields.empty())
     return "allowedFields " + first_few(limit.allowed_fields, shown_names);
@@ -50,75 +55,81 @@ std::string bounds_of(const Limit& limit) {
          (limit.max ? " max " + limit.max->text : "") + scope_of(limit);
 }
 
-// Refusals that the policy treats alike, and that so share a row.
+// Refusals that the policy weakens alike share a row.
 struct RefusalGroup {
   Weakening weakening;
-  std::vector<std::string> ways;
+  std::vector<std::string> descriptions;
 };
 
-// Where a file is checked.
-struct Reach {
-  Globs namespaces = {};   // empty: all
-  std::string words = {};  // that end a row
+// Says where the rules check one kind of file: tempo.yaml, or the file of per-tenant overrides.
+struct FileCoverage {
+  Globs namespaces = {};   // An empty list stands for all namespaces.
+  std::string words = {};  // These words are appended to a row.
 
-  friend bool operator==(const Reach&, const Reach&) = default;
+  friend bool operator==(const FileCoverage&, const FileCoverage&) = default;
 };
 
-// Within its namespaces. One requirement of the selector is Tempo's label.
+// Returns whether the filter may skip some updates within its namespaces. One requirement of the
+// selector is taken to be Tempo's label, so only further ones count.
 bool leaves_updates_out(const ObjectFilter& filter) {
   return !filter.names.empty() || filter.chart || !filter.skip_when_label.empty() ||
          filter.selector.requirements.size() > 1 || !covers(filter, kube::Operation::update);
 }
 
-// nullopt if no rule checks such files.
-std::optional<Reach> reach_of(TextFormat format, const Model& model) {
-  Globs whole;
-  Globs partly;
+// Returns nullopt if no rule checks files of this format.
+std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
+  Globs checked;
+  Globs partly_checked;
   for (const TextRule& rule : model.texts) {
     if (rule.format != format || rule.mode == Mode::off) continue;
     const ObjectFilter& filter = rule.filter;
     std::ranges::copy(filter.namespaces.empty() ? Globs{"*"} : filter.namespaces,
-                      std::back_inserter(leaves_updates_out(filter) ? partly : whole));
+                      std::back_inserter(leaves_updates_out(filter) ? partly_checked : checked));
   }
-  if (is_one_of("*", whole)) return Reach();
-  whole.insert(whole.end(), partly.begin(), partly.end());
-  if (whole.empty()) return std::nullopt;
-  return Reach{is_one_of("*", whole) ? Globs() : whole,
-               partly.empty() ? "" : ", only where a rule selects the file"};
+  if (is_one_of("*", checked)) return FileCoverage();
+  checked.insert(checked.end(), partly_checked.begin(), partly_checked.end());
+  if (checked.empty()) return std::nullopt;
+  return FileCoverage{
+      .namespaces = is_one_of("*", checked) ? Globs() : checked,
+      .words = partly_checked.empty() ? "" : ", only where a rule selects the file"};
 }
 
-// nullopt if no name matches both. Of two globs that only overlap, the inner one stands for what
-// they share.
+// Returns globs for the names that match both lists, or nullopt if there are none. If two globs
+// only overlap, the inner one stands for what they share.
 std::optional<Globs> common_globs(const Globs& outer, const Globs& inner) {
   if (outer.empty() || inner.empty()) return outer.empty() ? inner : outer;
   Globs common;
-  for (const std::string& a : outer)
-    for (const std::string& b : inner)
-      if (may_overlap({a}, {b})) common.push_back(includes({b}, {a}) ? a : b);
+  for (const std::string& outer_glob : outer)
+    for (const std::string& inner_glob : inner)
+      if (may_overlap({outer_glob}, {inner_glob}))
+        common.push_back(includes({inner_glob}, {outer_glob}) ? outer_glob : inner_glob);
   return common.empty() ? std::nullopt : std::optional(std::move(common));
 }
 
+// Collects the rows of one policy. A rule gets a row for each mode that it has in some namespace.
 class EffectList {
  public:
   EffectList(const Model& model, std::chrono::sys_seconds now) : model_(model), now_(now) {
-    Globs taken;
+    Globs earlier_globs;
     for (const NamespaceMode& entry : model.namespace_modes)
       for (const std::string& glob : entry.namespaces) {
-        if (taken.empty() || !includes(taken, {glob})) ceilings_.push_back({{glob}, entry.mode});
-        taken.push_back(glob);
+        if (earlier_globs.empty() || !includes(earlier_globs, {glob}))
+          ceilings_.push_back({.namespaces = {glob}, .mode = entry.mode});
+        earlier_globs.push_back(glob);
       }
-    ceilings_.push_back({{"*"}, Mode::enforce});
+    ceilings_.push_back({.namespaces = {"*"}, .mode = Mode::enforce});
   }
 
-  std::vector<PolicyEffect> all() && {
+  std::vector<PolicyEffect> rows() && {
     for (const ServiceRule& rule : model_.services) add_service_rule(rule);
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
       add_text_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
-    const std::vector<Reach> reaches = reaches_of_files();
+    const std::vector<FileCoverage> coverages = coverages_of_files();
     for (const Limit& limit : model_.retention)
-      for (const Reach& reach : reaches) add_limit("retention", nullptr, reach, limit);
-    for (const Reach& reach : reaches) add_losses(model_.loss_mode, reach);
-    if (reaches.empty()) add_losses(Mode::off, {});
+      for (const FileCoverage& coverage : coverages)
+        add_limit("retention", /*rule=*/nullptr, coverage, limit);
+    for (const FileCoverage& coverage : coverages) add_losses(model_.loss_mode, coverage);
+    if (coverages.empty()) add_losses(Mode::off, FileCoverage());
     add_rollouts("workloads", "a workload that would not start, given --read-configmaps");
     add_rollouts("operator", "a bad TempoStack or TempoMonolithic");
     return std::move(effects_);
@@ -132,8 +143,8 @@ class EffectList {
     const Globs& namespaces = rule.filter.namespaces;
     std::vector<std::string> keys;
     for (const auto* annotations : {&rule.annotations, &model_.common_annotations})
-      for (const AnnotationRule& one : *annotations)
-        if (!is_one_of(one.key, keys)) keys.push_back(one.key);
+      for (const AnnotationRule& annotation : *annotations)
+        if (!is_one_of(annotation.key, keys)) keys.push_back(annotation.key);
     const std::string when = by_operations(writes, rule.filter).words;
     if (keys.empty())
       return add(name, rule.mode, namespaces, {"ignores", "checks", "checks", "checks"},
@@ -141,10 +152,13 @@ class EffectList {
     add(name, rule.mode, namespaces, adding, first_few(keys, shown_names) + when);
     std::vector<Refusal> refusals = refusals_of(rule);
     if (!rule.is_exact && is_error(code::service_different_value))
-      refusals.push_back({&code::service_different_value, "a Service with another value", writes});
+      refusals.push_back({.finding = &code::service_different_value,
+                          .what = "a Service with another value",
+                          .operations = writes});
     if (!rule.required && is_error(code::service_missing_annotation))
-      refusals.push_back(
-          {&code::service_missing_annotation, "a Service that was not patched", writes});
+      refusals.push_back({.finding = &code::service_missing_annotation,
+                          .what = "a Service that was not patched",
+                          .operations = writes});
     add_refusals(name, rule, refusals);
   }
 
@@ -156,13 +170,15 @@ class EffectList {
         "a bad " + first_few(rule.keys, shown_names) +
             (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names, shown_names)) +
             when);
-    for (const Limit& limit : rule.limits) add_limit(name, &rule, {namespaces}, limit);
+    for (const Limit& limit : rule.limits)
+      add_limit(name, &rule, {.namespaces = namespaces}, limit);
     if (rule.format == TextFormat::overrides) add_defaults(name, rule);
     add_refusals(name, rule, refusals_of_names(rule));
     add_refusals(name, rule, refusals_of_changes(rule));
   }
 
-  // Limits with the same mode and namespaces share a row.
+  // Adds rows for the limits on tenants that also bind the defaults in tempo.yaml. Limits with the
+  // same mode and namespaces share a row.
   void add_defaults(const std::string& name, const TextRule& rule) {
     std::map<std::pair<Mode, Globs>, std::vector<std::string>> fields_by_scope;
     for (const Limit& limit : rule.limits) {
@@ -172,8 +188,8 @@ class EffectList {
         fields_by_scope[{mode, *namespaces}].push_back(limit.path);
     }
     const FindingInfo& breach = code::configmap_defaults_above_limit;
-    const auto reach = reach_of(TextFormat::config, model_);
-    const Mode ceiling = !reach ? Mode::off : is_error(breach) ? Mode::enforce : Mode::warn;
+    const auto coverage = coverage_of(TextFormat::config, model_);
+    const Mode ceiling = !coverage ? Mode::off : is_error(breach) ? Mode::enforce : Mode::warn;
     for (const auto& [scope, fields] : fields_by_scope) {
       const auto& [mode, namespaces] = scope;
       const Weakening weakening =
@@ -181,37 +197,44 @@ class EffectList {
                        {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
       add(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
           "defaults beyond the limit on " + first_few(fields, shown_names) +
-              (reach ? reach->words : ", because no rule checks tempo.yaml") + weakening.words);
+              (coverage ? coverage->words : ", because no rule checks tempo.yaml") +
+              weakening.words);
     }
   }
 
-  void add_refusals(const std::string& name, const Rule& rule, const std::vector<Refusal>& all) {
+  void add_refusals(const std::string& name, const Rule& rule,
+                    const std::vector<Refusal>& refusals) {
     const RefusalScope scope{.filter = &rule.filter, .namespaces = rule.filter.namespaces};
-    for (const Refusal& refusal : all) {
+    for (const Refusal& refusal : refusals) {
       const auto [ceiling, words] = weakening_of(refusal, scope, model_, now_);
       add(name, under_ceiling(rule.mode, ceiling), scope.namespaces, refusing,
           refusal.what + words);
     }
   }
 
-  [[nodiscard]] std::vector<RefusalGroup> grouped(const std::vector<Refusal>& all,
+  // Groups the refusals by their weakening. An implied refusal is a special case of the one before
+  // it, and is left out if both are weakened alike.
+  [[nodiscard]] std::vector<RefusalGroup> grouped(const std::vector<Refusal>& refusals,
                                                   const RefusalScope& scope) const {
     std::vector<RefusalGroup> groups;
     Weakening previous;
-    for (const Refusal& refusal : all) {
-      const Weakening own = weakening_of(refusal, scope, model_, now_);
-      if (std::exchange(previous, own) == own && refusal.is_implied) continue;
-      auto group = std::ranges::find(groups, own, &RefusalGroup::weakening);
-      if (group == groups.end()) group = groups.insert(group, {own, {}});
-      group->ways.push_back(refusal.what);
+    for (const Refusal& refusal : refusals) {
+      const Weakening weakening = weakening_of(refusal, scope, model_, now_);
+      const bool is_like_previous = std::exchange(previous, weakening) == weakening;
+      if (is_like_previous && refusal.is_implied) continue;
+      auto group = std::ranges::find(groups, weakening, &RefusalGroup::weakening);
+      if (group == groups.end())
+        group = groups.insert(group, {.weakening = weakening, .descriptions = {}});
+      group->descriptions.push_back(refusal.what);
     }
     return groups;
   }
 
-  // `reach` is where the files of the limit are checked. A limit under `retention` has no rule.
-  void add_limit(const std::string& name, const Rule* rule, const Reach& reach,
+  // `coverage` says where the limit's files are checked. `rule` is null for a limit in the policy's
+  // section `retention`.
+  void add_limit(const std::string& name, const Rule* rule, const FileCoverage& coverage,
                  const Limit& limit) {
-    const auto namespaces = common_globs(reach.namespaces, limit.namespaces);
+    const auto namespaces = common_globs(coverage.namespaces, limit.namespaces);
     const bool has_ended = is_past(limit.until, now_);
     const Mode mode = !namespaces || has_ended ? Mode::off
                       : rule != nullptr        ? under_ceiling(limit.mode, rule->mode)
@@ -220,94 +243,102 @@ class EffectList {
                              .namespaces = namespaces.value_or(limit.namespaces),
                              .tenants = limit.tenants,
                              .path = limit.path};
-    const std::size_t first = effects_.size();
-    for (const auto& [weakening, ways] : grouped(refusals_of(limit), scope))
+    const std::size_t first_row = effects_.size();
+    for (const auto& [weakening, descriptions] : grouped(refusals_of(limit), scope))
       add(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
           has_ended ? Verbs{"has ended: the exception for"} : refusing,
-          (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' + joined(ways, " or ") +
-              scope_of(limit) + reach.words + weakening.words);
-    for (PolicyEffect& row : std::span(effects_).subspan(first))
+          (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' +
+              joined(descriptions, " or ") + scope_of(limit) + coverage.words + weakening.words);
+    for (PolicyEffect& row : std::span(effects_).subspan(first_row))
       if (row.mode != Mode::off) row.limit = bounds_of(limit);
   }
 
-  // Retentions and losses are looked for only in the files that a rule selects. Those of Tempo's
-  // two files are one entry if they are equal.
-  [[nodiscard]] std::vector<Reach> reaches_of_files() const {
-    const auto tenants = reach_of(TextFormat::overrides, model_);
-    const auto config = reach_of(TextFormat::config, model_);
+  // Returns where the overrides file and tempo.yaml are checked, as one entry if that is the same
+  // for both. Retentions and losses of traces are looked for only there.
+  [[nodiscard]] std::vector<FileCoverage> coverages_of_files() const {
+    const auto tenants = coverage_of(TextFormat::overrides, model_);
+    const auto config = coverage_of(TextFormat::config, model_);
     if (tenants && tenants == config) return {*tenants};
-    std::vector<Reach> both;
-    if (tenants) both.emplace_back(*tenants).words.insert(0, ", in the tenants");
-    if (config) both.emplace_back(*config).words.insert(0, ", in tempo.yaml");
-    return both;
+    std::vector<FileCoverage> coverages;
+    if (tenants) coverages.emplace_back(*tenants).words.insert(0, ", in the tenants");
+    if (config) coverages.emplace_back(*config).words.insert(0, ", in tempo.yaml");
+    return coverages;
   }
 
-  void add_losses(Mode mode, const Reach& reach) {
+  void add_losses(Mode mode, const FileCoverage& coverage) {
     const auto suppressed = [&](const FindingInfo& info) {
-      return by_suppressions(info, {.namespaces = reach.namespaces}, model_, now_);
+      return by_suppressions(info, {.namespaces = coverage.namespaces}, model_, now_);
     };
-    const Weakening of_loss = suppressed(code::change_loses_traces);
+    const Weakening loss_weakening = suppressed(code::change_loses_traces);
     const Mode ceiling = is_error(code::change_loses_traces) ? Mode::enforce : Mode::warn;
-    add("losses", std::min({mode, ceiling, of_loss.ceiling}), reach.namespaces, refusing,
+    add("losses", std::min({mode, ceiling, loss_weakening.ceiling}), coverage.namespaces, refusing,
         std::string("an update that loses traces") +
-            (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") + reach.words +
-            of_loss.words);
+            (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") +
+            coverage.words + loss_weakening.words);
     if (!is_error(code::change_not_known)) return;
-    const Weakening of_unknown = suppressed(code::change_not_known);
-    add("losses", under_ceiling(mode, of_unknown.ceiling), reach.namespaces, refusing,
-        "an update whose effect is not known" + reach.words + of_unknown.words);
+    const Weakening unknown_weakening = suppressed(code::change_not_known);
+    add("losses", under_ceiling(mode, unknown_weakening.ceiling), coverage.namespaces, refusing,
+        "an update whose effect is not known" + coverage.words + unknown_weakening.words);
   }
 
-  void add_rollouts(const std::string& name, const std::string& what) {
+  // Adds the rows of the built-in rule for workloads, or for the Tempo Operator's resources.
+  void add_rollouts(const std::string& name, const std::string& description) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
     const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
     const bool lowers_losses =
         mode < Mode::warn && mode < model_.loss_mode && !model_.texts.empty();
-    add("rollouts/" + name, mode, {}, refusing,
-        what + (lowers_losses ? ", and also its losses" : ""));
+    add("rollouts/" + name, mode, /*namespaces=*/Globs(), refusing,
+        description + (lowers_losses ? ", and also its losses" : ""));
   }
 
+  // Adds one row for each mode that applies among the namespaces. An empty list stands for all.
   void add(const std::string& name, Mode mode, const Globs& namespaces, const Verbs& verbs,
-           const std::string& what) {
-    NamespacesByMode places;
+           const std::string& description) {
+    NamespacesByMode namespaces_by_mode;
     for (const std::string& glob : namespaces.empty() ? Globs{"*"} : namespaces)
-      split_by_mode(glob, mode, places);
-    if (places.size() == 1) places.begin()->second = namespaces.empty() ? Globs{"all"} : namespaces;
-    for (const auto& [local, names] : places)
-      effects_.push_back({name, local, first_few(names, shown_names),
-                          std::string(verbs.at(static_cast<std::size_t>(local))) + ' ' + what});
+      split_by_mode(glob, mode, namespaces_by_mode);
+    if (namespaces_by_mode.size() == 1)
+      namespaces_by_mode.begin()->second = namespaces.empty() ? Globs{"all"} : namespaces;
+    for (const auto& [local_mode, names] : namespaces_by_mode)
+      effects_.push_back({.name = name,
+                          .mode = local_mode,
+                          .namespaces = first_few(names, shown_names),
+                          .action = std::string(verbs.at(static_cast<std::size_t>(local_mode))) +
+                                    ' ' + description});
   }
 
   // Splits the namespaces of one glob by the entries of namespaceModes that match them first.
-  void split_by_mode(const std::string& glob, Mode mode, NamespacesByMode& places) const {
-    const Globs own{glob};
-    if (!model_.exempt.namespaces.empty() && includes(model_.exempt.namespaces, own))
+  void split_by_mode(const std::string& glob, Mode mode,
+                     NamespacesByMode& namespaces_by_mode) const {
+    const Globs selected{glob};
+    if (!model_.exempt.namespaces.empty() && includes(model_.exempt.namespaces, selected))
       mode = Mode::off;
-    std::string rest = glob;
+    std::string name_of_rest = glob;
     for (const NamespaceMode& entry : ceilings_) {
-      if (!may_overlap(entry.namespaces, own)) continue;
-      Globs& names = places[under_ceiling(mode, entry.mode)];
-      if (includes(entry.namespaces, own)) return names.push_back(rest);
+      if (!may_overlap(entry.namespaces, selected)) continue;
+      Globs& names = namespaces_by_mode[under_ceiling(mode, entry.mode)];
+      if (includes(entry.namespaces, selected)) return names.push_back(name_of_rest);
       names.push_back(entry.namespaces.front() +
-                      (includes(own, entry.namespaces) ? "" : " within " + glob));
-      rest = glob == "*" ? "all others" : "other " + glob;
+                      (includes(selected, entry.namespaces) ? "" : " within " + glob));
+      name_of_rest = glob == "*" ? "all others" : "other " + glob;
     }
   }
 
   [[nodiscard]] bool is_error(const FindingInfo& info) const {
-    return FindingCollector(model_, now_).severity_of(diagnostic(info, {}, "")) == Severity::error;
+    return FindingCollector(model_, now_).severity_of(diagnostic(info, Position(), "")) ==
+           Severity::error;
   }
 
   const Model& model_;
   std::chrono::sys_seconds now_;
-  std::vector<NamespaceMode> ceilings_;  // each with one glob; the last matches all
+  std::vector<NamespaceMode> ceilings_;  // Each has one glob, and the last one has "*".
   std::vector<PolicyEffect> effects_;
 };
 
 }  // namespace
 
 std::vector<PolicyEffect> effects_of(const Policy& policy, std::chrono::sys_seconds now) {
-  return EffectList(policy.model(), now).all();
+  return EffectList(policy.model(), now).rows();
 }
 
 std::set<std::string> recognized_charts(const Policy& policy) {

@@ -1,3 +1,5 @@
+// Merges a policy file into the preset (a built-in policy) that its `extends` names. A node is
+// "inherited" if it comes from the preset, and "written" if it comes from the file.
 #include "policy/load/extends.hpp"
 
 #include <algorithm>
@@ -25,28 +27,31 @@ bool is_inherited(const PolicyTree& tree) {
   return tree.from == PolicyTree::From::preset;
 }
 
-bool adds(const PolicyTree& list, std::string_view parent) {
+// Returns whether the file's items are added to the preset's list, instead of replacing it.
+bool appends_to_inherited(const PolicyTree& list, std::string_view parent) {
   return list.name() == "limits" || list.name() == "suppressions" || parent == "exempt";
 }
 
-class Extension {
+// Merges the file's nodes into the preset's, and reports changes that cannot take effect.
+class PresetMerger {
  public:
-  explicit Extension(LoadReport& report) : report_(report) {}
+  explicit PresetMerger(LoadReport& report) : report_(report) {}
 
-  // `parent` is the key of the mapping that has both entries.
-  void merge(PolicyTree& inherited, PolicyTree own, std::string_view parent, int depth) {
-    const bool has_rules = depth == 1 && is_one_of(own.name(), rule_sections);
-    const bool is_added_to = has_rules || adds(own, parent);
-    if (is_left_empty(own.value) && is_added_to) return;
-    const bool is_list = own.is(yaml::NodeKind::sequence);
-    const bool merges = own.is(yaml::NodeKind::mapping) || (is_list && is_added_to);
-    if (!merges || !inherited.is(own.value.kind())) {
-      inherited = std::move(own);
+  // Merges `written` into `inherited`. `parent` is the key of the mapping that has both entries,
+  // and `depth` is 1 for a key at the top of the policy.
+  void merge(PolicyTree& inherited, PolicyTree written, std::string_view parent, int depth) {
+    const bool has_rules = depth == 1 && is_one_of(written.name(), rule_sections);
+    const bool is_added_to = has_rules || appends_to_inherited(written, parent);
+    if (is_left_empty(written.value) && is_added_to) return;
+    const bool is_list = written.is(yaml::NodeKind::sequence);
+    const bool merges = written.is(yaml::NodeKind::mapping) || (is_list && is_added_to);
+    if (!merges || !inherited.is(written.value.kind())) {
+      inherited = std::move(written);
       return;
     }
-    warn_of_empty_selector(own);
-    auto additions = std::exchange(own.children, std::move(inherited.children));
-    inherited = std::move(own);
+    warn_of_empty_selector(written);
+    auto additions = std::exchange(written.children, std::move(inherited.children));
+    inherited = std::move(written);
     for (auto& child : additions) {
       if (has_rules)
         add_rule(inherited, std::move(child));
@@ -58,9 +63,9 @@ class Extension {
   }
 
  private:
-  void warn_of_empty_selector(const PolicyTree& own) {
-    if (own.name() == "selector" && own.children.empty())
-      Location{own.value, "selector", &report_}.warning(
+  void warn_of_empty_selector(const PolicyTree& written) {
+    if (written.name() == "selector" && written.children.empty())
+      Location{.node = written.value, .path = "selector", .report = &report_}.warning(
           code::policy_bad_value,
           "{} does not clear the inherited selector: mappings are merged by key",
           "to select every object, set mode: off here and add a rule of your own");
@@ -68,9 +73,9 @@ class Extension {
 
   // Only an inherited entry is merged into, so a key that the file has twice stays a duplicate.
   void add_entry(PolicyTree& mapping, PolicyTree entry, int depth) {
-    auto* const same = mapping.find(entry.name());
-    if (same != nullptr && is_inherited(*same))
-      merge(*same, std::move(entry), mapping.name(), depth);
+    auto* const namesake = mapping.find(entry.name());
+    if (namesake != nullptr && is_inherited(*namesake))
+      merge(*namesake, std::move(entry), mapping.name(), depth);
     else
       mapping.children.push_back(std::move(entry));
   }
@@ -84,34 +89,37 @@ class Extension {
     list.children.push_back(std::move(item));
   }
 
+  // Merges the rule into the inherited rule of its name. If there is none, the rule is new and must
+  // say what it selects, or else its name is probably misspelt.
   void add_rule(PolicyTree& section, PolicyTree rule) {
     const auto name = rule.text_of("name");
-    const auto same = std::ranges::find_if(
+    const auto namesake = std::ranges::find_if(
         section.children, [&](const PolicyTree& other) { return other.text_of("name") == name; });
-    if (same == section.children.end() || !is_inherited(*same)) {
+    if (namesake == section.children.end() || !is_inherited(*namesake)) {
       const bool names_a_file = rule.find("names") != nullptr &&
                                 (rule.find("key") != nullptr || rule.find("keys") != nullptr);
       if (name.empty() || rule.find("selector") != nullptr || names_a_file)
         section.children.push_back(std::move(rule));
       else
-        report_nothing_to_change(section, rule, same != section.children.end());
+        report_nothing_to_change(section, rule, namesake != section.children.end());
       return;
     }
     // `key` and `keys` are two spellings of one setting.
     if (rule.find("key") != nullptr || rule.find("keys") != nullptr)
-      std::erase_if(same->children, [](const PolicyTree& entry) {
+      std::erase_if(namesake->children, [](const PolicyTree& entry) {
         return entry.name() == "key" || entry.name() == "keys";
       });
-    merge(*same, std::move(rule), section.name(), 2);
+    merge(*namesake, std::move(rule), section.name(), /*depth=*/2);
   }
 
   void report_nothing_to_change(const PolicyTree& section, const PolicyTree& rule,
                                 bool is_duplicate) {
-    const Location location{rule.find("name")->value, std::string(section.name()), &report_};
+    const Location location{
+        .node = rule.find("name")->value, .path = std::string(section.name()), .report = &report_};
     const auto name = location.node.text();
     Words names;
     for (const auto& other : section.children)
-      if (names.size() < listed_rules) names.push_back(other.text_of("name"));
+      if (names.size() < max_listed_rules) names.push_back(other.text_of("name"));
     if (is_duplicate)
       location.error(code::policy_duplicate_rule, "duplicate rule name " + in_quotes(name));
     else
@@ -121,18 +129,19 @@ class Extension {
                      "write one of " + joined(names) + ", or give a new rule a selector");
   }
 
-  static constexpr std::size_t listed_rules = 10;
+  static constexpr std::size_t max_listed_rules = 10;
   LoadReport& report_;
 };
 
-// nullopt if the mapping has no valid mode.
+// Returns nullopt if the mapping has no valid mode under this key.
 std::optional<Mode> mode_in(const PolicyTree& mapping, std::string_view key = "mode") {
   for (const Mode mode : {Mode::off, Mode::audit, Mode::warn, Mode::enforce})
     if (mapping.text_of(key) == to_string(mode)) return mode;
   return std::nullopt;
 }
 
-// A rule without a mode has that of the file anyway.
+// Lowers the preset's modes that are stricter than the file's `mode`. A rule without a mode gets
+// that of the file anyway.
 void cap_modes(PolicyTree& preset, const PolicyTree& file) {
   const auto ceiling = mode_in(file);
   if (!ceiling) return;
@@ -148,12 +157,12 @@ void cap_modes(PolicyTree& preset, const PolicyTree& file) {
 
 PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report) {
   cap_modes(preset, file);
-  // The file must say itself what it is.
+  // `apiVersion` and `kind` are not inherited: the file must have its own.
   std::erase_if(preset.children, [&](const PolicyTree& entry) {
     return (entry.name() == "apiVersion" || entry.name() == "kind") && !file.find(entry.name());
   });
   file.children.erase(std::ranges::find(file.children, "extends", &PolicyTree::name));
-  Extension(report).merge(preset, std::move(file), "", 0);
+  PresetMerger(report).merge(preset, std::move(file), /*parent=*/"", /*depth=*/0);
   return preset;
 }
 

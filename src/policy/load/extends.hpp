@@ -1,5 +1,5 @@
-// `extends`: merges a policy file into the preset that it names. The result is an ordinary policy,
-// so this knows only the keys that merge in a way of their own.
+// Merges a policy file into the preset (a built-in policy) that its `extends` names. The result is
+// an ordinary policy, so this knows only the keys that merge in a way of their own.
 #pragma once
 
 #include "policy/load/policy_tree.hpp"

@@ -1,3 +1,5 @@
+// Checks the annotations that a policy would add to Services. It builds a Service with just those
+// annotations, and runs the checks for real Services on it.
 #include "policy/load/known_annotations_of_rules.hpp"
 
 #include <algorithm>
@@ -28,12 +30,14 @@ std::optional<std::string_view> fixed_value_of(const AnnotationRule& annotation)
   return value != nullptr ? value->literal() : std::nullopt;
 }
 
+// Returns the JSON of a Service with these annotations. A value that depends on the Service is
+// replaced by "example".
 std::string service_with(const std::vector<AnnotationRule>& annotations) {
   TextBuffer out;
   JsonWriter json(out);
   json.begin_object().begin_object("metadata").begin_object("annotations");
-  for (const AnnotationRule& one : annotations)
-    json.key(one.key).item(fixed_value_of(one).value_or("example"));
+  for (const AnnotationRule& annotation : annotations)
+    json.key(annotation.key).item(fixed_value_of(annotation).value_or("example"));
   json.end_object().end_object().end_object();
   return out.take();
 }
@@ -45,12 +49,13 @@ void warn_of_known_annotations(const Model& model, const std::vector<AnnotationR
   kube::JsonReader reader;
   const std::string json = service_with(annotations);
   const kube::Object service(reader.read({json}).value_or(kube::JsonValue()));
-  for (AnnotationFault& fault : lint_annotations(service, {})) {
+  for (AnnotationFault& fault : lint_annotations(service, /*stored=*/kube::Object())) {
     const bool is_fixed =
         fixed_value_of(*std::ranges::find(annotations, fault.key, &AnnotationRule::key))
             .has_value();
-    const bool is_certain = fault.info == &code::annotation_deprecated ||
-                            (fault.info == &code::annotation_bad_value && is_fixed);
+    const bool is_deprecated = fault.info == &code::annotation_deprecated;
+    const bool has_bad_value = fault.info == &code::annotation_bad_value;
+    const bool is_certain = is_deprecated || (has_bad_value && is_fixed);
     if (is_certain &&
         std::ranges::count(model.suppressions, fault.info->code, &Suppression::code) == 0)
       location.warning(*fault.info, std::move(fault.message), std::move(fault.hint));

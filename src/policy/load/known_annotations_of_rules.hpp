@@ -9,8 +9,8 @@
 
 namespace tempo_admission::policy {
 
-// Warns of deprecated ones, and of fixed values that their reader does not take. `location` is that
-// of the rule, or of `commonAnnotations`.
+// Warns of deprecated annotations, and of fixed values that the program which reads the annotation
+// does not accept. `location` is that of the rule, or of `commonAnnotations`.
 void warn_of_known_annotations(const Model& model, const std::vector<AnnotationRule>& annotations,
                                const Location& location);
 

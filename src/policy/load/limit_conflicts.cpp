@@ -1,3 +1,7 @@
+// Warns of limits in a policy that no value can meet, or that never apply. A limit restricts one
+// field of Tempo's settings, and its "peers" are the limits on that field, usually with itself. A
+// "bound" is a min or a max. An "exception" is a limit that replaces the bounds of a general one
+// for some tenants or namespaces.
 #include "policy/load/limit_conflicts.hpp"
 
 #include <re2/re2.h>
@@ -33,12 +37,14 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Each limit is compared with this many on its path, the widest first, which bounds the work.
+// To bound the work, a limit is compared with at most this many peers. Limits on all tenants are
+// taken first.
 constexpr std::size_t max_compared_limits = 200;
 
+// Ties a limit to its rule and to its place in the policy file.
 struct PlacedLimit {
   const Limit& limit;
-  const TextRule* rule;  // null for one of `retention`
+  const TextRule* rule;  // This is null for a limit in the policy's section `retention`.
   Location location;
 
   [[nodiscard]] Mode mode() const {
@@ -48,7 +54,7 @@ struct PlacedLimit {
 
 using Peers = std::span<const PlacedLimit* const>;
 
-// Why a limit does not do what it seems to say.
+// Says why a limit does not do what it seems to say.
 struct Objection {
   std::string message;
   std::string hint;
@@ -60,8 +66,8 @@ bool has_requirements_of(const ObjectFilter& inner, const ObjectFilter& outer) {
   });
 }
 
-// True only if `outer` checks every file that `inner` does. Null stands for `retention`, which
-// holds under every rule.
+// Returns true only if `outer` checks every file that `inner` does. Null stands for the section
+// `retention`, which holds under every rule.
 bool checks_files_of(const TextRule* outer, const TextRule* inner) {
   if (outer == inner || outer == nullptr) return true;
   if (inner == nullptr) return false;
@@ -77,12 +83,13 @@ bool excepts_all_of(const Limit& limit, const Globs& tenants) {
   return !limit.except.empty() && includes(limit.except, tenants);
 }
 
-bool may_meet(const Limit& one, const Limit& other) {
-  return may_overlap(one.tenants, other.tenants) && may_overlap(one.namespaces, other.namespaces) &&
-         !excepts_all_of(one, other.tenants) && !excepts_all_of(other, one.tenants);
+bool may_apply_together(const Limit& left, const Limit& right) {
+  return may_overlap(left.tenants, right.tenants) &&
+         may_overlap(left.namespaces, right.namespaces) && !excepts_all_of(left, right.tenants) &&
+         !excepts_all_of(right, left.tenants);
 }
 
-// True only if `outer` applies wherever `inner` does.
+// Returns true only if `outer` applies wherever `inner` does.
 bool surrounds(const PlacedLimit& outer, const PlacedLimit& inner) {
   const Globs& except = outer.limit.except;
   const bool excepts_no_more = except.empty() || !may_overlap(except, inner.limit.tenants) ||
@@ -94,13 +101,15 @@ bool surrounds(const PlacedLimit& outer, const PlacedLimit& inner) {
 
 bool replaces(const PlacedLimit& exception, const PlacedLimit& general, Bound bound) {
   return exception.rule == general.rule && exception.limit.*bound && general.limit.*bound &&
-         may_replace(exception.limit, general.limit) && may_meet(exception.limit, general.limit);
+         may_replace(exception.limit, general.limit) &&
+         may_apply_together(exception.limit, general.limit);
 }
 
-// Whether the bound of `general` may be lifted where `other` applies.
+// Returns whether an exception may replace the bound of `general` where `other` applies.
 bool may_be_lifted(const PlacedLimit& general, Bound bound, const PlacedLimit& other, Peers peers) {
   const auto lifts = [&](const PlacedLimit* exception) {
-    return replaces(*exception, general, bound) && may_meet(exception->limit, other.limit);
+    return replaces(*exception, general, bound) &&
+           may_apply_together(exception->limit, other.limit);
   };
   return lifts(&other) || std::ranges::any_of(peers, lifts);
 }
@@ -109,30 +118,37 @@ bool is_list(const tempo::FieldValue& value) {
   return std::holds_alternative<std::vector<std::string>>(value.value);
 }
 
-// Whether the limit can admit a value that another one lists as allowed.
+// Returns whether the limit can admit a value that another one lists as allowed.
 bool may_admit(const Limit& limit, const tempo::FieldValue& value) {
-  const auto is_it = [&](const tempo::FieldValue& one) { return compare(one, value) == 0; };
+  const auto equals_value = [&](const tempo::FieldValue& allowed) {
+    return compare(allowed, value) == 0;
+  };
   const auto* text = std::get_if<std::string>(&value.value);
   if (limit.pattern && text != nullptr && !re2::RE2::FullMatch(*text, *limit.pattern)) return false;
-  if (!limit.allowed.empty() && std::ranges::none_of(limit.allowed, is_it)) return false;
+  if (!limit.allowed.empty() && std::ranges::none_of(limit.allowed, equals_value)) return false;
+  // Zero may have a special meaning, such as "no limit", so the bounds do not rule it out.
   const bool may_be_special = number_in(value) == 0 || is_list(value);
   return may_be_special || (!(limit.min && compare(value, *limit.min) < 0) &&
                             !(limit.max && compare(value, *limit.max) > 0));
 }
 
-// How `one` rules out every value of `other`; empty if it does not. Both may be the same limit.
-std::string contradiction(const PlacedLimit& one, const PlacedLimit& other, Peers peers) {
-  const Limit& a = one.limit;
-  const Limit& b = other.limit;
-  if (a.required && b.forbidden) return "the field is both required and forbidden";
-  if (a.min && b.max && compare(*a.min, *b.max) > 0 &&
-      !may_be_lifted(one, &Limit::min, other, peers) &&
-      !may_be_lifted(other, &Limit::max, one, peers))
-    return "min " + a.min->text + " is above max " + b.max->text;
-  const auto is_admitted = [&](const tempo::FieldValue& value) { return may_admit(b, value); };
-  if (!a.allowed.empty() && std::ranges::none_of(a.allowed, is_admitted))
+// Returns how `left` rules out every value of `right`, or "" if it does not. Both may be the same
+// limit.
+std::string contradiction(const PlacedLimit& left, const PlacedLimit& right, Peers peers) {
+  const Limit& left_limit = left.limit;
+  const Limit& right_limit = right.limit;
+  if (left_limit.required && right_limit.forbidden)
+    return "the field is both required and forbidden";
+  if (left_limit.min && right_limit.max && compare(*left_limit.min, *right_limit.max) > 0 &&
+      !may_be_lifted(left, &Limit::min, right, peers) &&
+      !may_be_lifted(right, &Limit::max, left, peers))
+    return "min " + left_limit.min->text + " is above max " + right_limit.max->text;
+  const auto is_admitted = [&](const tempo::FieldValue& value) {
+    return may_admit(right_limit, value);
+  };
+  if (!left_limit.allowed.empty() && std::ranges::none_of(left_limit.allowed, is_admitted))
     return "every value in allowed is refused";
-  return {};
+  return std::string();
 }
 
 std::string name_of_limit(const PlacedLimit& placed) {
@@ -140,111 +156,124 @@ std::string name_of_limit(const PlacedLimit& placed) {
   return "a limit of rule " + in_quotes(placed.rule->name);
 }
 
-// Of two limits that contradict each other, the later one is reported. A limit in a lower mode may
-// be on trial to replace the other.
-std::optional<Objection> contradicts_another(const PlacedLimit& own, Peers peers) {
-  for (const PlacedLimit* other : peers) {
+// If two limits contradict each other, the later one is reported. Limits in different modes are not
+// compared, because the one in the lower mode may be on trial to replace the other.
+std::optional<Objection> contradicts_another(const PlacedLimit& placed, Peers peers) {
+  for (const PlacedLimit* peer : peers) {
     const bool share_files =
-        checks_files_of(own.rule, other->rule) || checks_files_of(other->rule, own.rule);
-    if (own.location.node.position() < other->location.node.position() || !share_files ||
-        own.mode() != other->mode() || !may_meet(own.limit, other->limit))
+        checks_files_of(placed.rule, peer->rule) || checks_files_of(peer->rule, placed.rule);
+    const bool is_peer_later = placed.location.node.position() < peer->location.node.position();
+    if (is_peer_later || !share_files || placed.mode() != peer->mode() ||
+        !may_apply_together(placed.limit, peer->limit))
       continue;
-    std::string how = contradiction(own, *other, peers);
-    if (how.empty()) how = contradiction(*other, own, peers);
-    if (how.empty()) continue;
-    if (other == &own)
-      return Objection{"no value meets this limit: " + how, "correct one of its keys"};
-    return Objection{"no value meets both this limit and " + name_of_limit(*other) + ": " + how,
-                     "a value must meet every limit that applies, so narrow one of them with "
-                     "tenants, except or namespaces"};
+    std::string conflict = contradiction(placed, *peer, peers);
+    if (conflict.empty()) conflict = contradiction(*peer, placed, peers);
+    if (conflict.empty()) continue;
+    const bool contradicts_itself = peer == &placed;
+    if (contradicts_itself)
+      return Objection{.message = "no value meets this limit: " + conflict,
+                       .hint = "correct one of its keys"};
+    return Objection{
+        .message = "no value meets both this limit and " + name_of_limit(*peer) + ": " + conflict,
+        .hint =
+            "a value must meet every limit that applies, so narrow one of them with "
+            "tenants, except or namespaces"};
   }
   return std::nullopt;
 }
 
-// A dated exception overrules nothing, because it ends.
-std::optional<Objection> is_overruled(const PlacedLimit& own, Peers peers) {
+// Objects if a peer has a stricter bound wherever this limit applies. An exception with `until`
+// overrules nothing, because it ends.
+std::optional<Objection> is_overruled(const PlacedLimit& placed, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
-    for (const PlacedLimit* other : peers) {
-      if (other->limit.until || !is_stricter(other->limit, own.limit, bound) ||
-          other->mode() < own.mode() || !surrounds(*other, own) ||
-          may_be_lifted(*other, bound, own, peers))
+    for (const PlacedLimit* peer : peers) {
+      if (peer->limit.until || !is_stricter(peer->limit, placed.limit, bound) ||
+          peer->mode() < placed.mode() || !surrounds(*peer, placed) ||
+          may_be_lifted(*peer, bound, placed, peers))
         continue;
-      return Objection{std::string(key) + ' ' + (own.limit.*bound)->text +
-                           " never applies, because " + name_of_limit(*other) + " has " + key +
-                           ' ' + (other->limit.*bound)->text,
-                       "to replace that bound for some tenants or namespaces, write this limit "
-                       "beside it, with exception: true"};
+      return Objection{.message = std::string(key) + ' ' + (placed.limit.*bound)->text +
+                                  " never applies, because " + name_of_limit(*peer) + " has " +
+                                  key + ' ' + (peer->limit.*bound)->text,
+                       .hint =
+                           "to replace that bound for some tenants or namespaces, write this limit "
+                           "beside it, with exception: true"};
     }
   return std::nullopt;
 }
 
-bool are_rival_exceptions(const PlacedLimit& one, const PlacedLimit& other) {
-  return one.limit.is_exception && other.limit.is_exception && one.rule == other.rule &&
-         may_meet(one.limit, other.limit) && !may_replace(one.limit, other.limit) &&
-         !may_replace(other.limit, one.limit);
+// Returns whether two exceptions of one rule may apply together, and neither replaces the other.
+bool are_rival_exceptions(const PlacedLimit& left, const PlacedLimit& right) {
+  return left.limit.is_exception && right.limit.is_exception && left.rule == right.rule &&
+         may_apply_together(left.limit, right.limit) && !may_replace(left.limit, right.limit) &&
+         !may_replace(right.limit, left.limit);
 }
 
-std::optional<Objection> yields_to_another_exception(const PlacedLimit& own, Peers peers) {
+std::optional<Objection> yields_to_another_exception(const PlacedLimit& placed, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
-    for (const PlacedLimit* other : peers) {
-      if (other->mode() < own.mode() || !is_stricter(other->limit, own.limit, bound) ||
-          !are_rival_exceptions(own, *other))
+    for (const PlacedLimit* peer : peers) {
+      if (peer->mode() < placed.mode() || !is_stricter(peer->limit, placed.limit, bound) ||
+          !are_rival_exceptions(placed, *peer))
         continue;
-      const auto names = own.limit.tenants.empty() ? &Limit::namespaces : &Limit::tenants;
-      Globs shared = own.limit.*names;
+      const auto names = placed.limit.tenants.empty() ? &Limit::namespaces : &Limit::tenants;
+      Globs shared = placed.limit.*names;
       std::erase_if(shared, [&](const std::string& glob) {
-        return !may_overlap({glob}, other->limit.*names);
+        return !may_overlap({glob}, peer->limit.*names);
       });
-      return Objection{first_few(shared, shown_names) + " can also be in an exception with " + key +
-                           ' ' + (other->limit.*bound)->text + ", which wins over " + key + ' ' +
-                           (own.limit.*bound)->text,
-                       "list each name in one exception only"};
+      return Objection{.message = first_few(shared, shown_names) +
+                                  " can also be in an exception with " + key + ' ' +
+                                  (peer->limit.*bound)->text + ", which wins over " + key + ' ' +
+                                  (placed.limit.*bound)->text,
+                       .hint = "list each name in one exception only"};
     }
   return std::nullopt;
 }
 
-// The only way to correct an immutable value is to remove its entry.
-std::optional<Objection> traps_a_stored_value(const PlacedLimit& own) {
-  if (own.rule == nullptr || own.mode() != Mode::enforce) return std::nullopt;
-  const TextRule& rule = *own.rule;
+// Objects if a stored value that breaks the limit could never be corrected. The only way to correct
+// an immutable value is to remove its tenant's entry, which the rule may forbid too.
+std::optional<Objection> traps_a_stored_value(const PlacedLimit& placed) {
+  if (placed.rule == nullptr || placed.mode() != Mode::enforce) return std::nullopt;
+  const TextRule& rule = *placed.rule;
   const bool is_immutable =
       std::ranges::any_of(rule.changes.immutable, [&](const std::string& path) {
-        return is_at_or_below(own.limit.path, path) || is_at_or_below(path, own.limit.path);
+        return is_at_or_below(placed.limit.path, path) || is_at_or_below(path, placed.limit.path);
       });
   const bool keeps_wildcard =
-      rule.names.wildcard == WildcardTenant::required && is_under_limit("*", own.limit);
+      rule.names.wildcard == WildcardTenant::required && is_under_limit("*", placed.limit);
   if (!is_immutable || !(keeps_wildcard || keeps_last_entry(rule))) return std::nullopt;
-  return Objection{std::string("a stored value that breaks this limit cannot be corrected: the "
-                               "field is immutable, and ") +
-                       (keeps_wildcard ? "the entry \"*\" is required"
-                                       : "deleteProtection keeps the last entry"),
-                   keeps_wildcard
-                       ? "narrow the limit with tenants, or take the field out of immutable"
-                       : "add changes.removalAnnotation"};
+  return Objection{
+      .message = std::string("a stored value that breaks this limit cannot be corrected: the "
+                             "field is immutable, and ") +
+                 (keeps_wildcard ? "the entry \"*\" is required"
+                                 : "deleteProtection keeps the last entry"),
+      .hint = keeps_wildcard ? "narrow the limit with tenants, or take the field out of immutable"
+                             : "add changes.removalAnnotation"};
 }
 
-std::optional<Objection> replaces_nothing(const PlacedLimit& own, Peers peers) {
+std::optional<Objection> replaces_nothing(const PlacedLimit& placed, Peers peers) {
   const auto is_replaced = [&](const PlacedLimit* general) {
-    return replaces(own, *general, &Limit::min) || replaces(own, *general, &Limit::max);
+    return replaces(placed, *general, &Limit::min) || replaces(placed, *general, &Limit::max);
   };
-  if (!own.limit.is_exception || std::ranges::any_of(peers, is_replaced)) return std::nullopt;
-  return Objection{"this exception replaces no limit in this list",
-                   "add the general limit beside it, in the same mode and without an except for "
-                   "these tenants"};
+  if (!placed.limit.is_exception || std::ranges::any_of(peers, is_replaced)) return std::nullopt;
+  return Objection{
+      .message = "this exception replaces no limit in this list",
+      .hint =
+          "add the general limit beside it, in the same mode and without an except for "
+          "these tenants"};
 }
 
-std::optional<Objection> reaches_nobody(const PlacedLimit& own, const Exemptions& exempt) {
-  const Limit& limit = own.limit;
+std::optional<Objection> reaches_nobody(const PlacedLimit& placed, const Exemptions& exempt) {
+  const Limit& limit = placed.limit;
   const auto because = [](const std::string& why) {
-    return Objection{"this limit never applies, because " + why, "correct it, or remove it"};
+    return Objection{.message = "this limit never applies, because " + why,
+                     .hint = "correct it, or remove it"};
   };
   if (!limit.namespaces.empty() && !exempt.namespaces.empty() &&
       includes(exempt.namespaces, limit.namespaces))
     return because("its namespaces are exempt");
-  if (own.rule == nullptr) return std::nullopt;
-  if (!may_overlap(own.rule->filter.namespaces, limit.namespaces))
+  if (placed.rule == nullptr) return std::nullopt;
+  if (!may_overlap(placed.rule->filter.namespaces, limit.namespaces))
     return because("its rule is for other namespaces");
-  const TenantNameRules& names = own.rule->names;
+  const TenantNameRules& names = placed.rule->names;
   if (!limit.tenants.empty() && (!may_overlap(names.allow, limit.tenants) ||
                                  (!names.deny.empty() && includes(names.deny, limit.tenants))))
     return because("tenantIds refuses all of its tenants");
@@ -253,29 +282,33 @@ std::optional<Objection> reaches_nobody(const PlacedLimit& own, const Exemptions
 
 std::optional<Objection> has_idle_key(const Limit& limit) {
   if (limit.forbidden && (limit.min || limit.max || !limit.allowed.empty() || limit.pattern))
-    return Objection{"forbidden refuses every value, so the other keys of this limit never apply",
-                     "remove forbidden, or the other keys"};
+    return Objection{
+        .message = "forbidden refuses every value, so the other keys of this limit never apply",
+        .hint = "remove forbidden, or the other keys"};
   const ZeroMeans zero = zero_means(limit.path);
-  if (limit.max && number_in(*limit.max) == 0 &&
-      (zero == ZeroMeans::unlimited || zero == ZeroMeans::unlimited_if_written))
-    return Objection{"no value meets max 0, because Tempo reads 0 here as no limit",
-                     "write the highest value that you allow, or remove the limit"};
+  const bool is_zero_unlimited =
+      zero == ZeroMeans::unlimited || zero == ZeroMeans::unlimited_if_written;
+  if (limit.max && number_in(*limit.max) == 0 && is_zero_unlimited)
+    return Objection{.message = "no value meets max 0, because Tempo reads 0 here as no limit",
+                     .hint = "write the highest value that you allow, or remove the limit"};
   return std::nullopt;
 }
 
 // One objection is enough, because the others often follow from it.
-void warn_of_first_objection(const PlacedLimit& own, Peers peers, const Model& model) {
-  auto objection = reaches_nobody(own, model.exempt);
-  if (!objection) objection = has_idle_key(own.limit);
-  if (!objection) objection = replaces_nothing(own, peers);
-  if (!objection) objection = contradicts_another(own, peers);
-  if (!objection) objection = is_overruled(own, peers);
-  if (!objection) objection = yields_to_another_exception(own, peers);
-  if (!objection) objection = traps_a_stored_value(own);
-  if (objection) own.location.warning(code::policy_no_effect, objection->message, objection->hint);
+void warn_of_first_objection(const PlacedLimit& placed, Peers peers, const Model& model) {
+  auto objection = reaches_nobody(placed, model.exempt);
+  if (!objection) objection = has_idle_key(placed.limit);
+  if (!objection) objection = replaces_nothing(placed, peers);
+  if (!objection) objection = contradicts_another(placed, peers);
+  if (!objection) objection = is_overruled(placed, peers);
+  if (!objection) objection = yields_to_another_exception(placed, peers);
+  if (!objection) objection = traps_a_stored_value(placed);
+  if (objection)
+    placed.location.warning(code::policy_no_effect, objection->message, objection->hint);
 }
 
-// The limits under `retention` bound the same value as those on a tenant's own retention.
+// Returns the kind of file and the field that the limit restricts. The limits under `retention`
+// restrict the same value as those on a tenant's own retention.
 std::pair<TextFormat, std::string_view> bounded_by(const PlacedLimit& placed) {
   if (placed.rule == nullptr) return {TextFormat::overrides, retention_field};
   return {placed.rule->format, placed.limit.path};
@@ -285,25 +318,28 @@ std::pair<TextFormat, std::string_view> bounded_by(const PlacedLimit& placed) {
 
 void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& rules,
                              const std::vector<Location>& retention) {
-  std::vector<PlacedLimit> all;
+  std::vector<PlacedLimit> placed_limits;
   for (std::size_t i = 0; i < rules.size(); ++i) {
     const std::vector<Location> items = items_under(rules[i], "limits");
     for (std::size_t j = 0; j < items.size(); ++j)
-      all.push_back({model.texts[i].limits[j], &model.texts[i], items[j]});
+      placed_limits.push_back(
+          {.limit = model.texts[i].limits[j], .rule = &model.texts[i], .location = items[j]});
   }
   for (std::size_t i = 0; i < retention.size(); ++i)
-    all.push_back({model.retention[i], nullptr, retention[i]});
+    placed_limits.push_back(
+        {.limit = model.retention[i], .rule = nullptr, .location = retention[i]});
 
-  std::map<std::pair<TextFormat, std::string_view>, std::vector<const PlacedLimit*>> peers;
-  for (const bool is_wide : {true, false})
-    for (const PlacedLimit& one : all) {
-      auto& on_path = peers[bounded_by(one)];
-      if (one.limit.tenants.empty() == is_wide && on_path.size() < max_compared_limits)
-        on_path.push_back(&one);
+  std::map<std::pair<TextFormat, std::string_view>, std::vector<const PlacedLimit*>> peers_by_field;
+  for (const bool is_for_all_tenants : {true, false})
+    for (const PlacedLimit& placed : placed_limits) {
+      auto& on_path = peers_by_field[bounded_by(placed)];
+      if (placed.limit.tenants.empty() == is_for_all_tenants &&
+          on_path.size() < max_compared_limits)
+        on_path.push_back(&placed);
     }
-  for (const PlacedLimit& one : all)
-    if (one.limit.mode != Mode::off || one.limit.is_exception)
-      warn_of_first_objection(one, peers[bounded_by(one)], model);
+  for (const PlacedLimit& placed : placed_limits)
+    if (placed.limit.mode != Mode::off || placed.limit.is_exception)
+      warn_of_first_objection(placed, peers_by_field[bounded_by(placed)], model);
 }
 
 }  // namespace tempo_admission::policy

@@ -8,8 +8,9 @@
 
 namespace tempo_admission::policy {
 
-// `rules[i]` is the place of model.texts[i], and `retention[i]` that of model.retention[i]. The
-// policy must have been read without error, and its limits not yet follow moved fields.
+// `rules[i]` is where the policy file has model.texts[i], and `retention[i]` where it has
+// model.retention[i]. The policy must have been read without error. Call this before
+// follow_moved_fields(), which adds limits that the file does not have.
 void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& rules,
                              const std::vector<Location>& retention);
 

@@ -1,3 +1,5 @@
+// Keeps a policy's limits in force when a version of Tempo moves a setting to another path (a
+// "place"). Warns of the versions in which a limit lapses, because they lack its path.
 #include "policy/load/moved_limits.hpp"
 
 #include <algorithm>
@@ -20,12 +22,13 @@ namespace {
 
 using tempo::VersionSet;
 
-// The minors that the policy says it is for; empty if it names none.
+// Returns the minor versions of Tempo that the policy is for, or an empty set if it names none.
 VersionSet named_versions(const TempoSettings& settings, const TextRule& rule) {
-  for (const auto& fixed : {settings.from_flag, rule.tempo_version, settings.from_policy})
-    if (fixed) return VersionSet::of(minor_of(fixed->version));
+  for (const auto& pinned : {settings.from_flag, rule.tempo_version, settings.from_policy})
+    if (pinned) return VersionSet::of(minor_of(pinned->version));
   VersionSet named;
-  for (const tempo::Version one : settings.versions) named = named | VersionSet::of(minor_of(one));
+  for (const tempo::Version version : settings.versions)
+    named = named | VersionSet::of(minor_of(version));
   return named;
 }
 
@@ -42,14 +45,14 @@ void warn_of_lapse(const Location& location, const Limit& limit, VersionSet vers
 }
 
 // Returns the limit as it holds in the versions that have moved its field.
-std::vector<Limit> followers_of(const Limit& limit, VersionSet with_field) {
-  std::vector<Limit> followers;
+std::vector<Limit> limits_at_later_places(const Limit& limit, VersionSet with_field) {
+  std::vector<Limit> moved_limits;
   for (std::string& place : tempo::later_places_of(limit.path)) {
-    Limit& follower = followers.emplace_back(limit);
-    follower.versions = tempo::versions_with(place) & ~with_field;
-    follower.path = std::move(place);
+    Limit& moved_limit = moved_limits.emplace_back(limit);
+    moved_limit.versions = tempo::versions_with(place) & ~with_field;
+    moved_limit.path = std::move(place);
   }
-  return followers;
+  return moved_limits;
 }
 
 // A limit is not followed backwards, because some versions have both places and read either.
@@ -80,21 +83,22 @@ void follow_moved_fields(const TempoSettings& settings, const Location& location
     // A tenant is the same Go struct as the defaults of tempo.yaml.
     const VersionSet with_field =
         tempo::versions_with((is_config ? "" : "overrides.defaults.") + limit.path);
-    if (with_field.empty()) continue;  // the key of a map
+    if (with_field.empty()) continue;  // The path names the key of a map.
     rule.limits[i].versions = with_field;
-    VersionSet holding = with_field;
+    VersionSet covered = with_field;
     if (is_config) {
-      for (Limit& follower : followers_of(limit, with_field)) {
-        holding = holding | follower.versions;
-        rule.limits.push_back(std::move(follower));
+      for (Limit& moved_limit : limits_at_later_places(limit, with_field)) {
+        covered = covered | moved_limit.versions;
+        rule.limits.push_back(std::move(moved_limit));
       }
-      holding = holding | warn_of_earlier_places(locations[i], limit, rule,
+      covered = covered | warn_of_earlier_places(locations[i], limit, rule,
                                                  named.empty() ? VersionSet::all() : named);
     }
-    // What does not exist is not set, and a new setting needs no limit in older versions.
+    // A forbidden setting cannot be set in a version that lacks it.
     if (limit.forbidden) continue;
+    // A new setting needs no limit in older versions, unless the policy names them.
     const VersionSet wanted = named.empty() ? VersionSet::since(with_field.first()) : named;
-    warn_of_lapse(locations[i], limit, wanted & ~holding, "where this setting does not exist",
+    warn_of_lapse(locations[i], limit, wanted & ~covered, "where this setting does not exist",
                   "list the versions that you run in tempo.versions, or remove the limit");
   }
 }

@@ -7,8 +7,8 @@
 
 namespace tempo_admission::policy {
 
-// Repeats each limit at the places to which later versions have moved its setting, and warns of the
-// versions in which a limit holds nothing. The rule at `location` must have been read without
+// Repeats each limit at the paths to which later versions have moved its setting, and warns of the
+// versions in which a limit does not apply. The rule at `location` must have been read without
 // error.
 void follow_moved_fields(const TempoSettings& settings, const Location& location, TextRule& rule);
 

@@ -1,4 +1,5 @@
-// Reads `namespaceModes`, and finds the entries that change nothing.
+// Reads `namespaceModes`, and warns of the entries that change nothing. An entry lowers the
+// policy's mode (off, audit, warn or enforce) in some namespaces, and the first match decides.
 #include <algorithm>
 #include <cstddef>
 #include <span>
@@ -32,7 +33,8 @@ NamespaceMode read_namespace_mode(const Location& location) {
   return entry;
 }
 
-// Whether the later entries, or else the policy, give each of these namespaces this mode.
+// Returns whether the later entries, or else the policy's `strictest` mode, give `mode` to each
+// namespace that matches the glob.
 bool gets_mode_anyway(const std::string& glob, Mode mode, std::span<const NamespaceMode> later,
                       Mode strictest) {
   for (const NamespaceMode& entry : later) {
@@ -43,21 +45,22 @@ bool gets_mode_anyway(const std::string& glob, Mode mode, std::span<const Namesp
   return mode == strictest;
 }
 
-// The entry is the first of `rest`. `taken` has the exempt namespaces and those of earlier entries.
-void warn_if_idle(const Location& location, std::span<const NamespaceMode> rest, const Globs& taken,
-                  Mode strictest) {
-  const NamespaceMode& entry = rest.front();
+// Warns if the first of `entry_and_later` changes nothing. `decided` has the exempt namespaces and
+// those of earlier entries.
+void warn_if_idle(const Location& location, std::span<const NamespaceMode> entry_and_later,
+                  const Globs& decided, Mode strictest) {
+  const NamespaceMode& entry = entry_and_later.front();
   const Mode mode = under_ceiling(entry.mode, strictest);
-  const auto is_taken = [&](const std::string& glob) {
-    return !taken.empty() && includes(taken, {glob});
+  const auto is_decided = [&](const std::string& glob) {
+    return !decided.empty() && includes(decided, {glob});
   };
   const auto is_idle = [&](const std::string& glob) {
-    return is_taken(glob) || gets_mode_anyway(glob, mode, rest.subspan(1), strictest);
+    return is_decided(glob) || gets_mode_anyway(glob, mode, entry_and_later.subspan(1), strictest);
   };
   const auto warn = [&](const std::string& why, const char* hint) {
     location.warning(code::policy_no_effect, "this entry changes nothing: " + why, hint);
   };
-  if (std::ranges::all_of(entry.namespaces, is_taken))
+  if (std::ranges::all_of(entry.namespaces, is_decided))
     warn("its namespaces are exempt, or match an earlier entry",
          "the first match decides, so put \"*\" last");
   else if (std::ranges::all_of(entry.namespaces, is_idle))
@@ -72,17 +75,17 @@ std::vector<NamespaceMode> read_namespace_modes(const Location& location, Mode s
                                                 Globs exempt) {
   const std::vector<Location> items = read_list(location);
   std::vector<NamespaceMode> entries;
-  std::size_t globs = 0;
+  std::size_t glob_count = 0;
   for (const Location& item : items)
-    globs += entries.emplace_back(read_namespace_mode(item)).namespaces.size();
-  if (globs > max_namespace_globs)
+    glob_count += entries.emplace_back(read_namespace_mode(item)).namespaces.size();
+  if (glob_count > max_namespace_globs)
     location.bad_value("must have at most " + std::to_string(max_namespace_globs) +
                        " names or globs");
-  if (!location.report->errors.empty()) return {};
-  Globs taken = std::move(exempt);
+  if (!location.report->errors.empty()) return std::vector<NamespaceMode>();
+  Globs decided = std::move(exempt);
   for (std::size_t i = 0; i < entries.size(); ++i) {
-    warn_if_idle(items[i], std::span(entries).subspan(i), taken, strictest);
-    taken.insert(taken.end(), entries[i].namespaces.begin(), entries[i].namespaces.end());
+    warn_if_idle(items[i], std::span(entries).subspan(i), decided, strictest);
+    decided.insert(decided.end(), entries[i].namespaces.begin(), entries[i].namespaces.end());
   }
   return entries;
 }

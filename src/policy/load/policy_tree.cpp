@@ -1,3 +1,5 @@
+// Turns YAML into a tree that can be edited, and writes such a tree as YAML again. The writer
+// records where the user's file has each node, so that errors in the new text can point there.
 #include "policy/load/policy_tree.hpp"
 
 #include <algorithm>
@@ -17,7 +19,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Numbers, booleans and null consist of these characters, so quotes never change a value's type.
+// Returns whether the scalar is written without quotes. Numbers, booleans and null consist of the
+// harmless characters, so quoting the other scalars never changes a value's type.
 bool stays_plain(const yaml::Node& scalar) {
   const auto is_harmless = [](char c) {
     return is_letter_or_digit(c) || std::string_view("+-._/~").find(c) != std::string_view::npos;
@@ -29,17 +32,17 @@ bool stays_plain(const yaml::Node& scalar) {
 std::string double_quoted_ascii(std::string_view text) {
   std::string quoted = "\"";
   while (!text.empty()) {
-    const auto next = first_code_point(text);
-    if (next.value == '"' || next.value == '\\') quoted += '\\';
-    if (next.value >= ' ' && next.value <= '~') {
+    const auto code_point = first_code_point(text);
+    if (code_point.value == '"' || code_point.value == '\\') quoted += '\\';
+    if (code_point.value >= ' ' && code_point.value <= '~') {
       quoted += text.front();
     } else {
-      const bool is_short = next.value <= 0xFFFF;
+      const bool is_short = code_point.value <= 0xFFFF;
       quoted += is_short ? "\\u" : "\\U";
       for (int shift = is_short ? 12 : 28; shift >= 0; shift -= 4)
-        quoted += "0123456789abcdef"[next.value >> shift & 0xFU];
+        quoted += "0123456789abcdef"[code_point.value >> shift & 0xFU];
     }
-    text.remove_prefix(next.length);
+    text.remove_prefix(code_point.length);
   }
   return quoted + '"';
 }
@@ -47,35 +50,36 @@ std::string double_quoted_ascii(std::string_view text) {
 }  // namespace
 
 const PolicyTree* PolicyTree::find(std::string_view entry) const {
-  const auto found = std::ranges::find(children, entry, &PolicyTree::name);
-  return found == children.end() ? nullptr : &*found;
+  const auto child = std::ranges::find(children, entry, &PolicyTree::name);
+  return child == children.end() ? nullptr : &*child;
 }
 
 PolicyTree* PolicyTree::find(std::string_view entry) {
-  const auto found = std::ranges::find(children, entry, &PolicyTree::name);
-  return found == children.end() ? nullptr : &*found;
+  const auto child = std::ranges::find(children, entry, &PolicyTree::name);
+  return child == children.end() ? nullptr : &*child;
 }
 
 std::string_view PolicyTree::text_of(std::string_view entry) const {
-  const auto* const found = find(entry);
-  return found != nullptr ? found->value.text() : std::string_view();
+  const auto* const child = find(entry);
+  return child != nullptr ? child->value.text() : std::string_view();
 }
 
 PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from) {
-  PolicyTree tree{.key = {}, .value = root, .from = from, .children = {}};
+  PolicyTree tree{.key = yaml::Node(), .value = root, .from = from, .children = {}};
   const bool is_list = tree.is(yaml::NodeKind::sequence);
   for (std::size_t i = 0; i < root.size(); ++i) {
-    const auto entry = is_list ? yaml::Entry{{}, root.item(i)} : root.entry(i);
+    const auto entry =
+        is_list ? yaml::Entry{.key = yaml::Node(), .value = root.item(i)} : root.entry(i);
     tree.children.push_back(tree_of(entry.value, from));
     tree.children.back().key = entry.key;
   }
   return tree;
 }
 
+// Control characters separate the parts, because a policy hardly contains them.
 std::string sorted_text(const PolicyTree& tree) {
   std::vector<std::string> parts;
   for (const PolicyTree& child : tree.children)
-
     parts.push_back(std::string(child.name()) + '\1' + sorted_text(child));
   if (tree.is(yaml::NodeKind::mapping)) std::ranges::sort(parts);
   return std::string(tree.value.text()) + '\2' + joined(parts, "") + '\3';
@@ -83,37 +87,38 @@ std::string sorted_text(const PolicyTree& tree) {
 
 FlatPolicy::FlatPolicy(const PolicyTree& root, Position inherited_at, std::size_t max_bytes)
     : max_bytes_(max_bytes) {
-  mark(inherited_at);
-  write_children(root, 0, inherited_at);
+  record_origin(inherited_at);
+  write_children(root, /*indent=*/0, inherited_at);
 }
 
 Position FlatPolicy::in_file(Position position) const {
-  const auto after =
+  const auto next_origin =
       std::upper_bound(std::next(origins_.begin()), origins_.end(), position,
                        [](Position wanted, const auto& origin) { return wanted < origin.first; });
-  return std::prev(after)->second;
+  return std::prev(next_origin)->second;
 }
 
-void FlatPolicy::write_children(const PolicyTree& parent, std::size_t indent, Position around) {
+void FlatPolicy::write_children(const PolicyTree& parent, std::size_t indent,
+                                Position parent_origin) {
   for (const auto& child : parent.children) {
     if (text_.size() > max_bytes_) return;
     // The first child of a list's item continues the line of the dash.
     text_.append(indent - (text_.size() - line_start_), ' ');
-    write_child(child, indent, around);
+    write_child(child, indent, parent_origin);
   }
 }
 
-void FlatPolicy::write_child(const PolicyTree& child, std::size_t indent, Position around) {
+void FlatPolicy::write_child(const PolicyTree& child, std::size_t indent, Position parent_origin) {
   const auto origin_of = [&](const yaml::Node& node) {
     if (child.rewritten_at.known()) return child.rewritten_at;
-    return child.from == PolicyTree::From::file ? node.written_at() : around;
+    return child.from == PolicyTree::From::file ? node.written_at() : parent_origin;
   };
-  mark(origin_of(child.key ? child.key : child.value));
+  record_origin(origin_of(child.key ? child.key : child.value));
   if (child.key) write_leaf(child.key);
   text_ += child.key ? ':' : '-';
   if (child.children.empty()) {
     text_ += ' ';
-    mark(origin_of(child.value));
+    record_origin(origin_of(child.value));
     write_leaf(child.value);
     return end_line();
   }
@@ -131,9 +136,9 @@ void FlatPolicy::write_leaf(const yaml::Node& node) {
   text_ += stays_plain(node) ? std::string(node.text()) : double_quoted_ascii(node.text());
 }
 
-void FlatPolicy::mark(Position origin) {
+void FlatPolicy::record_origin(Position origin) {
   const auto column = static_cast<std::uint32_t>(text_.size() - line_start_ + 1);
-  origins_.emplace_back(Position{line_, column}, origin);
+  origins_.emplace_back(Position{.line = line_, .column = column}, origin);
 }
 
 void FlatPolicy::end_line() {

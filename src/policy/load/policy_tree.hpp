@@ -1,5 +1,5 @@
-// A policy as a tree whose nodes come from several files, and as the text of one file. Knows
-// nothing of rules.
+// Holds a policy as a tree whose nodes come from the user's file or from a preset (a built-in
+// policy), and writes it as the text of one file. Knows nothing of rules.
 #pragma once
 
 #include <array>
@@ -16,7 +16,7 @@
 
 namespace tempo_admission::policy {
 
-// At the top of a policy file.
+// These keys are allowed at the top of a policy file.
 inline constexpr auto policy_keys =
     std::to_array<std::string_view>({"apiVersion",    "kind",           "extends",
                                      "mode",          "namespaceModes", "tempo",
@@ -26,16 +26,17 @@ inline constexpr auto policy_keys =
                                      "strictUpdates", "ownersConfirm",  "commonAnnotations",
                                      "services",      "tenants",        "configs"});
 
-// Valid while the documents of its nodes live.
+// A PolicyTree is a YAML node whose children can be edited. It is valid while the documents of its
+// nodes live.
 struct PolicyTree {
   enum class From : std::uint8_t { preset, file };
 
-  yaml::Node key;  // empty for the root and for the items of a list
+  yaml::Node key;  // The root and the items of a list have an empty key.
   yaml::Node value;
   From from = From::file;
-  std::vector<PolicyTree> children;  // replace those of `value`
-  Position rewritten_at =
-      {};  // where the file has it, if `value` is another spelling from elsewhere
+  std::vector<PolicyTree> children;  // These replace the children of `value`.
+  // If `value` replaces the file's spelling, as true does for yes, this is where the file has it.
+  Position rewritten_at = Position();
 
   [[nodiscard]] bool is(yaml::NodeKind kind) const { return value.kind() == kind; }
   [[nodiscard]] std::string_view name() const { return key ? key.text() : std::string_view(); }
@@ -49,10 +50,12 @@ struct PolicyTree {
 // Aliases are expanded. Mistakes, such as duplicate keys, are kept for the loader to report.
 [[nodiscard]] PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from);
 
-// Equal for two trees that differ only in their layout and in the order of their keys.
+// Returns a text that is equal for two trees that differ only in their layout and in the order of
+// their keys.
 [[nodiscard]] std::string sorted_text(const PolicyTree& tree);
 
-// A tree as YAML in block style, without comments.
+// Writes a tree as YAML in block style, without comments, and maps positions in that text back to
+// the user's file.
 class FlatPolicy {
  public:
   // Stops soon after `max_bytes`, because aliases can multiply a file's size. Inherited nodes get
@@ -64,17 +67,18 @@ class FlatPolicy {
   [[nodiscard]] Position in_file(Position position) const;
 
  private:
-  void write_children(const PolicyTree& parent, std::size_t indent, Position around);
-  void write_child(const PolicyTree& child, std::size_t indent, Position around);
+  void write_children(const PolicyTree& parent, std::size_t indent, Position parent_origin);
+  void write_child(const PolicyTree& child, std::size_t indent, Position parent_origin);
   void write_leaf(const yaml::Node& node);
-  void mark(Position origin);
+  void record_origin(Position origin);
   void end_line();
 
   std::size_t max_bytes_;
   std::string text_;
   std::uint32_t line_ = 1;
   std::size_t line_start_ = 0;
-  std::vector<std::pair<Position, Position>> origins_;  // by position in the text
+  // Each pair has a position in text_, by which they are sorted, and its origin in the file.
+  std::vector<std::pair<Position, Position>> origins_;
 };
 
 }  // namespace tempo_admission::policy

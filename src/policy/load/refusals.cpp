@@ -1,3 +1,5 @@
+// Describes what each rule and limit of a policy refuses, for the policy's summary and for the list
+// of what its tests must cover.
 #include "policy/load/refusals.hpp"
 
 #include <string>
@@ -18,10 +20,13 @@ namespace {
 
 using kube::Operation;
 
-Refusal of_content(const FindingInfo& finding, std::string what) {
-  return {&finding, std::move(what), {Operation::create, Operation::update}};
+Refusal refusal_on_write(const FindingInfo& finding, std::string description) {
+  return {.finding = &finding,
+          .what = std::move(description),
+          .operations = {Operation::create, Operation::update}};
 }
 
+// Returns whether the limit's field has a value that means "no limit".
 bool can_be_unlimited(const Limit& limit) {
   const ZeroMeans zero = zero_means(limit.path);
   return limit.path == retention_path || zero == ZeroMeans::unlimited ||
@@ -29,9 +34,9 @@ bool can_be_unlimited(const Limit& limit) {
 }
 
 std::string changers_of(const Users& users) {
-  Globs all = users.names;
-  for (const std::string& group : users.groups) all.push_back("the group " + group);
-  return first_few(all, shown_names);
+  Globs changers = users.names;
+  for (const std::string& group : users.groups) changers.push_back("the group " + group);
+  return first_few(changers, shown_names);
 }
 
 }  // namespace
@@ -45,51 +50,63 @@ std::string scope_of(const Limit& limit) {
 }
 
 std::vector<Refusal> refusals_of(const Limit& limit) {
-  std::vector<Refusal> all;
-  if (limit.min) all.push_back(of_content(code::tenants_below_minimum, "below " + limit.min->text));
-  if (limit.max) all.push_back(of_content(code::tenants_above_maximum, "above " + limit.max->text));
+  std::vector<Refusal> refusals;
+  if (limit.min)
+    refusals.push_back(refusal_on_write(code::tenants_below_minimum, "below " + limit.min->text));
+  if (limit.max)
+    refusals.push_back(refusal_on_write(code::tenants_above_maximum, "above " + limit.max->text));
   if (limit.max && can_be_unlimited(limit))
-    all.emplace_back(of_content(code::tenants_unlimited, "without a limit")).is_implied = true;
+    refusals.emplace_back(refusal_on_write(code::tenants_unlimited, "without a limit")).is_implied =
+        true;
   if (!limit.allowed.empty())
-    all.push_back(of_content(code::tenants_value_not_allowed, "with a value that is not allowed"));
+    refusals.push_back(
+        refusal_on_write(code::tenants_value_not_allowed, "with a value that is not allowed"));
   if (limit.pattern)
-    all.push_back(of_content(code::tenants_pattern_mismatch,
-                             "with a value that does not match " + limit.pattern->pattern()));
-  if (limit.required) all.push_back(of_content(code::tenants_required_field, "if it is missing"));
-  if (limit.forbidden) all.push_back(of_content(code::tenants_forbidden_field, "if it is set"));
+    refusals.push_back(
+        refusal_on_write(code::tenants_pattern_mismatch,
+                         "with a value that does not match " + limit.pattern->pattern()));
+  if (limit.required)
+    refusals.push_back(refusal_on_write(code::tenants_required_field, "if it is missing"));
+  if (limit.forbidden)
+    refusals.push_back(refusal_on_write(code::tenants_forbidden_field, "if it is set"));
   if (!limit.allowed_fields.empty())
-    all.push_back(of_content(code::tenants_forbidden_field,
-                             "other than " + first_few(limit.allowed_fields, shown_names)));
-  return all;
+    refusals.push_back(
+        refusal_on_write(code::tenants_forbidden_field,
+                         "other than " + first_few(limit.allowed_fields, shown_names)));
+  return refusals;
 }
 
 std::vector<Refusal> refusals_of(const ServiceRule& rule) {
   std::vector<std::string> keys;
   for (const AnnotationRule& annotation : rule.annotations) keys.push_back(annotation.key);
-  std::vector<Refusal> all;
-  if (keys.empty()) return all;
-  const std::string named = first_few(keys, shown_names);
+  std::vector<Refusal> refusals;
+  if (keys.empty()) return refusals;
+  const std::string listed_keys = first_few(keys, shown_names);
   if (rule.is_exact)
-    all.push_back(
-        {&code::service_different_value, "a Service with another value for " + named, {}});
+    refusals.push_back({.finding = &code::service_different_value,
+                        .what = "a Service with another value for " + listed_keys,
+                        .operations = {}});
   if (rule.required)
-    all.push_back({&code::service_missing_annotation, "a Service without " + named, {}});
-  return all;
+    refusals.push_back({.finding = &code::service_missing_annotation,
+                        .what = "a Service without " + listed_keys,
+                        .operations = {}});
+  return refusals;
 }
 
 std::vector<Refusal> refusals_of_names(const TextRule& rule) {
   const TenantNameRules& names = rule.names;
-  std::vector<Refusal> all;
-  const auto add_if = [&](bool is_set, const FindingInfo& finding, std::string what) {
-    if (is_set) all.push_back(of_content(finding, std::move(what)));
+  std::vector<Refusal> refusals;
+  const auto add_if = [&](bool is_set, const FindingInfo& finding, std::string description) {
+    if (is_set) refusals.push_back(refusal_on_write(finding, std::move(description)));
   };
   add_if(names.charset != NameCharset::any, code::tenants_name_charset,
          "a tenant name with other characters");
   add_if(names.min_length > 0 || names.max_length, code::tenants_name_length,
          "a tenant name of another length");
   if (names.pattern)
-    all.push_back(of_content(code::tenants_name_pattern,
-                             "a tenant name that does not match " + names.pattern->pattern()));
+    refusals.push_back(
+        refusal_on_write(code::tenants_name_pattern,
+                         "a tenant name that does not match " + names.pattern->pattern()));
   add_if(!names.reserved.empty(), code::tenants_name_reserved, "a reserved tenant name");
   add_if(!names.allow.empty(), code::tenants_name_not_allowed,
          names.allow_by_namespace.empty() ? "a tenant name that is not allowed"
@@ -101,35 +118,38 @@ std::vector<Refusal> refusals_of_names(const TextRule& rule) {
          "a file without the entry \"*\"");
   add_if(rule.max_tenants.has_value(), code::tenants_too_many,
          "more than " + counted(rule.max_tenants.value_or(0), "tenant"));
-  return all;
+  return refusals;
 }
 
 std::vector<Refusal> refusals_of_changes(const TextRule& rule) {
   const ChangeRules& changes = rule.changes;
-  std::vector<Refusal> all;
+  std::vector<Refusal> refusals;
   if (!rule.allowed_changers.empty())
-    all.push_back({&code::tenants_changer_not_allowed,
-                   "a change by anyone but " + changers_of(rule.allowed_changers),
-                   {Operation::create, Operation::update, Operation::remove}});
+    refusals.push_back({.finding = &code::tenants_changer_not_allowed,
+                        .what = "a change by anyone but " + changers_of(rule.allowed_changers),
+                        .operations = {Operation::create, Operation::update, Operation::remove}});
   if (!changes.immutable.empty())
-    all.push_back({&code::tenants_immutable_field,
-                   "a change of " + first_few(changes.immutable, shown_names),
-                   {Operation::update}});
-  for (const MaximumChange& most : changes.maximum)
-    all.push_back(
-        {&code::tenants_change_too_large,
-         "a change of " + most.path + " by more than " + std::to_string(most.percent) + "%" +
-             (most.tenants.empty() ? "" : ", for " + first_few(most.tenants, shown_names)),
-         {Operation::update}});
+    refusals.push_back({.finding = &code::tenants_immutable_field,
+                        .what = "a change of " + first_few(changes.immutable, shown_names),
+                        .operations = {Operation::update}});
+  for (const MaximumChange& max_change : changes.maximum)
+    refusals.push_back({.finding = &code::tenants_change_too_large,
+                        .what = "a change of " + max_change.path + " by more than " +
+                                std::to_string(max_change.percent) + "%" +
+                                (max_change.tenants.empty()
+                                     ? ""
+                                     : ", for " + first_few(max_change.tenants, shown_names)),
+                        .operations = {Operation::update}});
   if (!changes.removal_annotation.empty())
-    all.push_back({&code::tenants_removed,
-                   "the removal of a tenant that " + changes.removal_annotation + " does not name",
-                   {Operation::update}});
+    refusals.push_back(
+        {.finding = &code::tenants_removed,
+         .what = "the removal of a tenant that " + changes.removal_annotation + " does not name",
+         .operations = {Operation::update}});
   if (rule.delete_protection)
-    all.push_back({&code::tenants_delete_protected,
-                   "the deletion of a ConfigMap with tenants",
-                   {Operation::remove}});
-  return all;
+    refusals.push_back({.finding = &code::tenants_delete_protected,
+                        .what = "the deletion of a ConfigMap with tenants",
+                        .operations = {Operation::remove}});
+  return refusals;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,5 @@
-// What each rule and limit refuses, in words, and by which findings. Knows nothing of modes or
-// namespaces.
+// Describes in words what each rule and limit of a policy refuses, and with which finding. Knows
+// nothing of modes or namespaces.
 #pragma once
 
 #include <cstddef>
@@ -13,25 +13,30 @@
 
 namespace tempo_admission::policy {
 
+// A description shows at most this many names of a list.
 inline constexpr std::size_t shown_names = 3;
 
 struct Refusal {
   const FindingInfo* finding;
-  std::string what;                         // "above 50MB", "a Service without example.com/owner"
-  std::vector<kube::Operation> operations;  // in which it applies, if the rule lists them
-  // A special case of the one before it, which needs words only if the policy treats it otherwise.
+  // This says what is refused, such as "above 50MB" or "a Service without example.com/owner".
+  std::string what;
+  // The refusal applies in those of these operations that its rule lists. If this is empty, it does
+  // not depend on the rule's operations.
+  std::vector<kube::Operation> operations;
+  // An implied refusal is a special case of the one before it in the list. It needs to be shown
+  // only if the policy treats the two differently.
   bool is_implied = false;
 };
 
-// ", for shop, until 2027-01-31"; empty for a plain limit on all tenants.
+// Returns a text such as ", for shop, until 2027-01-31", or "" for a plain limit on all tenants.
 [[nodiscard]] std::string scope_of(const Limit& limit);
 
 [[nodiscard]] std::vector<Refusal> refusals_of(const Limit& limit);
-// For `exact` and `required`.
+// Returns the refusals of `exact` and `required`.
 [[nodiscard]] std::vector<Refusal> refusals_of(const ServiceRule& rule);
-// For `tenantIds` and `maxTenants`.
+// Returns the refusals of `tenantIds` and `maxTenants`.
 [[nodiscard]] std::vector<Refusal> refusals_of_names(const TextRule& rule);
-// For `allowedChangers`, `changes` and `deleteProtection`.
+// Returns the refusals of `allowedChangers`, `changes` and `deleteProtection`.
 [[nodiscard]] std::vector<Refusal> refusals_of_changes(const TextRule& rule);
 
 }  // namespace tempo_admission::policy

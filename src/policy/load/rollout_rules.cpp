@@ -1,3 +1,5 @@
+// Builds the two "rollout" rules, for which a policy file sets only the mode. One checks the
+// workloads that run Tempo, and the other checks the Tempo Operator's resources.
 #include "policy/load/rollout_rules.hpp"
 
 #include <algorithm>
@@ -20,7 +22,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-bool judges_tempos_config(const TextRule& rule) {
+bool checks_tempo_config(const TextRule& rule) {
   return rule.format == TextFormat::config && rule.mode != Mode::off && rule.filter.asks_for_tempo;
 }
 
@@ -36,27 +38,28 @@ RolloutRule rule_for(std::string_view group, std::string name, Mode mode) {
 
 }  // namespace
 
-// A policy that leaves tempo.yaml alone does not judge what runs with it either, unless it says so.
+// If no rule checks tempo.yaml, both rules are off unless the policy sets their modes.
 void read_rollout_rules(const Section& file, const InheritedMode& inherited, Model& model) {
   const Mode mode =
-      std::ranges::any_of(model.texts, judges_tempos_config) ? inherited.mode : Mode::off;
+      std::ranges::any_of(model.texts, checks_tempo_config) ? inherited.mode : Mode::off;
 
   RolloutRule workloads = rule_for(workload_group, "workloads", mode);
-  workloads.filter.selector.requirements = {
-      {std::string(name_label), kube::SelectorOperator::in, {"tempo"}}};
+  workloads.filter.selector.requirements = {kube::SelectorRequirement{
+      .key = std::string(name_label), .op = kube::SelectorOperator::in, .values = {"tempo"}}};
   workloads.filter.asks_for_tempo = true;
   for (const TextRule& rule : model.texts)
     if (rule.mode != Mode::off && rule.filter.asks_for_tempo)
       workloads.filter.tempo_charts = rule.filter.tempo_charts;
   file.read("workloadMode", workloads.mode, read_mode);
 
-  RolloutRule resources = rule_for(operator_group, "operator", under_ceiling(mode, Mode::warn));
-  file.read("operatorMode", resources.mode, read_mode);
+  RolloutRule operator_resources =
+      rule_for(operator_group, "operator", under_ceiling(mode, Mode::warn));
+  file.read("operatorMode", operator_resources.mode, read_mode);
 
-  for (RolloutRule* rule : {&workloads, &resources}) {
+  for (RolloutRule* rule : {&workloads, &operator_resources}) {
     rule->mode = under_ceiling(rule->mode, inherited.ceiling);
     if (rule->mode == Mode::off) continue;
-    model.rule_names.push_back({rule->name, rule->mode, "rollouts"});
+    model.rule_names.push_back({.name = rule->name, .mode = rule->mode, .section = "rollouts"});
     model.rollouts.push_back(std::move(*rule));
   }
 }

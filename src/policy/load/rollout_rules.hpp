@@ -7,7 +7,8 @@
 
 namespace tempo_admission::policy {
 
-// `model` has all other rules, with the charts of `recognize`.
+// Adds each of the two rules to `model`, unless it is off. `model` must already have all other
+// rules, and their filters must have the charts of `recognize.charts`.
 void read_rollout_rules(const Section& file, const InheritedMode& inherited, Model& model);
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,5 @@
+// A suppression hides the findings with one code, and its keys `tenants` and `path` narrow it. This
+// file finds "idle" keys, which no finding with that code can match.
 #include "policy/load/suppression_keys.hpp"
 
 #include <string>
@@ -13,56 +15,59 @@
 namespace tempo_admission::policy {
 namespace {
 
-// tests/functional/policy/test_suppressed_tenants.py holds this to the findings themselves.
-bool may_have_tenant(const std::string& name) {
-  if (is_one_of(name, {code::manifest_tenant_twice.code, code::manifest_tenant_name.code,
-                       code::manifest_team_without_rate.code, code::manifest_no_retry_hint.code,
-                       code::manifest_webhook_refuses.code}))
+// Returns whether a finding with this code can be about one tenant.
+// tests/functional/policy/test_suppressed_tenants.py compares this with real findings.
+bool may_have_tenant(const std::string& finding_code) {
+  if (is_one_of(finding_code,
+                {code::manifest_tenant_twice.code, code::manifest_tenant_name.code,
+                 code::manifest_team_without_rate.code, code::manifest_no_retry_hint.code,
+                 code::manifest_webhook_refuses.code}))
     return true;
-  const Globs of_whole_objects{"annotation/*",    "config/*",         "manifest/*",
-                               "scan/*",          "service/*",        "tempo/*",
-                               "configmap/bad-*", "configmap/*not-*", "*document*"};
-  return !matches_any(of_whole_objects, name) &&
-         !is_one_of(name,
+  const Globs whole_object_codes{"annotation/*",    "config/*",         "manifest/*",
+                                 "scan/*",          "service/*",        "tempo/*",
+                                 "configmap/bad-*", "configmap/*not-*", "*document*"};
+  return !matches_any(whole_object_codes, finding_code) &&
+         !is_one_of(finding_code,
                     {code::configmap_leaves_rule.code, code::overrides_apply_limit.code,
                      code::overrides_configmap_limit.code, code::tenants_changer_not_allowed.code,
                      code::tenants_delete_protected.code, code::tenants_too_many.code,
                      code::values_ignored_key.code, code::values_one_string.code});
 }
 
-bool may_have_path(const std::string& name, const std::string& path) {
-  if (path == retention_path) return name.starts_with("tenants/");
-  if (name.starts_with("config/"))
+// Returns whether a finding with this code can be about this path.
+bool may_have_path(const std::string& finding_code, const std::string& path) {
+  if (path == retention_path) return finding_code.starts_with("tenants/");
+  if (finding_code.starts_with("config/"))
     return tempo::is_config_field(path) || tempo::is_config_section(path);
   return !matches_any({"annotation/*", "declared/*", "scan/*", "service/*", "tempo/*",
                        "tenants/name-*", "tenants/wildcard-*"},
-                      name) &&
-         !is_one_of(name, {code::tenants_too_many.code, code::tenants_removed.code});
+                      finding_code) &&
+         !is_one_of(finding_code, {code::tenants_too_many.code, code::tenants_removed.code});
 }
 
-bool has_idle_tenants(const Suppression& one) {
-  return !one.tenants.empty() && !may_have_tenant(one.code);
+bool has_idle_tenants(const Suppression& suppression) {
+  return !suppression.tenants.empty() && !may_have_tenant(suppression.code);
 }
 
-bool has_idle_path(const Suppression& one) {
-  return !one.paths.empty() && !may_have_path(one.code, one.paths.back());
+bool has_idle_path(const Suppression& suppression) {
+  return !suppression.paths.empty() && !may_have_path(suppression.code, suppression.paths.back());
 }
 
 }  // namespace
 
-bool has_idle_key(const Suppression& one) {
-  return has_idle_tenants(one) || has_idle_path(one);
+bool has_idle_key(const Suppression& suppression) {
+  return has_idle_tenants(suppression) || has_idle_path(suppression);
 }
 
-void warn_of_idle_keys(const Section& section, const Suppression& one) {
-  const auto warn = [&](const std::string& key, const std::string& what) {
-    section.find(key)->warning(
-        code::policy_no_effect,
-        "this suppression never applies, because " + one.code + " is never about " + what,
-        "remove " + key + ", and narrow it with namespaces if you need to");
+void warn_of_idle_keys(const Section& section, const Suppression& suppression) {
+  const auto warn = [&](const std::string& key, const std::string& subject) {
+    section.find(key)->warning(code::policy_no_effect,
+                               "this suppression never applies, because " + suppression.code +
+                                   " is never about " + subject,
+                               "remove " + key + ", and narrow it with namespaces if you need to");
   };
-  if (has_idle_tenants(one)) warn("tenants", "one tenant");
-  if (has_idle_path(one)) warn("path", in_quotes(one.paths.back()));
+  if (has_idle_tenants(suppression)) warn("tenants", "one tenant");
+  if (has_idle_path(suppression)) warn("path", in_quotes(suppression.paths.back()));
 }
 
 }  // namespace tempo_admission::policy

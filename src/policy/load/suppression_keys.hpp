@@ -6,7 +6,9 @@
 
 namespace tempo_admission::policy {
 
-[[nodiscard]] bool has_idle_key(const Suppression& one);
-void warn_of_idle_keys(const Section& section, const Suppression& one);
+// Returns whether its `tenants` or `path` keeps the suppression from ever hiding a finding.
+[[nodiscard]] bool has_idle_key(const Suppression& suppression);
+// Warns of each such key. The suppression must have been read from `section`.
+void warn_of_idle_keys(const Section& section, const Suppression& suppression);
 
 }  // namespace tempo_admission::policy

@@ -19,8 +19,8 @@ constexpr auto group_names = std::to_array<std::string_view>(
      "system:nodes", "system:serviceaccounts", "system:unauthenticated", "kubeadm:cluster-admins"});
 
 void warn_if_group(const Location& location, const std::string& user) {
-  const auto is_it = [&](std::string_view group) { return user.starts_with(group); };
-  if (std::ranges::none_of(group_names, is_it)) return;
+  const auto is_prefix_of_user = [&](std::string_view group) { return user.starts_with(group); };
+  if (std::ranges::none_of(group_names, is_prefix_of_user)) return;
   location.warning(code::policy_bad_value,
                    in_quotes(user) + " is a group, so it matches no user's name",
                    "write {group: " + in_quotes(user, '"') + "}");

@@ -1,3 +1,5 @@
+// Warns where a policy file checks less than the preset (a built-in policy) that it extends. A
+// setting is "inherited" if it comes from the preset, and "written" if it comes from the file.
 #include "policy/load/weakened_preset.hpp"
 
 #include <algorithm>
@@ -17,37 +19,55 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The values of modes, severities and switches. Of two values of one setting, the earlier is
-// weaker.
+// Compares two modes, two severities or two booleans. The weaker value comes first in `order`.
 bool is_weaker(std::string_view value, std::string_view than) {
   constexpr auto order = std::to_array<std::string_view>(
       {"off", "audit", "warn", "enforce", "warning", "error", "false", "true"});
   return !than.empty() && std::ranges::find(order, value) < std::ranges::find(order, than);
 }
 
+// A safeguard is a setting that must not be lowered without a warning.
 struct Safeguard {
-  std::string_view section;  // empty for a key at the top
+  std::string_view section;  // This is empty for a key at the top of the policy.
   std::string_view key;
-  std::string_view implied;  // by a preset without the key
+  std::string_view default_value;  // A preset without the key has this value.
   std::string_view guards;
 };
 
 constexpr auto safeguards = std::to_array<Safeguard>({
-    {"", "strictUpdates", "", "restarts, and updates that cannot be shown to be harmless"},
-    {"", "lossMode", "enforce", "updates that lose traces"},
-    {"", "workloadMode", "enforce", "workloads that would not start"},
-    {"", "operatorMode", "warn", "TempoStacks and TempoMonolithics"},
-    {"severity", code::change_loses_traces.code, "", "updates that lose traces"},
-    {"recognize", "unlabelled", "", "ConfigMaps without Tempo's labels"},
+    {.section = "",
+     .key = "strictUpdates",
+     .default_value = "",
+     .guards = "restarts, and updates that cannot be shown to be harmless"},
+    {.section = "",
+     .key = "lossMode",
+     .default_value = "enforce",
+     .guards = "updates that lose traces"},
+    {.section = "",
+     .key = "workloadMode",
+     .default_value = "enforce",
+     .guards = "workloads that would not start"},
+    {.section = "",
+     .key = "operatorMode",
+     .default_value = "warn",
+     .guards = "TempoStacks and TempoMonolithics"},
+    {.section = "severity",
+     .key = code::change_loses_traces.code,
+     .default_value = "",
+     .guards = "updates that lose traces"},
+    {.section = "recognize",
+     .key = "unlabelled",
+     .default_value = "",
+     .guards = "ConfigMaps without Tempo's labels"},
 });
 
 const PolicyTree* entry_in(const PolicyTree& policy, std::string_view section,
                            std::string_view key) {
-  const PolicyTree* holder = section.empty() ? &policy : policy.find(section);
-  return holder == nullptr ? nullptr : holder->find(key);
+  const PolicyTree* parent = section.empty() ? &policy : policy.find(section);
+  return parent == nullptr ? nullptr : parent->find(key);
 }
 
-// Of a list, or of one value.
+// Returns the texts of a list's items. A single value counts as a list of one.
 std::vector<std::string_view> items_in(const PolicyTree& entry) {
   std::vector<std::string_view> items;
   for (const PolicyTree& item : entry.children) items.push_back(item.value.text());
@@ -56,37 +76,41 @@ std::vector<std::string_view> items_in(const PolicyTree& entry) {
   return items;
 }
 
-// Where this entry of a rule keeps it from checking `file`; empty if it narrows nothing.
-std::string left_out_by(const PolicyTree& entry, std::string_view file) {
-  constexpr std::size_t shown = 3;
+// Returns where this entry of a rule keeps the rule from checking the file, such as "in all
+// namespaces but shop". Returns "" if the entry narrows nothing.
+std::string left_out_by(const PolicyTree& entry, std::string_view file_name) {
+  constexpr std::size_t max_shown = 3;
   const auto items = items_in(entry);
   const std::string_view key = entry.name();
-  if (items.empty() || is_one_of("*", items)) return {};
-  if (key == "namespaces") return "in all namespaces but " + first_few(items, shown);
-  if (key == "names") return "in all ConfigMaps but " + first_few(items, shown);
+  if (items.empty() || is_one_of("*", items)) return std::string();
+  if (key == "namespaces") return "in all namespaces but " + first_few(items, max_shown);
+  if (key == "names") return "in all ConfigMaps but " + first_few(items, max_shown);
   if (is_one_of(key, {"chart", "selector", "skipWhenLabel"}))
     return "in the ConfigMaps that this " + std::string(key) + " leaves out";
   if (key == "operations" && !(is_one_of("CREATE", items) && is_one_of("UPDATE", items)))
     return "in all operations but " + joined(items);
-  return is_one_of(key, {"key", "keys"}) && !is_one_of(file, items) ? "under that key" : "";
+  return is_one_of(key, {"key", "keys"}) && !is_one_of(file_name, items) ? "under that key" : "";
 }
 
+// Compares a policy file with its preset, before the two are merged.
 class PresetComparison {
  public:
   PresetComparison(const PolicyTree& preset, const PolicyTree& file, LoadReport& report)
       : preset_(preset), file_(file), report_(report) {}
 
   void compare_settings() const {
-    for (const auto& [section, key, implied, guards] : safeguards) {
-      const PolicyTree* own = entry_in(file_, section, key);
+    for (const auto& [section, key, default_value, guards] : safeguards) {
+      const PolicyTree* written = entry_in(file_, section, key);
       const PolicyTree* inherited = entry_in(preset_, section, key);
-      if (own != nullptr && lowers(*own, inherited != nullptr ? inherited->value.text() : implied))
-        warn(*own, std::string(guards), "remove this setting to keep the preset's");
+      if (written != nullptr &&
+          lowers(*written, inherited != nullptr ? inherited->value.text() : default_value))
+        warn(*written, std::string(guards), "remove this setting to keep the preset's");
     }
     const PolicyTree* charts = entry_in(file_, "recognize", "charts");
     if (charts == nullptr) return;
     auto dropped = items_in(*entry_in(preset_, "recognize", "charts"));
-    std::erase_if(dropped, [&](std::string_view one) { return is_one_of(one, items_in(*charts)); });
+    std::erase_if(dropped,
+                  [&](std::string_view chart) { return is_one_of(chart, items_in(*charts)); });
     if (!dropped.empty())
       warn(*charts, "renamed releases of " + joined(dropped),
            "the list replaces the preset's, so repeat these charts");
@@ -96,35 +120,38 @@ class PresetComparison {
     const PolicyTree* rules = file_.find(section);
     if (rules == nullptr) return;
     for (const PolicyTree& inherited : preset_.find(section)->children)
-      for (const PolicyTree& own : rules->children)
-        if (own.text_of("name") == inherited.text_of("name")) compare_rule(inherited, own);
+      for (const PolicyTree& written : rules->children)
+        if (written.text_of("name") == inherited.text_of("name")) compare_rule(inherited, written);
   }
 
  private:
-  void compare_rule(const PolicyTree& inherited, const PolicyTree& own) const {
+  void compare_rule(const PolicyTree& inherited, const PolicyTree& written) const {
     const PolicyTree* keys =
         inherited.find("key") != nullptr ? inherited.find("key") : inherited.find("keys");
-    const std::string file(keys != nullptr ? items_in(*keys).front() : inherited.text_of("name"));
+    const std::string file_name(keys != nullptr ? items_in(*keys).front()
+                                                : inherited.text_of("name"));
     const std::string_view mode =
         (inherited.find("mode") != nullptr ? inherited : preset_).text_of("mode");
-    for (const PolicyTree& entry : own.children) {
+    for (const PolicyTree& entry : written.children) {
       const bool is_lowered = entry.name() == "mode" && lowers(entry, mode);
-      const std::string where = is_lowered ? "in all namespaces" : left_out_by(entry, file);
+      const std::string where = is_lowered ? "in all namespaces" : left_out_by(entry, file_name);
       if (!where.empty())
-        warn(entry, joined(std::vector{file, where}, " ") + ", unless another rule checks it",
+        warn(entry, joined(std::vector{file_name, where}, " ") + ", unless another rule checks it",
              "to narrow or try only a limit, write namespaces or mode in that limit");
     }
   }
 
-  [[nodiscard]] bool lowers(const PolicyTree& own, std::string_view inherited) const {
-    const std::string_view value = own.value.text();
+  // Returns whether the written value is weaker than the inherited one. The file's `mode` caps the
+  // preset's modes anyway, so a mode counts only if it is weaker than that too.
+  [[nodiscard]] bool lowers(const PolicyTree& written, std::string_view inherited) const {
+    const std::string_view value = written.value.text();
     const bool is_under_ceiling = is_weaker(value, "enforce") && file_.find("mode") != nullptr;
     return is_weaker(value, inherited) &&
            (!is_under_ceiling || is_weaker(value, file_.text_of("mode")));
   }
 
   void warn(const PolicyTree& entry, const std::string& unguarded, const char* hint) const {
-    Location{entry.key, std::string(entry.name()), &report_}.warning(
+    Location{.node = entry.key, .path = std::string(entry.name()), .report = &report_}.warning(
         code::policy_weakens_preset, "this weakens the preset, and leaves unguarded: " + unguarded,
         hint);
   }

@@ -1,5 +1,5 @@
-// Warns of what a policy takes away from the preset that it extends. Each warning names what is
-// left unguarded.
+// Warns of what a policy takes away from the preset (a built-in policy) that it extends. Each
+// warning names what is left unguarded.
 #pragma once
 
 #include "policy/load/policy_tree.hpp"

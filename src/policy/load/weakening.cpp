@@ -1,3 +1,6 @@
+// Works out how a policy weakens one of its own refusals: by a suppression, which hides findings,
+// by a lowered severity, or by a rule's `operations`. The result is the strictest mode that is left
+// (the "ceiling"), and the words that explain it in the policy's summary.
 #include "policy/load/weakening.hpp"
 
 #include <algorithm>
@@ -22,27 +25,31 @@
 namespace tempo_admission::policy {
 namespace {
 
-bool suppresses_all_of_path(const Suppression& one, const std::string& path) {
-  return one.paths.empty() || std::ranges::any_of(one.paths, [&](const std::string& section) {
+bool suppresses_all_of_path(const Suppression& suppression, const std::string& path) {
+  return suppression.paths.empty() ||
+         std::ranges::any_of(suppression.paths, [&](const std::string& section) {
            return is_at_or_below(path, section);
          });
 }
 
-bool may_apply(const Suppression& one, const RefusalScope& scope) {
-  const bool may_have_path = scope.path.empty() || suppresses_all_of_path(one, scope.path) ||
-                             is_at_or_below(one.paths.back(), scope.path);
-  return may_have_path && !has_idle_key(one) && may_overlap(one.tenants, scope.tenants) &&
-         may_overlap(one.namespaces, scope.namespaces);
+bool may_apply(const Suppression& suppression, const RefusalScope& scope) {
+  const bool may_have_path = scope.path.empty() ||
+                             suppresses_all_of_path(suppression, scope.path) ||
+                             is_at_or_below(suppression.paths.back(), scope.path);
+  return may_have_path && !has_idle_key(suppression) &&
+         may_overlap(suppression.tenants, scope.tenants) &&
+         may_overlap(suppression.namespaces, scope.namespaces);
 }
 
-// "for shop in staging"; empty if the suppression holds in the whole scope.
-std::string part_suppressed(const Suppression& one, const RefusalScope& scope) {
+// Returns a text such as "for shop in staging", or "" if the suppression holds in the whole scope.
+std::string part_suppressed(const Suppression& suppression, const RefusalScope& scope) {
   std::vector<std::string> parts;
-  if (!suppresses_all_of_path(one, scope.path)) parts.push_back("at " + one.paths.back());
-  if (!includes(one.tenants, scope.tenants))
-    parts.push_back("for " + first_few(one.tenants, shown_names));
-  if (!includes(one.namespaces, scope.namespaces))
-    parts.push_back("in " + first_few(one.namespaces, shown_names));
+  if (!suppresses_all_of_path(suppression, scope.path))
+    parts.push_back("at " + suppression.paths.back());
+  if (!includes(suppression.tenants, scope.tenants))
+    parts.push_back("for " + first_few(suppression.tenants, shown_names));
+  if (!includes(suppression.namespaces, scope.namespaces))
+    parts.push_back("in " + first_few(suppression.namespaces, shown_names));
   return joined(parts, " ");
 }
 
@@ -52,16 +59,19 @@ Weakening by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
                           std::chrono::sys_seconds now) {
   const std::string code(finding.code);
   std::vector<std::string> parts;
-  for (const Suppression& one : model.suppressions) {
-    // The confirmation of one loss turns nothing off.
-    if (one.code != code || one.has_expired(now) || !one.new_value.empty() ||
-        !may_apply(one, scope))
+  for (const Suppression& suppression : model.suppressions) {
+    // A suppression with a new value only confirms one change that loses traces, so it turns
+    // nothing off.
+    if (suppression.code != code || suppression.has_expired(now) ||
+        !suppression.new_value.empty() || !may_apply(suppression, scope))
       continue;
-    if (parts.emplace_back(part_suppressed(one, scope)).empty())
-      return {Mode::off, ", because " + code + " is suppressed"};
+    const bool covers_whole_scope = parts.emplace_back(part_suppressed(suppression, scope)).empty();
+    if (covers_whole_scope)
+      return {.ceiling = Mode::off, .words = ", because " + code + " is suppressed"};
   }
-  if (parts.empty()) return {};
-  return {Mode::enforce, ", but " + code + " is suppressed " + first_few(parts, shown_names)};
+  if (parts.empty()) return Weakening();
+  return {.ceiling = Mode::enforce,
+          .words = ", but " + code + " is suppressed " + first_few(parts, shown_names)};
 }
 
 Weakening by_operations(const std::vector<kube::Operation>& operations,
@@ -70,26 +80,28 @@ Weakening by_operations(const std::vector<kube::Operation>& operations,
   std::vector<std::string_view> missing;
   for (const kube::Operation operation : operations)
     (covers(filter, operation) ? listed : missing).push_back(to_string(operation));
-  if (missing.empty()) return {};
-  if (listed.empty()) return {Mode::off, ", because operations lacks " + joined(missing, " and ")};
-  return {Mode::enforce, ", only on " + joined(listed, " and ")};
+  if (missing.empty()) return Weakening();
+  if (listed.empty())
+    return {.ceiling = Mode::off,
+            .words = ", because operations lacks " + joined(missing, " and ")};
+  return {.ceiling = Mode::enforce, .words = ", only on " + joined(listed, " and ")};
 }
 
 Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope, const Model& model,
                        std::chrono::sys_seconds now) {
   const std::string code(refusal.finding->code);
-  Weakening all =
+  Weakening combined =
       scope.filter == nullptr ? Weakening() : by_operations(refusal.operations, *scope.filter);
-  if (all.ceiling == Mode::off) return all;
+  if (combined.ceiling == Mode::off) return combined;
   Weakening suppressed = by_suppressions(*refusal.finding, scope, model, now);
   if (suppressed.ceiling == Mode::off) return suppressed;
-  if (const auto chosen = model.severities.find(code);
-      chosen != model.severities.end() && chosen->second == Severity::warning) {
-    all.ceiling = Mode::warn;
-    all.words += ", because the severity of " + code + " is warning";
+  if (const auto severity = model.severities.find(code);
+      severity != model.severities.end() && severity->second == Severity::warning) {
+    combined.ceiling = Mode::warn;
+    combined.words += ", because the severity of " + code + " is warning";
   }
-  all.words += suppressed.words;
-  return all;
+  combined.words += suppressed.words;
+  return combined;
 }
 
 }  // namespace tempo_admission::policy
