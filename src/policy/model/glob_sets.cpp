@@ -1,3 +1,5 @@
+// Compares the sets of names that globs with '*' and '?' match. In doubt, two globs may overlap,
+// and neither includes the other. An empty list of globs stands for every name.
 #include "policy/model/glob_sets.hpp"
 
 #include <algorithm>
@@ -16,17 +18,17 @@ bool is_plain_name(std::string_view glob) {
 }
 
 // Two patterns can differ for certain only before their first wildcard and after their last.
-bool may_share_name(std::string_view one, std::string_view other) {
-  if (is_plain_name(one)) return matches_glob(other, one);
-  if (is_plain_name(other)) return matches_glob(one, other);
+bool may_share_name(std::string_view left, std::string_view right) {
+  if (is_plain_name(left)) return matches_glob(right, left);
+  if (is_plain_name(right)) return matches_glob(left, right);
   const auto head = [](std::string_view glob) {
     return glob.substr(0, glob.find_first_of(wildcards));
   };
   const auto tail = [](std::string_view glob) {
     return glob.substr(glob.find_last_of(wildcards) + 1);
   };
-  return (one.starts_with(head(other)) || other.starts_with(head(one))) &&
-         (one.ends_with(tail(other)) || other.ends_with(tail(one)));
+  return (left.starts_with(head(right)) || right.starts_with(head(left))) &&
+         (left.ends_with(tail(right)) || right.ends_with(tail(left)));
 }
 
 // The inner glob is taken as a name. That is sound unless a '?' could stand for its '*'.
@@ -40,11 +42,11 @@ bool includes_glob(const Globs& outer, const std::string& inner) {
 
 }  // namespace
 
-bool may_overlap(const Globs& one, const Globs& other) {
-  for (const std::string& first : one)
-    for (const std::string& second : other)
-      if (may_share_name(first, second)) return true;
-  return one.empty() || other.empty();
+bool may_overlap(const Globs& left, const Globs& right) {
+  for (const std::string& left_glob : left)
+    for (const std::string& right_glob : right)
+      if (may_share_name(left_glob, right_glob)) return true;
+  return left.empty() || right.empty();
 }
 
 bool includes(const Globs& outer, const Globs& inner) {

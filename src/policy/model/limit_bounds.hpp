@@ -1,4 +1,4 @@
-// The `min` and `max` of a limit, for code that treats both alike.
+// Lets code treat the `min` and the `max` of a limit alike.
 #pragma once
 
 #include <optional>
@@ -9,15 +9,17 @@
 
 namespace tempo_admission::policy {
 
-// &Limit::min or &Limit::max.
+// A Bound is either &Limit::min or &Limit::max.
 using Bound = std::optional<tempo::FieldValue> Limit::*;
 
-// False unless both limits have the bound.
-[[nodiscard]] inline bool is_stricter(const Limit& one, const Limit& than, Bound bound) {
-  const auto& own = one.*bound;
-  const auto& other = than.*bound;
-  if (!own || !other) return false;
-  return bound == &Limit::max ? compare(*own, *other) < 0 : compare(*own, *other) > 0;
+// Returns whether `limit` has the lower max, or the higher min. Returns false unless both limits
+// have the bound.
+[[nodiscard]] inline bool is_stricter(const Limit& limit, const Limit& than, Bound bound) {
+  const auto& value = limit.*bound;
+  const auto& other_value = than.*bound;
+  if (!value || !other_value) return false;
+  const bool is_upper_bound = bound == &Limit::max;
+  return is_upper_bound ? compare(*value, *other_value) < 0 : compare(*value, *other_value) > 0;
 }
 
 }  // namespace tempo_admission::policy

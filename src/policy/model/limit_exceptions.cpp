@@ -1,3 +1,6 @@
+// Works out which limits of a policy hold in a namespace at a given time. An "exception" is a limit
+// whose bounds (min and max) replace those of a general limit for some tenants or namespaces. A
+// "dated" exception has a last day, `until`.
 #include "policy/model/limit_exceptions.hpp"
 
 #include <algorithm>
@@ -18,6 +21,7 @@
 namespace tempo_admission::policy {
 namespace {
 
+// A limit can replace only limits that come earlier in this order.
 enum class Precedence : std::uint8_t { plain, for_namespaces, for_tenants, dated };
 
 Precedence precedence_of(const Limit& limit) {
@@ -28,30 +32,32 @@ Precedence precedence_of(const Limit& limit) {
 
 // Moves the bound into a limit of its own, so that the other demands stay on the excepted tenants.
 Limit split_off(Bound bound, Limit& general, const Globs& excepted) {
-  Limit part = general;
-  part.min = part.max = std::nullopt;
-  part.allowed.clear();
-  part.pattern = nullptr;
-  part.required = part.forbidden = false;
-  part.*bound = std::exchange(general.*bound, std::nullopt);
-  part.except.insert(part.except.end(), excepted.begin(), excepted.end());
-  return part;
+  Limit bound_only = general;
+  bound_only.min = bound_only.max = std::nullopt;
+  bound_only.allowed.clear();
+  bound_only.pattern = nullptr;
+  bound_only.required = bound_only.forbidden = false;
+  bound_only.*bound = std::exchange(general.*bound, std::nullopt);
+  bound_only.except.insert(bound_only.except.end(), excepted.begin(), excepted.end());
+  return bound_only;
 }
 
-void note_end_of(const Limit& exception, std::chrono::sys_days last_day,
-                 std::vector<Limit>& limits) {
+// Records the exception in the limits that it used to replace, so that a refusal can mention it.
+void record_ended_exception(const Limit& exception, std::chrono::sys_days last_day,
+                            std::vector<Limit>& limits) {
   for (Limit& general : limits) {
     const bool shares_a_bound = (exception.min && general.min) || (exception.max && general.max);
     if (shares_a_bound && may_replace(exception, general))
-      general.ended_exceptions.push_back({exception.tenants, last_day});
+      general.ended_exceptions.push_back({.tenants = exception.tenants, .last_day = last_day});
   }
 }
 
+// Lifts the bound of each limit for the tenants that have an exception to it.
 void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
   std::vector<const Limit*> exceptions;
   for (const Limit& limit : limits)
     if (limit.is_exception && limit.*bound) exceptions.push_back(&limit);
-  std::vector<Limit> parts;
+  std::vector<Limit> split_limits;
   for (Limit& general : limits) {
     if (!(general.*bound)) continue;
     Globs excepted;
@@ -64,9 +70,9 @@ void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
     if (is_replaced_for_all)
       general.*bound = std::nullopt;
     else if (!excepted.empty())
-      parts.push_back(split_off(bound, general, excepted));
+      split_limits.push_back(split_off(bound, general, excepted));
   }
-  limits.insert(limits.end(), parts.begin(), parts.end());
+  limits.insert(limits.end(), split_limits.begin(), split_limits.end());
 }
 
 }  // namespace
@@ -79,17 +85,18 @@ bool may_replace(const Limit& exception, const Limit& general) {
 std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
                              std::optional<std::chrono::sys_seconds> now,
                              std::vector<Limit> limits) {
-  std::erase_if(limits, [&](const Limit& one) {
-    if (one.mode == Mode::off) return true;
-    if (one.namespaces.empty()) return false;
-    if (!namespace_name) return one.is_exception && one.tenants.empty();
-    return !matches_any(one.namespaces, *namespace_name);
+  std::erase_if(limits, [&](const Limit& limit) {
+    if (limit.mode == Mode::off) return true;
+    if (limit.namespaces.empty()) return false;
+    if (!namespace_name) return limit.is_exception && limit.tenants.empty();
+    return !matches_any(limit.namespaces, *namespace_name);
   });
-  for (const Limit& one : limits)
-    if (one.until && is_past(one.until, now)) note_end_of(one, *one.until, limits);
-  std::erase_if(limits, [&](const Limit& one) { return is_past(one.until, now); });
+  for (const Limit& limit : limits)
+    if (limit.until && is_past(limit.until, now))
+      record_ended_exception(limit, *limit.until, limits);
+  std::erase_if(limits, [&](const Limit& limit) { return is_past(limit.until, now); });
   for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, limits);
-  std::erase_if(limits, [](const Limit& one) { return !demands_something(one); });
+  std::erase_if(limits, [](const Limit& limit) { return !demands_something(limit); });
   return limits;
 }
 
@@ -102,7 +109,7 @@ GlobCost cost_of_names(const Limit& limit) {
   };
   add(limit.tenants);
   add(limit.except);
-  for (const EndedException& one : limit.ended_exceptions) add(one.tenants);
+  for (const EndedException& ended : limit.ended_exceptions) add(ended.tenants);
   return sum;
 }
 

@@ -1,5 +1,5 @@
-// Limits with `exception` or `until`, which take the place of other bounds for some tenants or
-// namespaces.
+// Applies exceptions: limits with `exception` or `until`, whose bounds (min and max) replace those
+// of other limits for some tenants or namespaces. A "dated" exception is one with `until`.
 #pragma once
 
 #include <chrono>
@@ -24,7 +24,7 @@ namespace tempo_admission::policy {
                                            std::optional<std::chrono::sys_seconds> now,
                                            std::vector<Limit> limits);
 
-// What it takes at most to match the name of a tenant with all globs of the limit.
+// Returns the most work that it takes to match a tenant's name with all globs of the limit.
 [[nodiscard]] GlobCost cost_of_names(const Limit& limit);
 
 }  // namespace tempo_admission::policy

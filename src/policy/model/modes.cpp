@@ -1,3 +1,6 @@
+// Works out the mode of a policy in each namespace. The modes rise from off over audit and warn to
+// enforce, and `namespaceModes` gives a namespace a "ceiling": the strictest mode that a rule can
+// have there. A lowered copy of the policy is built for each ceiling, so a request only picks one.
 #include <algorithm>
 #include <cstddef>
 #include <functional>
@@ -20,8 +23,8 @@ namespace tempo_admission::policy {
 namespace {
 
 void lower_to(Mode ceiling, Model& model) {
-  const auto lower_each = [ceiling](auto& all) {
-    for (auto& one : all) one.mode = under_ceiling(one.mode, ceiling);
+  const auto lower_each = [ceiling](auto& rules) {
+    for (auto& rule : rules) rule.mode = under_ceiling(rule.mode, ceiling);
   };
   lower_each(model.services);
   lower_each(model.texts);
@@ -60,7 +63,8 @@ const std::vector<NamespaceMode>& namespace_modes(const Policy& policy) {
   return policy.model().namespace_modes;
 }
 
-// No namespace has a longer name, and cutting it bounds the work for a forged one.
+// Only the first 63 bytes of the name are matched. No namespace has a longer name, and the cut
+// bounds the work for a forged one.
 Mode ceiling_in(const Policy& policy, std::string_view namespace_name) {
   constexpr std::size_t max_name_bytes = 63;
   if (namespace_name.empty()) return Mode::enforce;
@@ -110,7 +114,7 @@ Mode highest_ceiling(const Policy& policy, const std::vector<std::string>& names
 }
 
 Mode effective_mode(const Policy& policy) {
-  return under_ceiling(strictest_mode(policy), highest_ceiling(policy, {}));
+  return under_ceiling(strictest_mode(policy), highest_ceiling(policy, /*namespaces=*/Globs()));
 }
 
 }  // namespace tempo_admission::policy

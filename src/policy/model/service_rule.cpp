@@ -1,3 +1,4 @@
+// Decides whether a rule for Services selects a Service by its type and its ports.
 #include "policy/model/service_rule.hpp"
 
 #include <string>
@@ -10,14 +11,15 @@
 
 namespace tempo_admission::policy {
 
-// A manifest may leave out what the API server fills in.
+// A manifest may leave out the type, which the API server then sets to ClusterIP.
 bool takes_type(const ServiceRule& rule, const kube::Object& service) {
   if (rule.types.empty() && !rule.is_headless.has_value()) return true;
   const kube::JsonValue spec = service.json()["spec"];
   const std::string_view type = spec["type"].string_or_empty();
   const bool is_headless = spec["clusterIP"].string_or_empty() == "None";
-  return (rule.types.empty() || is_one_of(type.empty() ? "ClusterIP" : type, rule.types)) &&
-         rule.is_headless.value_or(is_headless) == is_headless;
+  const bool has_wanted_type =
+      rule.types.empty() || is_one_of(type.empty() ? "ClusterIP" : type, rule.types);
+  return has_wanted_type && rule.is_headless.value_or(is_headless) == is_headless;
 }
 
 bool takes_ports(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {
