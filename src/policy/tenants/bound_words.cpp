@@ -1,3 +1,4 @@
+// Writes the parts of a message about a value that breaks a bound: the min or max of a limit.
 #include "policy/tenants/bound_words.hpp"
 
 #include <algorithm>
@@ -24,41 +25,42 @@
 
 namespace tempo_admission::policy {
 
-// It rounds away from the bound, so that the two never look equal.
+// The number is rounded to three decimals, away from the bound, so that the two never look equal.
 std::string in_unit_of(const tempo::FieldValue& bound, long double number,
                        const std::string& text) {
-  double count = 0;
+  double unit_count = 0;
   const std::string_view written = bound.text;
-  const std::string_view unit(std::from_chars(written.begin(), written.end(), count).ptr,
+  const std::string_view unit(std::from_chars(written.begin(), written.end(), unit_count).ptr,
                               written.end());
-  const long double limit = number_in(bound).value_or(0);
-  if (count <= 0 || limit <= 0 || unit.empty() || !std::ranges::all_of(unit, is_letter))
+  const long double bound_number = number_in(bound).value_or(0);
+  if (unit_count <= 0 || bound_number <= 0 || unit.empty() || !std::ranges::all_of(unit, is_letter))
     return text;
-  const long double thousandths = number * 1000 / std::round(limit / count);
-  constexpr long double most_shown = 1e15;
-  if (std::isnan(thousandths) || thousandths < 1 || thousandths > most_shown) return text;
-  const long double rounded = number > limit ? std::ceil(thousandths) : std::floor(thousandths);
-  const auto whole = static_cast<std::uint64_t>(rounded);
-  std::string decimals = '.' + std::to_string(1000 + (whole % 1000)).substr(1);
+  const long double thousandths = number * 1000 / std::round(bound_number / unit_count);
+  constexpr long double max_thousandths = 1e15;
+  if (std::isnan(thousandths) || thousandths < 1 || thousandths > max_thousandths) return text;
+  const long double rounded =
+      number > bound_number ? std::ceil(thousandths) : std::floor(thousandths);
+  const auto whole_thousandths = static_cast<std::uint64_t>(rounded);
+  std::string decimals = '.' + std::to_string(1000 + (whole_thousandths % 1000)).substr(1);
   decimals.erase(decimals.find_last_not_of(".0") + 1);
-  return (rounded == thousandths ? "" : "about ") + std::to_string(whole / 1000) + decimals +
-         std::string(unit) + text.substr(std::min(text.find(' '), text.size()));
+  return (rounded == thousandths ? "" : "about ") + std::to_string(whole_thousandths / 1000) +
+         decimals + std::string(unit) + text.substr(std::min(text.find(' '), text.size()));
 }
 
 std::string as_in_entry(const tempo::FieldValue& value) {
-  const auto* whole = std::get_if<std::int64_t>(&value.value);
-  return whole == nullptr || value.unit == tempo::FieldValue::Unit::duration
+  const auto* integer = std::get_if<std::int64_t>(&value.value);
+  return integer == nullptr || value.unit == tempo::FieldValue::Unit::duration
              ? value.text
-             : std::to_string(*whole);
+             : std::to_string(*integer);
 }
 
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault) {
   if (!is_about_bound(fault)) return;
   if (!limit.namespaces.empty()) fault.message += " in this namespace";
   std::optional<std::chrono::sys_days> last_day;
-  for (const EndedException& one : limit.ended_exceptions)
-    if (one.tenants.empty() || matches_any(one.tenants, tenant))
-      last_day = std::max(last_day.value_or(one.last_day), one.last_day);
+  for (const EndedException& ended : limit.ended_exceptions)
+    if (ended.tenants.empty() || matches_any(ended.tenants, tenant))
+      last_day = std::max(last_day.value_or(ended.last_day), ended.last_day);
   if (last_day) fault.message += "; its exception ended on " + text_of_day(*last_day);
 }
 

@@ -1,4 +1,5 @@
-// The words that help a team to understand the bound that it has broken.
+// Writes the words that help a team to understand the bound (a limit's min or max) that it has
+// broken.
 #pragma once
 
 #include <string>
@@ -11,16 +12,17 @@
 
 namespace tempo_admission::policy {
 
-// "12MB" for 12000000 beside the bound "5MB". Returns `text` if the bound has no single unit. A
-// remark after the value's own word stays.
+// Returns `number` in the unit of the bound, such as "12MB" for 12000000 and the bound "5MB".
+// `text` is the number's usual wording, and whatever follows its first word is kept. Returns `text`
+// itself if the bound has no single unit.
 [[nodiscard]] std::string in_unit_of(const tempo::FieldValue& bound, long double number,
                                      const std::string& text);
 
 // Returns a value of the policy as Tempo reads it in its files, where a size has no unit.
 [[nodiscard]] std::string as_in_entry(const tempo::FieldValue& value);
 
-// For a finding about `min` or `max`: says if the bound is only for some namespaces, and if an
-// exception for this tenant has ended.
+// Extends the message of a finding about `min` or `max`. The addition says if the bound is only for
+// some namespaces, and if an exception for this tenant has ended.
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault);
 
 // Says what the limit's `min`, `max` and `allowed` demand of the `subject`, such as "the

@@ -1,3 +1,5 @@
+// Keeps only the finding about the strictest bound (a limit's min or max) when a value breaks
+// several. A dropped finding still counts against the "effort", the budget of work for a request.
 #include "policy/tenants/broken_bounds.hpp"
 
 #include <algorithm>
@@ -14,7 +16,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Null if the finding is about neither bound.
+// Returns null if the finding is about neither bound.
 Bound bound_broken_by(const Diagnostic& fault) {
   if (fault.code == code::tenants_below_minimum.code) return &Limit::min;
   const bool is_too_high =
@@ -29,13 +31,14 @@ bool is_about_bound(const Diagnostic& fault) {
 }
 
 void BrokenBounds::add(const Limit& limit, Diagnostic fault) {
-  const auto rival = std::ranges::find_if(strictest_, [&](const BrokenBound& one) {
-    return one.limit->path == limit.path && one.fault.code == fault.code;
+  const auto rival = std::ranges::find_if(strictest_, [&](const BrokenBound& kept) {
+    return kept.limit->path == limit.path && kept.fault.code == fault.code;
   });
-  if (rival == strictest_.end()) return strictest_.push_back({&limit, std::move(fault)});
+  if (rival == strictest_.end())
+    return strictest_.push_back({.limit = &limit, .fault = std::move(fault)});
   effort_.spend(steps_of(for_finding), "describing what is wrong");
   if (is_stricter(limit, *rival->limit, bound_broken_by(fault)))
-    *rival = {&limit, std::move(fault)};
+    *rival = {.limit = &limit, .fault = std::move(fault)};
 }
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,6 @@
-// Chooses among the findings about the `min` and `max` of one tenant's fields. A value beyond
-// several bounds is told only the strictest: one that met a wider bound would be refused again.
+// Chooses among the findings about the `min` and `max` of one tenant's fields. If a value breaks
+// several bounds, only the strictest is reported, because a correction that met only a wider bound
+// would be refused again.
 #pragma once
 
 #include <vector>
@@ -17,7 +18,8 @@ struct BrokenBound {
   Diagnostic fault;
 };
 
-// Borrows the effort and the limits.
+// Collects the findings of one tenant. It borrows the limits and the effort, which is the budget of
+// work for a request.
 class BrokenBounds {
  public:
   explicit BrokenBounds(Effort& effort) : effort_(effort) {}
@@ -26,7 +28,7 @@ class BrokenBounds {
   // notices a spent effort when it charges for the finding that is kept.
   void add(const Limit& limit, Diagnostic fault);
 
-  // One finding for each field and code; of equal bounds, the first.
+  // Returns one finding for each field and code. Among equal bounds, the first that was added wins.
   [[nodiscard]] const std::vector<BrokenBound>& strictest() const { return strictest_; }
 
  private:

@@ -1,3 +1,5 @@
+// Finds the tenants that an update of Tempo's overrides file leaves without an ingestion rate or
+// burst size. Tempo reads the missing field as 0, and then refuses all spans of the tenant.
 #include "policy/tenants/lost_rates.hpp"
 
 #include <algorithm>
@@ -35,6 +37,7 @@ bool has_written_zero(const tempo::Tenant& tenant) {
   });
 }
 
+// Returns whether the whole file was read, and Tempo is not known to reject it.
 bool is_wholly_loaded(const tempo::OverridesJudgement& file) {
   return file.tempo_accepts != false && file.is_complete;
 }
@@ -43,26 +46,29 @@ bool is_wholly_loaded(const tempo::OverridesJudgement& file) {
 
 std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after) {
-  std::set<const tempo::Tenant*> lost;
-  if (&before == &after || !is_wholly_loaded(before) || !is_wholly_loaded(after)) return lost;
+  std::set<const tempo::Tenant*> losing_tenants;
+  const bool is_same_file = &before == &after;
+  if (is_same_file || !is_wholly_loaded(before) || !is_wholly_loaded(after)) return losing_tenants;
   for (const tempo::Tenant& tenant : after.tenants)
-    if (omits_a_rate(tenant) && !has_written_zero(tenant)) lost.insert(&tenant);
-  if (lost.empty()) return lost;
-  std::set<std::string_view> stored_so;
+    if (omits_a_rate(tenant) && !has_written_zero(tenant)) losing_tenants.insert(&tenant);
+  if (losing_tenants.empty()) return losing_tenants;
+  std::set<std::string_view> already_without_rate;
   for (const tempo::Tenant& tenant : before.tenants)
-    if (omits_a_rate(tenant) || has_written_zero(tenant)) stored_so.insert(tenant.name);
-  std::erase_if(lost, [&](const tempo::Tenant* one) { return stored_so.contains(one->name); });
-  return lost;
+    if (omits_a_rate(tenant) || has_written_zero(tenant)) already_without_rate.insert(tenant.name);
+  std::erase_if(losing_tenants, [&](const tempo::Tenant* tenant) {
+    return already_without_rate.contains(tenant->name);
+  });
+  return losing_tenants;
 }
 
 Diagnostic lost_rate(const tempo::Tenant& tenant) {
   const FindingInfo& info = code::overrides_no_rate_limit;
-  Diagnostic what = diagnostic(
+  Diagnostic finding = diagnostic(
       info, tenant.position, std::string(info.meaning),
       "set ingestion.rate_limit_bytes and ingestion.burst_size_bytes in the tenant", tenant.name);
-  what.severity = Severity::error;
-  what.tenant_name = tenant.name;
-  return what;
+  finding.severity = Severity::error;
+  finding.tenant_name = tenant.name;
+  return finding;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-// The tenants that an update leaves without a rate, so that Tempo refuses all their spans.
+// Finds the tenants that an update leaves without a rate, so that Tempo refuses all their spans.
 #pragma once
 
 #include <set>
@@ -9,11 +9,12 @@
 
 namespace tempo_admission::policy {
 
-// Those of `after` that could send spans before. A written 0 is meant, so it does not count.
+// Returns the tenants of `after` that omit their rate or burst size, unless their entry in `before`
+// already omitted one or set it to 0. A written 0 is taken as intended, so it does not count.
 [[nodiscard]] std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after);
 
-// The error for such a tenant. Its message and its hint quote nothing.
+// Returns the error for such a tenant. Its message and its hint quote nothing from the file.
 [[nodiscard]] Diagnostic lost_rate(const tempo::Tenant& tenant);
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,6 @@
+// Checks `maxChange`, the percentage by which one write may change a tenant's field, and words the
+// hint for a larger change. An "amount" is a number that Tempo takes literally, unlike a 0 that
+// means "no limit". A "placeholder" is a value that Tempo fills in from its environment.
 #include "policy/tenants/max_change.hpp"
 
 #include <algorithm>
@@ -23,7 +26,8 @@ namespace {
 
 using LimitsOnField = std::vector<const Limit*>;
 
-// nullopt for an absent field, and for what Tempo takes for "no limit" or for its own setting.
+// Returns nullopt for an absent field, and for a number that tells Tempo to use no limit or its
+// global setting.
 std::optional<long double> amount_at(std::string_view path, const TenantFields& fields) {
   const tempo::Field* field = fields.find(path);
   const auto number = field != nullptr ? number_in(field->value) : std::nullopt;
@@ -31,7 +35,8 @@ std::optional<long double> amount_at(std::string_view path, const TenantFields& 
   const ZeroMeans zero = zero_means(path);
   const bool is_unlimited =
       *number <= 0 && (zero == ZeroMeans::unlimited || zero == ZeroMeans::unlimited_if_written);
-  return is_unlimited || (zero == ZeroMeans::global && *number == 0) ? std::nullopt : number;
+  const bool uses_global_setting = zero == ZeroMeans::global && *number == 0;
+  return is_unlimited || uses_global_setting ? std::nullopt : number;
 }
 
 bool meets_all(const LimitsOnField& limits, long double amount) {
@@ -43,17 +48,18 @@ bool meets_all(const LimitsOnField& limits, long double amount) {
   });
 }
 
-// Of the values that the limits name and all admit; null if there is none.
+// Returns the min, max or allowed value that is nearest to `amount` and meets all limits. Returns
+// null if there is none.
 const tempo::FieldValue* nearest_admitted(const LimitsOnField& limits, long double amount) {
   const tempo::FieldValue* nearest = nullptr;
-  long double least = 0;
+  long double least_distance = 0;
   const auto consider = [&](const tempo::FieldValue& value) {
     const auto number = number_in(value);
-    if (!number || (nearest != nullptr && std::abs(*number - amount) >= least) ||
+    if (!number || (nearest != nullptr && std::abs(*number - amount) >= least_distance) ||
         !meets_all(limits, *number))
       return;
     nearest = &value;
-    least = std::abs(*number - amount);
+    least_distance = std::abs(*number - amount);
   };
   for (const Limit* limit : limits) {
     if (limit->min) consider(*limit->min);
@@ -66,8 +72,9 @@ const tempo::FieldValue* nearest_admitted(const LimitsOnField& limits, long doub
 constexpr const char* ask_for_suppression =
     "have tenants/change-too-large suppressed for this tenant in the policy";
 
-// No percentage of 0 is defined. Without a cap, a writer could reach any value by way of 0.
-// A waived cap serves too, or the tenant would have no way back.
+// Returns the hint for a refused change from 0, or nullopt if it passes. No percentage of 0 is
+// defined, so a max must cap the change, or a writer could reach any value by way of 0. A max that
+// a suppression or a severity waives serves too, or the tenant would have no way back.
 std::optional<std::string> step_from_zero(long double amount, const FieldLimits& field_limits) {
   const auto has_cap = [](const LimitsOnField& limits) {
     return std::ranges::any_of(limits, [](const Limit* limit) { return limit->max.has_value(); });
@@ -82,60 +89,66 @@ std::optional<std::string> step_from_zero(long double amount, const FieldLimits&
   return "choose a value within the tenant's limits";
 }
 
-// Names the furthest whole value that one write can reach on the way to the `goal`.
-std::string next_of_several_steps(const MaximumChange& most, const tempo::FieldValue& old,
+// Returns a hint that names, if possible, the furthest whole value that one write can reach on the
+// way to the `goal`.
+std::string next_of_several_steps(const MaximumChange& max_change, const tempo::FieldValue& stored,
                                   long double goal, const LimitsOnField& limits) {
-  const long double start = number_in(old).value_or(0);
+  const long double start = number_in(stored).value_or(0);
   if (!meets_all(limits, goal)) return "choose a value within the tenant's limits";
-  if (std::holds_alternative<double>(old.value) || start < 0 || goal < 0)
+  if (std::holds_alternative<double>(stored.value) || start < 0 || goal < 0)
     return "change it in several steps";
-  const bool is_duration = old.unit == tempo::FieldValue::Unit::duration;
+  const bool is_duration = stored.unit == tempo::FieldValue::Unit::duration;
   const long double unit = is_duration ? static_cast<long double>(second) : 1;
   const long double step =
-      std::floor(start * static_cast<long double>(most.percent) / 100 / unit) * unit;
-  const long double next = goal > start ? start + step : start - step;
-  if (step == 0 || !meets_all(limits, next))
+      std::floor(start * static_cast<long double>(max_change.percent) / 100 / unit) * unit;
+  const long double next_amount = goal > start ? start + step : start - step;
+  if (step == 0 || !meets_all(limits, next_amount))
     return std::string("keep the value, or ") + ask_for_suppression;
-  const auto whole = static_cast<std::uint64_t>(next);
+  const auto whole_amount = static_cast<std::uint64_t>(next_amount);
   return "change it in several steps, first to " +
-         (is_duration ? in_largest_unit(whole, units_for_people) : std::to_string(whole));
+         (is_duration ? in_largest_unit(whole_amount, units_for_people)
+                      : std::to_string(whole_amount));
 }
 
 }  // namespace
 
-// An amount must stay one, whatever the percentage: else it could go, and come back with any value.
-// What the environment provides may be any number, and so may NaN.
-bool exceeds_percentage(const MaximumChange& most, const TenantFields& before,
+// An amount must remain an amount, whatever the percentage: otherwise it could be removed, and come
+// back with any value. A placeholder or a NaN may stand for any number.
+bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                         const TenantFields& after) {
-  const auto old = amount_at(most.path, before);
-  if (!old) return false;
-  const auto now = amount_at(most.path, after);
-  if (!now || !after.placeholders_of(most.path).empty()) return true;
-  const bool is_unchanged = *now == *old || (std::isnan(*now) && std::isnan(*old));
-  const double allowed = std::abs(static_cast<double>(*old)) * static_cast<double>(most.percent);
-  return !is_unchanged && !(std::abs(static_cast<double>(*now - *old)) * 100 <= allowed);
+  const auto old_amount = amount_at(max_change.path, before);
+  if (!old_amount) return false;
+  const auto new_amount = amount_at(max_change.path, after);
+  if (!new_amount || !after.placeholders_of(max_change.path).empty()) return true;
+  const bool is_unchanged =
+      *new_amount == *old_amount || (std::isnan(*new_amount) && std::isnan(*old_amount));
+  const double allowed_change_times_100 =
+      std::abs(static_cast<double>(*old_amount)) * static_cast<double>(max_change.percent);
+  return !is_unchanged && !(std::abs(static_cast<double>(*new_amount - *old_amount)) * 100 <=
+                            allowed_change_times_100);
 }
 
-std::optional<std::string> step_in_place_of(const MaximumChange& most, const TenantFields& before,
-                                            const TenantFields& after,
+std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
+                                            const TenantFields& before, const TenantFields& after,
                                             const FieldLimits& field_limits) {
   const LimitsOnField& limits = field_limits.refusing;
-  const bool is_literal = after.placeholders_of(most.path).empty();
-  if (std::ranges::any_of(limits, [&](const Limit* limit) { return forbids(*limit, most.path); })) {
-    if (is_literal && after.find(most.path) == nullptr) return std::nullopt;
+  const bool is_literal = after.placeholders_of(max_change.path).empty();
+  if (std::ranges::any_of(limits,
+                          [&](const Limit* limit) { return forbids(*limit, max_change.path); })) {
+    if (is_literal && after.find(max_change.path) == nullptr) return std::nullopt;
     return "remove the field";
   }
-  const tempo::FieldValue& stored = before.find(most.path)->value;
-  const long double old = number_in(stored).value_or(0);
-  const auto now = is_literal ? amount_at(most.path, after) : std::nullopt;
+  const tempo::FieldValue& stored = before.find(max_change.path)->value;
+  const long double old_amount = number_in(stored).value_or(0);
+  const auto new_amount = is_literal ? amount_at(max_change.path, after) : std::nullopt;
   std::optional<std::string> hint = "set it to " + as_in_entry(stored) + ", or near that";
-  if (now)
-    hint = old == 0 ? step_from_zero(*now, field_limits)
-                    : next_of_several_steps(most, stored, *now, limits);
+  if (new_amount)
+    hint = old_amount == 0 ? step_from_zero(*new_amount, field_limits)
+                           : next_of_several_steps(max_change, stored, *new_amount, limits);
   const tempo::FieldValue* nearest =
-      meets_all(limits, old) ? nullptr : nearest_admitted(limits, old);
+      meets_all(limits, old_amount) ? nullptr : nearest_admitted(limits, old_amount);
   if (!hint || nearest == nullptr) return hint;
-  if (now == number_in(*nearest)) return std::nullopt;
+  if (new_amount == number_in(*nearest)) return std::nullopt;
   return "set it to " + as_in_entry(*nearest) + " first, the nearest value within its limits";
 }
 

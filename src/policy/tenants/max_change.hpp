@@ -11,20 +11,20 @@
 
 namespace tempo_admission::policy {
 
-// The limits of one tenant that concern one field.
+// Holds the limits of one tenant that concern one field.
 struct FieldLimits {
   std::vector<const Limit*> written;
   // These are the same limits without the demands that a suppression or a severity waives.
   std::vector<const Limit*> refusing;
 };
 
-// By the percentage alone.
-[[nodiscard]] bool exceeds_percentage(const MaximumChange& most, const TenantFields& before,
+// Returns whether the field changes by more than the percentage, without regard to any limit.
+[[nodiscard]] bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                                       const TenantFields& after);
 
 // Requires exceeds_percentage(). Returns the hint for the refusal, or nullopt if the change passes
 // because of a limit.
-[[nodiscard]] std::optional<std::string> step_in_place_of(const MaximumChange& most,
+[[nodiscard]] std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
                                                           const TenantFields& before,
                                                           const TenantFields& after,
                                                           const FieldLimits& field_limits);

@@ -1,3 +1,6 @@
+// Recognises a "revocation": an update that only takes access away from a declaration, which lists
+// tenants, access policies and tokens. A revocation "inherits" the findings that the stored
+// declaration already had. A "realm" is a tenant to which an access policy grants access.
 #include "policy/tenants/revocation.hpp"
 
 #include <algorithm>
@@ -25,14 +28,16 @@ namespace {
 
 using Objects = tempo::DeclaredObjects;
 
-// Instructions; as many as judging a node takes.
-constexpr std::uint64_t for_node = 2000;
+// Comparing a YAML node costs as much as checking it. The cost is charged to the "effort", the
+// budget of work for a request.
+constexpr std::uint64_t instructions_per_compared_node = 2000;
 
 bool ends_no_later(const std::string& time, const std::string& other) {
   constexpr auto never = std::chrono::sys_seconds::max();
   return parse_rfc3339(time).value_or(never) <= parse_rfc3339(other).value_or(never);
 }
 
+// Each is_within() returns whether its first argument grants nothing beyond `other`.
 bool is_within(const Objects::Tenant& tenant, const Objects::Tenant& other) {
   return tenant.cluster == other.cluster && tenant.secret_namespace == other.secret_namespace;
 }
@@ -59,10 +64,11 @@ bool is_within(const Objects::Token& token, const Objects::Token& other) {
 template <class Object>
 bool are_within(const std::map<std::string, Object>& objects,
                 const std::map<std::string, Object>& others) {
-  return std::ranges::all_of(objects, [&](const auto& named) {
-    const auto other = others.find(named.first);
-    return other != others.end() && (other->second.is_active || !named.second.is_active) &&
-           is_within(named.second, other->second);
+  return std::ranges::all_of(objects, [&](const auto& name_and_object) {
+    const auto other = others.find(name_and_object.first);
+    return other != others.end() &&
+           (other->second.is_active || !name_and_object.second.is_active) &&
+           is_within(name_and_object.second, other->second);
   });
 }
 
@@ -72,20 +78,22 @@ bool grants_no_more(const Objects& objects, const Objects& others) {
          are_within(objects.tokens, others.tokens);
 }
 
-// A half-stored upgrade leaves tokens working that the stored declaration lacks, so listing one as
-// inactive revokes it. Returns whether there is such a token.
+// An upgrade that was stored only in part leaves working tokens that the stored declaration lacks,
+// so listing one as inactive revokes it. Adds each such token to `stored` as active, and returns
+// whether there was any.
 bool add_unlisted_tokens(const Objects& wanted, Objects& stored) {
-  const auto listed = stored.tokens.size();
+  const auto count_before = stored.tokens.size();
   for (const auto& [name, token] : wanted.tokens)
     if (!token.is_active && !stored.tokens.contains(name))
       stored.tokens.emplace(name, token).first->second.is_active = true;
-  return stored.tokens.size() > listed;
+  return stored.tokens.size() > count_before;
 }
 
-// With one realm left, the Secrets of an access policy's tokens go to that tenant's namespace.
+// Returns whether the update moves a token's Secret. If an access policy has only one realm left,
+// the Secrets of its tokens go to that tenant's namespace.
 bool moves_a_secret(const Objects& before, const Objects& after) {
-  return std::ranges::any_of(after.tokens, [&](const auto& named) {
-    const Objects::Token& token = named.second;
+  return std::ranges::any_of(after.tokens, [&](const auto& name_and_object) {
+    const Objects::Token& token = name_and_object.second;
     const auto policy = after.access_policies.find(token.access_policy);
     if (!token.is_active || !token.secret_namespace.empty() ||
         policy == after.access_policies.end() || policy->second.realms.size() != 1 ||
@@ -103,7 +111,8 @@ std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
                                               const yaml::Limits& limits) {
   const auto nodes = before.judgement.node_count + after.judgement.node_count;
   if (!before.judgement.is_complete || !after.judgement.is_complete ||
-      !limits.effort->spend(steps_of(nodes * for_node), "comparing the declarations"))
+      !limits.effort->spend(steps_of(nodes * instructions_per_compared_node),
+                            "comparing the declarations"))
     return std::nullopt;
   Objects stored = tempo::read_written_objects(before.parts, limits);
   const Objects wanted = tempo::read_written_objects(after.parts, limits);
@@ -112,26 +121,28 @@ std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
       grants_no_more(stored, wanted))
     return std::nullopt;
   Revocation revocation(before, after);
+  // A Secret may now be in another namespace, so no finding about those namespaces is inherited.
   if (adds_entries || moves_a_secret(stored, wanted))
-    revocation.growth_[code::declared_secret_namespace.code] = 1;
+    revocation.growth_by_code_[code::declared_secret_namespace.code] = 1;
   return revocation;
 }
 
 Revocation::Revocation(const JudgedDeclaration& before, const JudgedDeclaration& after)
     : before_(before), after_(after) {
   for (const auto& finding : before.judgement.diagnostics) {
-    --growth_[finding.code];
-    stored_.emplace(finding.code, finding.message);
+    --growth_by_code_[finding.code];
+    stored_findings_.emplace(finding.code, finding.message);
   }
-  for (const auto& finding : before.judgement.unlisted) --growth_[finding.code];
-  for (const auto& finding : after.judgement.diagnostics) ++growth_[finding.code];
-  for (const auto& finding : after.judgement.unlisted) ++growth_[finding.code];
+  for (const auto& finding : before.judgement.unlisted) --growth_by_code_[finding.code];
+  for (const auto& finding : after.judgement.diagnostics) ++growth_by_code_[finding.code];
+  for (const auto& finding : after.judgement.unlisted) ++growth_by_code_[finding.code];
 }
 
 bool Revocation::inherits(const Diagnostic& finding) const {
   if (finding.code == code::declared_secret_in_clear.code) return is_line_stored(finding);
   return has_not_grown(finding.code) &&
-         (!before_.judgement.unlisted.empty() || stored_.contains({finding.code, finding.message}));
+         (!before_.judgement.unlisted.empty() ||
+          stored_findings_.contains({finding.code, finding.message}));
 }
 
 bool Revocation::inherits(const tempo::UnlistedFinding& finding) const {
@@ -139,11 +150,12 @@ bool Revocation::inherits(const tempo::UnlistedFinding& finding) const {
 }
 
 bool Revocation::has_not_grown(std::string_view code) const {
-  const auto found = growth_.find(code);
-  return found != growth_.end() && found->second <= 0;
+  const auto growth = growth_by_code_.find(code);
+  return growth != growth_by_code_.end() && growth->second <= 0;
 }
 
-// All credentials have the same message.
+// Returns whether the stored declaration has the finding's line too. All findings about credentials
+// have the same message, so only their lines tell them apart.
 bool Revocation::is_line_stored(const Diagnostic& finding) const {
   if (finding.part >= after_.parts.size() || !has_not_grown(finding.code)) return false;
   std::string_view rest = after_.parts[finding.part].text;

@@ -1,5 +1,5 @@
-// Recognises an update of declared tenants that only takes access away, and the errors that it
-// inherits. Knows nothing of who may make the update.
+// Recognises an update that only takes access away from a declaration, which lists tenants, access
+// policies and tokens. Knows nothing of who may make the update.
 #pragma once
 
 #include <map>
@@ -16,21 +16,24 @@
 
 namespace tempo_admission::policy {
 
+// Holds the texts of a declaration, and the result of checking them.
 struct JudgedDeclaration {
   std::vector<tempo::DeclaredTenantsPart> parts;
   const tempo::DeclaredTenantsJudgement& judgement;
 };
 
-// Borrows the texts and judgements of both declarations.
+// Tells which findings such an update inherits from the stored declaration. It borrows the texts
+// and judgements of both declarations.
 class Revocation {
  public:
   // Returns nullopt if `after` adds or extends anything, takes nothing away, or cannot be compared
-  // within `limits`, which must have an effort.
+  // within `limits`, which must have an effort (a budget of work).
   [[nodiscard]] static std::optional<Revocation> between(const JudgedDeclaration& before,
                                                          const JudgedDeclaration& after,
                                                          const yaml::Limits& limits);
 
-  // Each takes a finding of the new declaration. Paths say nothing, because a removal shifts them.
+  // Returns whether the stored declaration already had this finding of the new one. Paths are not
+  // compared, because a removal shifts them.
   [[nodiscard]] bool inherits(const Diagnostic& finding) const;
   [[nodiscard]] bool inherits(const tempo::UnlistedFinding& finding) const;
 
@@ -41,8 +44,10 @@ class Revocation {
 
   JudgedDeclaration before_;
   JudgedDeclaration after_;
-  std::map<std::string_view, int> growth_;  // of the number of findings, by code
-  std::set<std::pair<std::string_view, std::string_view>> stored_;  // codes and messages
+  // The new declaration has this many more findings with each code than the stored one.
+  std::map<std::string_view, int> growth_by_code_;
+  // Each pair has the code and the message of a finding of the stored declaration.
+  std::set<std::pair<std::string_view, std::string_view>> stored_findings_;
 };
 
 }  // namespace tempo_admission::policy
