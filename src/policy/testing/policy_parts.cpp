@@ -1,3 +1,7 @@
+// Splits a policy into "parts" that can be removed one by one, such as a rule, an annotation or one
+// demand of a limit (its min, its max and so on). A part is untested if the policy's tests do not
+// notice its removal. The "preset" is the built-in policy that the policy extends, and a "breach"
+// is the finding that a part reports.
 #include "tempo_admission/policy/policy_parts.hpp"
 
 #include <algorithm>
@@ -38,9 +42,10 @@ namespace {
 // Returns whether the setting was on.
 template <class Setting>
 bool turn_off(Setting& setting) {
-  return std::exchange(setting, {}) != Setting();
+  return std::exchange(setting, Setting()) != Setting();
 }
 
+// A protection is a key of a rule that makes the rule refuse something.
 struct Protection {
   const char* key;
   const FindingInfo* breach;
@@ -49,45 +54,65 @@ struct Protection {
 
 // tests/functional/policy/test_every_key.py fails for a key that is missing here.
 constexpr auto protections = std::to_array<Protection>({
-    {"tenantIds.charset", &code::tenants_name_charset,
-     [](TextRule& rule) { return turn_off(rule.names.charset); }},
-    {"tenantIds.minLength", &code::tenants_name_length,
-     [](TextRule& rule) { return turn_off(rule.names.min_length); }},
-    {"tenantIds.maxLength", &code::tenants_name_length,
-     [](TextRule& rule) { return turn_off(rule.names.max_length); }},
-    {"tenantIds.pattern", &code::tenants_name_pattern,
-     [](TextRule& rule) { return turn_off(rule.names.pattern); }},
-    {"tenantIds.reserved", &code::tenants_name_reserved,
-     [](TextRule& rule) { return turn_off(rule.names.reserved); }},
-    {"tenantIds.deny", &code::tenants_name_denied,
-     [](TextRule& rule) { return turn_off(rule.names.deny); }},
-    {"tenantIds.wildcard", &code::tenants_wildcard_required,
-     [](TextRule& rule) {
-       return rule.names.wildcard == WildcardTenant::required && turn_off(rule.names.wildcard);
-     }},
-    {"tenantIds.wildcard", &code::tenants_wildcard_forbidden,
-     [](TextRule& rule) {
-       return rule.names.wildcard == WildcardTenant::forbidden && turn_off(rule.names.wildcard);
-     }},
-    {"maxTenants", &code::tenants_too_many,
-     [](TextRule& rule) { return turn_off(rule.max_tenants); }},
-    {"changes.removalAnnotation", &code::tenants_removed,
-     [](TextRule& rule) { return turn_off(rule.changes.removal_annotation); }},
-    {"deleteProtection", &code::tenants_delete_protected,
-     [](TextRule& rule) { return turn_off(rule.delete_protection); }},
-    {"declared.secretNamespaces", &code::declared_secret_namespace,
-     [](TextRule& rule) { return turn_off(rule.declared.secret_namespaces); }},
-    {"declared.requireExpiration", &code::declared_missing_expiration,
-     [](TextRule& rule) { return turn_off(rule.declared.require_expiration); }},
-    {"declared.maxLifetimeDays", &code::declared_expiration_too_far,
-     [](TextRule& rule) { return turn_off(rule.declared.max_lifetime); }},
-    {"tenantIds.allow", &code::tenants_name_not_allowed,
-     [](TextRule& rule) {
-       rule.names.allow_by_namespace.clear();
-       return turn_off(rule.names.allow);
-     }},
-    {"allowedChangers", &code::tenants_changer_not_allowed,
-     [](TextRule& rule) { return !std::exchange(rule.allowed_changers, {}).empty(); }},
+    {.key = "tenantIds.charset",
+     .breach = &code::tenants_name_charset,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.names.charset); }},
+    {.key = "tenantIds.minLength",
+     .breach = &code::tenants_name_length,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.names.min_length); }},
+    {.key = "tenantIds.maxLength",
+     .breach = &code::tenants_name_length,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.names.max_length); }},
+    {.key = "tenantIds.pattern",
+     .breach = &code::tenants_name_pattern,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.names.pattern); }},
+    {.key = "tenantIds.reserved",
+     .breach = &code::tenants_name_reserved,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.names.reserved); }},
+    {.key = "tenantIds.deny",
+     .breach = &code::tenants_name_denied,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.names.deny); }},
+    {.key = "tenantIds.wildcard",
+     .breach = &code::tenants_wildcard_required,
+     .remove_from =
+         [](TextRule& rule) {
+           return rule.names.wildcard == WildcardTenant::required && turn_off(rule.names.wildcard);
+         }},
+    {.key = "tenantIds.wildcard",
+     .breach = &code::tenants_wildcard_forbidden,
+     .remove_from =
+         [](TextRule& rule) {
+           return rule.names.wildcard == WildcardTenant::forbidden && turn_off(rule.names.wildcard);
+         }},
+    {.key = "maxTenants",
+     .breach = &code::tenants_too_many,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.max_tenants); }},
+    {.key = "changes.removalAnnotation",
+     .breach = &code::tenants_removed,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.changes.removal_annotation); }},
+    {.key = "deleteProtection",
+     .breach = &code::tenants_delete_protected,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.delete_protection); }},
+    {.key = "declared.secretNamespaces",
+     .breach = &code::declared_secret_namespace,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.declared.secret_namespaces); }},
+    {.key = "declared.requireExpiration",
+     .breach = &code::declared_missing_expiration,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.declared.require_expiration); }},
+    {.key = "declared.maxLifetimeDays",
+     .breach = &code::declared_expiration_too_far,
+     .remove_from = [](TextRule& rule) { return turn_off(rule.declared.max_lifetime); }},
+    {.key = "tenantIds.allow",
+     .breach = &code::tenants_name_not_allowed,
+     .remove_from =
+         [](TextRule& rule) {
+           rule.names.allow_by_namespace.clear();
+           return turn_off(rule.names.allow);
+         }},
+    {.key = "allowedChangers",
+     .breach = &code::tenants_changer_not_allowed,
+     .remove_from =
+         [](TextRule& rule) { return !std::exchange(rule.allowed_changers, Users()).empty(); }},
 });
 
 std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
@@ -96,7 +121,8 @@ std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
          (limit.namespaces.empty() ? "" : ", in " + first_few(limit.namespaces, shown_names));
 }
 
-// A limit on a setting that has moved is in the list once for each place of the setting.
+// Removes the demand that reports `breach` from the limit that is written at this position. If
+// Tempo has moved the setting, the list has a copy of that limit for each of its paths.
 void remove_demand(std::string_view breach, Position written_at, std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
     if (limit.written_at != written_at) continue;
@@ -110,7 +136,8 @@ void remove_item(auto& list, std::size_t index) {
   list.erase(list.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
-// Otherwise `required` refuses only if the mutating phase fails, which no test can show.
+// Returns whether a Service can still lack an annotation after the rule has patched it. If not,
+// `required` refuses only when the mutating phase fails, which no test can show.
 bool can_lack_annotation(const ServiceRule& rule) {
   const auto reads_service = [](const AnnotationRule& annotation) {
     using enum ValueTemplate::Piece::Kind;
@@ -131,19 +158,21 @@ bool have_same_value(const AnnotationRule& left, const AnnotationRule& right) {
          left_value->pieces == right_value->pieces;
 }
 
+// Collects the parts of one policy, each with a function that removes it. Parts that are off are
+// left out.
 class PartList {
  public:
   PartList(const Policy& policy, const Model& preset, std::chrono::sys_seconds now)
       : policy_(policy), preset_(preset), now_(now) {}
 
   std::vector<PolicyPart> parts() && {
-    Mode of_services = Mode::off;
+    Mode strictest_service_mode = Mode::off;
     for (std::size_t i = 0; i < model_.services.size(); ++i) {
       add_service_rule(i);
-      of_services = std::max(of_services, mode_of(model_.services[i]));
+      strictest_service_mode = std::max(strictest_service_mode, mode_of(model_.services[i]));
     }
     for (std::size_t i = 0; i < model_.common_annotations.size(); ++i)
-      add("commonAnnotations: " + model_.common_annotations[i].key, of_services,
+      add("commonAnnotations: " + model_.common_annotations[i].key, strictest_service_mode,
           [i](Model& model) { remove_item(model.common_annotations, i); });
     for (std::size_t i = 0; i < model_.texts.size(); ++i) add_text_rule(i);
     add_limits("", Mode::enforce, model_.retention,
@@ -172,73 +201,81 @@ class PartList {
         weakening_of(refusal, {.namespaces = rule.filter.namespaces}, model_, now_).ceiling);
   }
 
-  // A rule of the policy's own is held by the tests of its parts, so it only has to select a write.
-  void add_service_rule(std::size_t i) {
-    const ServiceRule& rule = model_.services[i];
+  // A rule that the preset lacks is covered by the tests of its parts. The rule itself is added in
+  // the mode warn at most, so it only has to select the object of some test.
+  void add_service_rule(std::size_t rule_index) {
+    const ServiceRule& rule = model_.services[rule_index];
     const std::string name = "services/" + rule.name;
     const auto inherited = std::ranges::find(preset_.services, rule.name, &Rule::name);
-    const bool is_own = inherited == preset_.services.end();
-    if (is_own)
+    const bool is_new_rule = inherited == preset_.services.end();
+    if (is_new_rule)
       add(name, under_ceiling(mode_of(rule), Mode::warn),
-          [i](Model& model) { model.services[i].mode = Mode::off; });
+          [rule_index](Model& model) { model.services[rule_index].mode = Mode::off; });
     const std::size_t first_part = parts_.size();
-    add_annotations(name, i, is_own ? std::vector<AnnotationRule>() : inherited->annotations);
+    add_annotations(name, rule_index,
+                    is_new_rule ? std::vector<AnnotationRule>() : inherited->annotations);
     if (rule.is_exact)
       add(name + ": exact", mode_of(rule, code::service_different_value),
-          [i](Model& model) { model.services[i].is_exact = false; });
+          [rule_index](Model& model) { model.services[rule_index].is_exact = false; });
     if (rule.required && can_lack_annotation(rule))
       add(name + ": required", mode_of(rule, code::service_missing_annotation),
-          [i](Model& model) { model.services[i].required = false; });
+          [rule_index](Model& model) { model.services[rule_index].required = false; });
     for (PolicyPart& part : std::span(parts_).subspan(first_part)) part.summarized_by = name;
   }
 
-  void add_annotations(const std::string& rule_name, std::size_t i,
-                       const std::vector<AnnotationRule>& of_preset) {
-    const ServiceRule& rule = model_.services[i];
+  void add_annotations(const std::string& rule_name, std::size_t rule_index,
+                       const std::vector<AnnotationRule>& preset_annotations) {
+    const ServiceRule& rule = model_.services[rule_index];
     for (std::size_t j = 0; j < rule.annotations.size(); ++j) {
       const std::string name = rule_name + ": " + rule.annotations[j].key;
       const auto replaced =
-          std::ranges::find(of_preset, rule.annotations[j].key, &AnnotationRule::key);
-      if (replaced == of_preset.end())
-        add(name, mode_of(rule),
-            [i, j](Model& model) { remove_item(model.services[i].annotations, j); });
+          std::ranges::find(preset_annotations, rule.annotations[j].key, &AnnotationRule::key);
+      if (replaced == preset_annotations.end())
+        add(name, mode_of(rule), [rule_index, j](Model& model) {
+          remove_item(model.services[rule_index].annotations, j);
+        });
       else if (!have_same_value(*replaced, rule.annotations[j]))
-        add(name, mode_of(rule), [i, j, original = *replaced](Model& model) {
-          model.services[i].annotations[j] = original;
+        add(name, mode_of(rule), [rule_index, j, original = *replaced](Model& model) {
+          model.services[rule_index].annotations[j] = original;
         });
     }
   }
 
-  void add_text_rule(std::size_t i) {
-    const TextRule& rule = model_.texts[i];
+  void add_text_rule(std::size_t rule_index) {
+    const TextRule& rule = model_.texts[rule_index];
     const std::string name =
-        std::string(model_.rule_names[model_.services.size() + i].section) + '/' + rule.name;
-    // A rule that only carries limits is held by their tests, in their modes.
+        std::string(model_.rule_names[model_.services.size() + rule_index].section) + '/' +
+        rule.name;
+    // A rule that only carries limits is covered by their tests, in their modes.
     if (std::ranges::count(preset_.texts, rule.name, &Rule::name) == 0)
       add(name, under_ceiling(mode_of(rule), rule.limits.empty() ? Mode::enforce : Mode::warn),
-          [i](Model& model) { model.texts[i].mode = Mode::off; });
+          [rule_index](Model& model) { model.texts[rule_index].mode = Mode::off; });
     add_limits(name + ": ", mode_of(rule), rule.limits,
-               [i](Model& model) -> auto& { return model.texts[i].limits; });
+               [rule_index](Model& model) -> auto& { return model.texts[rule_index].limits; });
     TextRule unprotected = rule;
     for (const Protection& protection : protections)
       if (protection.remove_from(unprotected))
         add(name + ": " + protection.key, mode_of(rule, *protection.breach),
-            [i, protection](Model& model) { protection.remove_from(model.texts[i]); });
+            [rule_index, protection](Model& model) {
+              protection.remove_from(model.texts[rule_index]);
+            });
     for (std::size_t j = 0; j < rule.changes.immutable.size(); ++j)
       add(name + ": changes.immutable of " + rule.changes.immutable[j],
-          mode_of(rule, code::tenants_immutable_field),
-          [i, j](Model& model) { remove_item(model.texts[i].changes.immutable, j); });
+          mode_of(rule, code::tenants_immutable_field), [rule_index, j](Model& model) {
+            remove_item(model.texts[rule_index].changes.immutable, j);
+          });
     for (std::size_t j = 0; j < rule.changes.maximum.size(); ++j)
       add(name + ": changes.maxChange of " + rule.changes.maximum[j].path,
-          mode_of(rule, code::tenants_change_too_large),
-          [i, j](Model& model) { remove_item(model.texts[i].changes.maximum, j); });
+          mode_of(rule, code::tenants_change_too_large), [rule_index, j](Model& model) {
+            remove_item(model.texts[rule_index].changes.maximum, j);
+          });
   }
 
   void add_limits(const std::string& prefix, Mode ceiling, const std::vector<Limit>& limits,
                   const std::function<std::vector<Limit>&(Model&)>& limits_in) {
-    std::set<Position> listed;
+    std::set<Position> seen_positions;
     for (const Limit& limit : limits) {
-      if (is_past(limit.until, now_) || !listed.insert(limit.written_at).second) continue;
+      if (is_past(limit.until, now_) || !seen_positions.insert(limit.written_at).second) continue;
       const RefusalScope scope{
           .namespaces = limit.namespaces, .tenants = limit.tenants, .path = limit.path};
       for (const Refusal& refusal : refusals_of(limit)) {

@@ -1,3 +1,5 @@
+// Decides whether the webhook could refuse a write if the policy raised a warning to an error. That
+// takes a rule in the mode enforce that can report the warning.
 #include "policy/testing/refusable_codes.hpp"
 
 #include <algorithm>
@@ -15,7 +17,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The webhook only advises of these: they need a pod beside the file, or are about the review.
+// The webhook never refuses for these findings. They depend on a pod as well as on the file, or are
+// about the handling of the request itself.
 constexpr std::array only_advised = {
     code::config_closed_port.code,         code::config_unexpanded_env.code,
     code::config_unkept_path.code,         code::config_unwritable_path.code,
@@ -42,7 +45,8 @@ bool enforces_limit_on_defaults(const TextRule& rule) {
 
 }  // namespace
 
-// The areas that are not named here belong to `check`, `scan` or the policy's loader.
+// The area of a code is the part before its slash. The areas that are not named here belong to the
+// commands `check` and `scan`, or to the policy's loader.
 bool can_refuse_if_raised(const FindingInfo& warning, const Model& model) {
   if (is_one_of(warning.code, only_advised)) return false;
   if (warning.code == code::configmap_defaults_above_limit.code)

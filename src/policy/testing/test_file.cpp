@@ -1,4 +1,5 @@
-// Reads a file of tests with the readers of the policy, so that both report mistakes alike.
+// Reads a file of tests for a policy. Each test has a write to the cluster and the expected answer.
+// This uses the readers of the policy itself, so that both files report mistakes alike.
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -25,17 +26,17 @@ namespace {
 std::string read_expected_code(const Location& location) {
   const auto name = read_string(location);
   if (!name || find_finding(*name) != nullptr) return name.value_or("");
-  Words known;
-  for (const FindingInfo* info : all_findings()) known.push_back(info->code);
-  location.bad_value("unknown code " + in_quotes(*name) + did_you_mean(*name, known));
-  return {};
+  Words known_codes;
+  for (const FindingInfo* info : all_findings()) known_codes.push_back(info->code);
+  location.bad_value("unknown code " + in_quotes(*name) + did_you_mean(*name, known_codes));
+  return std::string();
 }
 
 std::vector<ExpectedError> read_expected_errors(const Location& location) {
   std::vector<ExpectedError> errors;
   for (const Location& item : read_list(location)) {
     if (!item.is(yaml::NodeKind::mapping)) {
-      errors.push_back({read_expected_code(item)});
+      errors.push_back({.code = read_expected_code(item)});
       continue;
     }
     const Section section(item, {"code", "path"});
@@ -46,7 +47,7 @@ std::vector<ExpectedError> read_expected_errors(const Location& location) {
   return errors;
 }
 
-// Here a key without a value has a meaning, which read_map() would refuse.
+// A key without a value expects the annotation to be absent. read_map() would refuse such a key.
 std::map<std::string, std::optional<std::string>> read_expected_annotations(
     const Location& location) {
   std::map<std::string, std::optional<std::string>> annotations;
@@ -56,18 +57,21 @@ std::map<std::string, std::optional<std::string>> read_expected_annotations(
   }
   for (std::size_t i = 0; i < location.node.size(); ++i) {
     const auto [key, value] = location.node.entry(i);
-    const Location at{value, location.path, location.report};
-    if (!annotations.emplace(key.text(), is_left_empty(value) ? std::nullopt : read_string(at))
-             .second)
-      at.error(code::policy_duplicate_key, "duplicate key " + in_quotes(key.text()));
+    const Location value_location{.node = value, .path = location.path, .report = location.report};
+    const bool is_new_key =
+        annotations
+            .emplace(key.text(), is_left_empty(value) ? std::nullopt : read_string(value_location))
+            .second;
+    if (!is_new_key)
+      value_location.error(code::policy_duplicate_key, "duplicate key " + in_quotes(key.text()));
   }
   return annotations;
 }
 
 // The object is empty if the key is absent or has an error. An empty `kind` allows any.
 TestObject read_test_object(const Location* location, const ReadObject& read_object,
-                            const std::string& kind = {}) {
-  if (location == nullptr) return {};
+                            const std::string& kind = std::string()) {
+  if (location == nullptr) return TestObject();
   auto object = read_object(location->node);
   if (!object)
     location->bad_value(object.error().message);
@@ -76,7 +80,7 @@ TestObject read_test_object(const Location* location, const ReadObject& read_obj
   return std::move(object).value_or(TestObject());
 }
 
-void read_write(const Section& section, const ReadObject& read_object, PolicyTest& test) {
+void read_tested_write(const Section& section, const ReadObject& read_object, PolicyTest& test) {
   if (section.find("oldObject") == nullptr) section.require("object");
   TestObject object = read_test_object(section.find("object"), read_object);
   test.old_object = read_test_object(section.find("oldObject"), read_object, object.kind).json;
@@ -86,9 +90,9 @@ void read_write(const Section& section, const ReadObject& read_object, PolicyTes
   section.read("groups", test.groups, read_strings);
   section.read("date", test.date, read_date);
   if (const Location* stored = section.find("configMaps")) {
-    std::vector<std::string>& all = test.config_maps.emplace();
+    std::vector<std::string>& config_maps = test.config_maps.emplace();
     for (const Location& item : read_list(*stored))
-      all.push_back(read_test_object(&item, read_object, "ConfigMap").json);
+      config_maps.push_back(read_test_object(&item, read_object, "ConfigMap").json);
   }
 }
 
@@ -99,7 +103,7 @@ PolicyTest read_test(const Location& location, const ReadObject& read_object) {
   test.position = location.node.written_at();
   section.require("name");
   section.read("name", test.name, read_string);
-  read_write(section, read_object, test);
+  read_tested_write(section, read_object, test);
   section.read("denied", test.denied, read_expected_errors);
   section.read("annotations", test.annotations, read_expected_annotations);
   section.read("selected", test.is_selected, read_bool);
@@ -116,10 +120,12 @@ Result<PolicyTests, Diagnostics> load_policy_tests(std::string_view yaml,
   const auto document = yaml::read(yaml);
   if (!document) return tl::unexpected(Diagnostics{document.error()});
   if (!document->root() || document->more_documents())
-    return tl::unexpected(Diagnostics{diagnostic(
-        code::policy_bad_value, {1, 1}, "expected one YAML document with the key 'tests'")});
+    return tl::unexpected(
+        Diagnostics{diagnostic(code::policy_bad_value, {.line = 1, .column = 1},
+                               "expected one YAML document with the key 'tests'")});
   LoadReport report;
-  const Section section({document->root(), "", &report}, {"mode", "tests"});
+  const Section section(Location{.node = document->root(), .path = "", .report = &report},
+                        {"mode", "tests"});
   PolicyTests file;
   if (const Location* mode = section.find("mode")) {
     file.mode = static_cast<Mode>(read_mode(*mode).value_or(0));

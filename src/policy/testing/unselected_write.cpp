@@ -1,3 +1,4 @@
+// Explains to the author of a policy's test why no rule selects the object that the test writes.
 #include "tempo_admission/policy/policy_tests.hpp"
 
 #include <string>
