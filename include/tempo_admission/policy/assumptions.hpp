@@ -1,4 +1,5 @@
-// What a policy assumes about a Tempo and its files, for those who make a setup or read one.
+// These functions tell what a policy assumes about a Tempo and its files. They serve code that
+// builds or reads a Setup, which describes the files and flags that one Tempo runs with.
 #pragma once
 
 #include <optional>
@@ -15,24 +16,24 @@
 
 namespace tempo_admission::policy {
 
-// The version that each rule chooses which may select the object with the setup's tempo.yaml.
-// Without such a rule, the one that the policy's `tempo` section chooses. Never empty.
+// Returns one version of Tempo for each rule that may select the object with the setup's
+// tempo.yaml. Without such a rule, returns the version that the policy's `tempo` section chooses.
 [[nodiscard]] std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
                                                          const Terms& terms,
                                                          const kube::PlannedObject& object = {},
                                                          std::string_view namespace_name = {});
 
-// Whether Tempo runs with -config.expand-env; nullopt if nobody says it.
+// Returns whether Tempo runs with -config.expand-env, or nullopt if that is not known.
 [[nodiscard]] std::optional<bool> expands_env(const Policy& policy, const Setup& setup,
                                               const Terms& terms);
 
-// The first key of each rule for this format that is not off, in policy order.
+// Returns the first key of each rule for this format that is not off, in policy order.
 [[nodiscard]] std::vector<std::string> keys_for(const Policy& policy, TextFormat format);
 
-// Whether some rule refuses an overrides file that has no entry.
+// Returns whether some rule refuses an overrides file that has no entry.
 [[nodiscard]] bool requires_an_entry(const Policy& policy);
 
-// False if every namespace that is not exempt gets the same answer.
+// Returns false if every namespace that is not exempt gets the same answer.
 [[nodiscard]] bool tells_namespaces_apart(const Policy& policy);
 
 [[nodiscard]] bool exempts_namespace(const Policy& policy, std::string_view name);

@@ -1,4 +1,4 @@
-// The Tempo that a file is judged for, and why.
+// A ChosenVersion says against which version of Tempo a file is checked, and why.
 #pragma once
 
 #include <array>
@@ -15,10 +15,11 @@
 
 namespace tempo_admission::policy {
 
-// What has decided the version. With `unknown`, it is the newest of several that may run.
+// The source says what decided the version. With `unknown`, several versions may run, and the
+// newest of them is chosen.
 enum class VersionSource : std::uint8_t { flag, rule, label, image, fallback, unknown };
 
-// The name in reports and logs.
+// Returns the name in reports and logs.
 [[nodiscard]] constexpr std::string_view to_string(VersionSource source) {
   constexpr std::array names = {"flag", "rule", "label", "image", "default", "unknown"};
   return names.at(static_cast<std::size_t>(source));
@@ -27,16 +28,17 @@ enum class VersionSource : std::uint8_t { flag, rule, label, image, fallback, un
 struct ChosenVersion {
   tempo::Version version = tempo::default_version;
   VersionSource from = VersionSource::fallback;
-  std::optional<Diagnostic> doubt;     // about the label
-  std::vector<tempo::Version> others;  // that may run as well, ascending; only if it is unknown
-  bool is_newer = false;               // the release is newer than `version`
-  bool is_older = false;               // or older
+  std::optional<Diagnostic> doubt;  // This explains why the version label is in doubt.
+  // If the source is `unknown`, these versions may run as well. They are in ascending order.
+  std::vector<tempo::Version> others;
+  bool is_newer = false;  // The release that runs is newer than `version`.
+  bool is_older = false;  // The release that runs is older than `version`.
   tempo::Later later = tempo::Later::no;
-  bool enables_legacy = false;  // its tempo.yaml has enable_legacy_overrides
-  bool is_foreign = false;      // the release that is named is none of the known ones
-  std::string doubted = {};     // the label or the tag that the doubt is about
+  bool enables_legacy = false;  // Its tempo.yaml has enable_legacy_overrides.
+  bool is_foreign = false;      // The release that is named is none of the known ones.
+  std::string doubted = {};     // This is the label or the tag that the doubt is about.
 
-  // A process of this release, without flags.
+  // Returns a process of this release, without flags.
   [[nodiscard]] tempo::TempoProcess process() const {
     return {.version = version,
             .is_newer = is_newer,
@@ -53,7 +55,7 @@ struct ChosenVersion {
   [[nodiscard]] bool is_same(const ChosenVersion& other) const {
     return is_same_release(other) && enables_legacy == other.enables_legacy;
   }
-  // The doubt follows from the rest.
+  // `doubt` is not compared, because it follows from the other members.
   friend bool operator==(const ChosenVersion& a, const ChosenVersion& b) {
     return a.is_same(b) && a.from == b.from;
   }

@@ -1,5 +1,5 @@
-// The stored ConfigMaps that a review may use beside its own object. Knows nothing of how they are
-// read from the API server.
+// These types hold the stored ConfigMaps that the review of a write may use beside its own object.
+// They know nothing of how those are read from the API server.
 #pragma once
 
 #include <functional>
@@ -10,15 +10,15 @@ namespace tempo_admission::policy {
 
 // Any pod can send a review, so an answer quotes nothing of `json`.
 struct FetchedConfigMap {
-  std::string json = {};     // empty if it could not be read
-  std::string failure = {};  // why not, as the end of a sentence: "it does not exist"
-  bool is_absent = false;    // the API server has said that there is none
+  std::string json = {};     // This is empty if the ConfigMap could not be read.
+  std::string failure = {};  // This says why not, as the end of a sentence: "it does not exist".
+  bool is_absent = false;    // The API server has said that there is none.
   bool is_too_large = false;
 };
 
 struct Fetched {
-  bool is_allowed = false;  // the server may read ConfigMaps at all
-  // By name. They are in the namespace of the request.
+  bool is_allowed = false;  // The webhook may read ConfigMaps at all.
+  // The keys are the names of ConfigMaps in the namespace of the request.
   std::map<std::string, FetchedConfigMap, std::less<>> config_maps = {};
 };
 

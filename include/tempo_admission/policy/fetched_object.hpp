@@ -1,4 +1,4 @@
-// A stored ConfigMap that the server was asked to fetch, or why there is none.
+// A FetchedObject holds a stored ConfigMap that the webhook tried to fetch, or why there is none.
 #pragma once
 
 #include <optional>
@@ -18,9 +18,9 @@ class FetchedObject {
   FetchedObject(const Fetched& fetched, std::string_view name);
 
   [[nodiscard]] const kube::Object& object() const { return object_; }
-  // Why the object is not present, as the end of a sentence.
+  // Returns why the object is not present, as the end of a sentence.
   [[nodiscard]] const std::string& failure() const { return failure_; }
-  // The API server has said that it does not exist.
+  // Returns whether the API server has said that the ConfigMap does not exist.
   [[nodiscard]] bool is_absent() const { return is_absent_; }
 
  private:
@@ -30,8 +30,8 @@ class FetchedObject {
   bool is_absent_ = false;
 };
 
-// The file at this key, unpacked as Tempo does it; nullopt if that fails. The limits must have an
-// effort.
+// Returns the file at this key, unpacked as Tempo does it, or nullopt if that fails. The caller
+// must set `limits.effort`, the budget that pays for the work.
 [[nodiscard]] std::optional<std::string> file_in(const kube::Object& config_map,
                                                  const std::string& key,
                                                  const yaml::Limits& limits);

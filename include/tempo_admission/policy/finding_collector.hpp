@@ -1,5 +1,6 @@
-// The one way by which a finding gets into a result. Only this class weighs evidence, and applies
-// the policy's severities and suppressions.
+// Every finding gets into a result through FindingCollector. Only this class applies the policy's
+// severities and suppressions, and weighs evidence: what a rule knows about its finding, such as
+// that the fault is old or uncertain.
 #pragma once
 
 #include <chrono>
@@ -18,25 +19,26 @@
 
 namespace tempo_admission::policy {
 
-// What evidence does to the severity of a finding.
+// The enforcement says what evidence does to the severity of a finding.
 enum class Enforcement : std::uint8_t {
-  by_severity,  // that of its code counts
-  confirm,      // it is an error, as a certain loss is, unless the policy gives its code a severity
-  warn          // it is a warning, whatever the policy says
+  by_severity,  // The severity of its code counts.
+  confirm,      // It is an error, as lost traces are, unless the policy gives its code a severity.
+  warn          // It is a warning, whatever the policy says.
 };
 
-// How suppressions know a finding.
+// A Handling says how a finding is matched with the policy's suppressions.
 struct Handling {
-  std::string_view path = {};  // if not by its own
+  std::string_view path = {};  // If this is set, it is matched instead of the finding's own path.
   // A loss is suppressed only by the confirmation that its rule has found.
   const Suppression* confirmation = nullptr;
 };
 
-// Borrows the model and the name. A result has `findings`, `suppressed` and `suppressed_count`, as
-// a Decision does.
+// A collector adds findings to a result. It borrows the policy's model and the namespace's name. A
+// result has `findings`, `suppressed` and `suppressed_count`, as a Decision does.
 class FindingCollector {
  public:
-  static constexpr std::size_t max_listed_suppressed = 100;  // of one result; the rest is counted
+  // A result lists this many suppressed findings, and only counts the rest.
+  static constexpr std::size_t max_listed_suppressed = 100;
 
   // Without a time, a suppression with a last day has expired.
   FindingCollector(const Model& model, std::optional<std::chrono::sys_seconds> now,
@@ -47,7 +49,7 @@ class FindingCollector {
   // `workloadMode` or `operatorMode`.
   [[nodiscard]] FindingCollector for_rollout(Mode mode) const;
 
-  // The mode that a finding takes in such an object. weigh() applies it.
+  // Returns the mode that a finding takes in such an object. weigh() applies it.
   [[nodiscard]] Mode mode_in_rollout(const Finding& finding) const;
 
   // Gives the finding the severity and the mode that its evidence allows, and so decides its
@@ -79,29 +81,31 @@ class FindingCollector {
   // These say what add() would do, for the caps and budgets of a search, and for a finding's words.
   // No severity or suppression of the policy applies to what stops Tempo.
   [[nodiscard]] Enforcement enforcement_of(EvidenceSet evidence) const;
-  [[nodiscard]] Mode mode_of(Mode of_rule, EvidenceSet evidence) const;
-  [[nodiscard]] Severity severity_of(const Diagnostic& what, EvidenceSet evidence = {}) const;
-  [[nodiscard]] Severity severity_of(const tempo::UnlistedFinding& what) const;
+  [[nodiscard]] Mode mode_of(Mode rule_mode, EvidenceSet evidence) const;
+  [[nodiscard]] Severity severity_of(const Diagnostic& problem, EvidenceSet evidence = {}) const;
+  [[nodiscard]] Severity severity_of(const tempo::UnlistedFinding& problem) const;
   [[nodiscard]] bool is_error(const FindingInfo& info) const;
-  [[nodiscard]] bool suppresses(const Diagnostic& what) const;
-  [[nodiscard]] bool suppresses(const tempo::UnlistedFinding& what, std::string_view tenant) const;
+  [[nodiscard]] bool suppresses(const Diagnostic& problem) const;
+  [[nodiscard]] bool suppresses(const tempo::UnlistedFinding& problem,
+                                std::string_view tenant) const;
 
-  // False if a severity or a suppression waives this code for the tenant's field.
+  // Returns false if a severity or a suppression waives this code for the tenant's field.
   [[nodiscard]] bool is_error_for(const FindingInfo& info, std::string_view tenant,
                                   std::string_view path = {}) const;
 
-  // True if the finding about a tenant's name stands for this warning: a block named `defaults` is
-  // probably no tenant at all. A policy that suppresses that finding says that it is one.
-  [[nodiscard]] bool follows_from_name(const Diagnostic& what) const;
+  // Returns true if the finding about a tenant's name stands for this warning: a block named
+  // `defaults` is probably no tenant at all. A policy that suppresses that finding says that it is
+  // one.
+  [[nodiscard]] bool follows_from_name(const Diagnostic& problem) const;
 
-  // Instructions that it takes at most to look for the suppression of one finding.
+  // Returns at most how many CPU instructions it takes to look for the suppression of one finding.
   [[nodiscard]] std::uint64_t instructions() const;
 
  private:
   static Finding& finding_in(Finding& finding) { return finding; }
   static Finding& finding_in(auto& entry) { return entry.finding; }
   [[nodiscard]] bool drops(EvidenceSet evidence) const;
-  [[nodiscard]] const Suppression* suppression_of(const Diagnostic& what,
+  [[nodiscard]] const Suppression* suppression_of(const Diagnostic& problem,
                                                   std::string_view namespace_name,
                                                   const Handling& handling) const;
 

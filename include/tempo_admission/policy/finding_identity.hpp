@@ -1,4 +1,5 @@
-// When two findings are the same: within one text, and before and after a change.
+// These functions define when two findings are the same: within one text, and before and after a
+// change.
 #pragma once
 
 #include <string>
@@ -8,21 +9,23 @@
 
 namespace tempo_admission::policy {
 
-// Equal if two rules have found the same. Borrows from the finding. The position is first because
-// it is the quickest to compare.
+// Returns a key that is equal if two rules have found the same problem. It borrows from the
+// finding. The position is first because it is the quickest to compare.
 [[nodiscard]] inline auto identity_across_rules(const Finding& finding) {
-  const Diagnostic& what = finding.what;
-  return std::tie(what.position, what.path, what.code, what.message, finding.key);
+  const Diagnostic& problem = finding.what;
+  return std::tie(problem.position, problem.path, problem.code, problem.message, finding.key);
 }
 
-// Equal if a second pass of one rule over the same text has repeated the finding. Two limits may
-// have the same words, and one that is only tried must not stand for one that refuses.
+// Returns a key that is equal if a second pass of one rule over the same text has repeated the
+// finding. Two limits may have the same words, and one that is only tried must not stand for one
+// that refuses.
 [[nodiscard]] inline auto identity_in_text(const Finding& finding) {
   return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule, finding.mode));
 }
 
-// Equal if the same value of the same field has the same problem in two states of a file. It leaves
-// out the wording, the position and the indexes of lists, which change with unrelated edits.
-[[nodiscard]] std::string identity_across_states(const Diagnostic& what);
+// Returns a key that is equal if the same value of the same field has the same problem in two
+// states of a file. It leaves out the wording, the position and the indexes of lists, which change
+// with unrelated edits.
+[[nodiscard]] std::string identity_across_states(const Diagnostic& problem);
 
 }  // namespace tempo_admission::policy

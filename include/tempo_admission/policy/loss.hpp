@@ -1,5 +1,5 @@
-// The judge for a whole installation before and after a change. The webhook runs the same rule on
-// the stored and the new object of an update.
+// These functions compare a whole installation before and after a change, to find lost traces. The
+// webhook runs the same rule on the stored and the new object of an update.
 #pragma once
 
 #include <algorithm>
@@ -21,23 +21,26 @@
 
 namespace tempo_admission::policy {
 
-// Borrows both setups. The version of each must be settled.
+// A Change borrows two setups, which describe the files and flags that Tempo runs with. The
+// `version` of each must be set.
 struct Change {
   const Setup& before;
   const Setup& after;
-  std::string_view namespace_name = {};  // empty: not known
-  // What makes the files: a chart's name, or the kind of tempo-operator's resource; may be empty.
+  std::string_view namespace_name = {};  // This is empty if it is not known.
+  // This names what generates the files: a chart, or the kind of tempo-operator's resource. It may
+  // be empty.
   std::string_view writer = {};
   std::optional<std::chrono::sys_seconds> now = {};
   // The files are those of today, read by a later Tempo: what it refuses will be taken out.
   bool is_upgrade = false;
-  bool changes_namespace = false;  // claims stay behind in the old one
+  bool changes_namespace = false;  // PersistentVolumeClaims stay behind in the old namespace.
   // Nobody reports the errors of the new files, so one that Tempo refuses is change/not-known.
   bool hides_errors = false;
-  std::set<std::string, std::less<>> onboarded = {};  // tenants that had no way to write
-  // Pays for reading both setups. If it does not suffice, the result is change/not-known.
+  std::set<std::string, std::less<>> onboarded = {};  // These tenants had no way to write.
+  // This budget of work pays for reading both setups. If it does not suffice, the result is
+  // change/not-known.
   Effort* effort = nullptr;
-  std::string_view release = {};  // as a confirmation names it; empty: not known
+  std::string_view release = {};  // This is the Helm release, or empty if it is not known.
 
   [[nodiscard]] bool has_secret() const {
     return std::ranges::any_of(before.texts, &Text::is_secret) ||
@@ -45,30 +48,32 @@ struct Change {
   }
 };
 
-// A finding of change/loses-traces or change/not-known, for a FindingCollector.
+// A Loss is a finding of change/loses-traces or change/not-known, for a FindingCollector.
 struct Loss {
   Finding finding;
-  TextFormat file = TextFormat::config;  // in which the position is
-  const Text* text = nullptr;            // of the setup after the change, the one with the position
-  std::vector<std::string> tenants = {};  // whose retention it is about; "*" stands for all others
-  Handling handling = {};                 // its confirmation lives as long as the policy
-  bool is_of_onboarded = false;           // none of its tenants had a block, or a way to write
+  TextFormat file = TextFormat::config;  // The finding's position is in this file.
+  const Text* text = nullptr;            // This text of the new setup has that position.
+  // The finding is about the retention of these tenants. "*" stands for all others.
+  std::vector<std::string> tenants = {};
+  Handling handling = {};        // Its confirmation lives as long as the policy.
+  bool is_of_onboarded = false;  // None of its tenants had overrides, or a way to write.
 };
 
 [[nodiscard]] std::vector<Loss> decide(const Policy& policy, const Change& change);
 
-// The finding change/not-known for a change without two setups to
-// compare. nullopt if the policy has turned the rule off.
+// Returns the finding change/not-known for a change without two setups to compare, or nullopt if
+// the policy has turned the rule off.
 [[nodiscard]] std::optional<Loss> unknown_change(const Policy& policy,
                                                  std::string_view namespace_name,
                                                  std::chrono::sys_seconds now, std::string message,
                                                  std::string hint);
 
-// For an edit that a program makes: whether it may lose traces, whatever the policy confirms.
+// Returns whether an automatic edit may lose traces, whatever the policy confirms.
 [[nodiscard]] bool may_lose_traces(const Policy& policy, const Change& change);
 
-[[nodiscard]] inline bool is_about_loss(const Diagnostic& what) {
-  return what.code == code::change_loses_traces.code || what.code == code::change_not_known.code;
+[[nodiscard]] inline bool is_about_loss(const Diagnostic& problem) {
+  return problem.code == code::change_loses_traces.code ||
+         problem.code == code::change_not_known.code;
 }
 
 }  // namespace tempo_admission::policy

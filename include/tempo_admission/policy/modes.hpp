@@ -1,4 +1,6 @@
-// The mode that applies in each namespace. The results live as long as the policy.
+// These functions give the mode (off, audit, warn or enforce) that applies in each namespace. A
+// ceiling is the strictest mode that a rule may have there. Returned references live as long as the
+// policy.
 #pragma once
 
 #include <string>
@@ -10,33 +12,34 @@
 
 namespace tempo_admission::policy {
 
-// An entry of `namespaceModes`.
+// This is one entry of the policy's `namespaceModes`.
 struct NamespaceMode {
-  std::vector<std::string> namespaces;  // globs
+  std::vector<std::string> namespaces;  // These are globs.
   Mode mode = Mode::enforce;
 };
 
 [[nodiscard]] const std::vector<NamespaceMode>& namespace_modes(const Policy& policy);
 
-// The mode of the first entry that matches; enforce if none does, or the name is empty.
+// Returns the mode of the first entry that matches, or enforce if none does, or the name is empty.
 [[nodiscard]] Mode ceiling_in(const Policy& policy, std::string_view namespace_name);
 
-// That of the first entry with "*", or enforce.
+// Returns the mode of the first entry with "*", or enforce.
 [[nodiscard]] Mode ceiling_of_unlisted(const Policy& policy);
 
-// The same rules at the same indices, with every mode under that namespace's ceiling. The result
-// has no `namespaceModes` of its own.
+// Returns the same rules at the same indices, with every mode under that namespace's ceiling. The
+// result has no `namespaceModes` of its own.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, std::string_view namespace_name);
 // A namespace that is only a guess lowers nothing.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, const Question& question);
 [[nodiscard]] const Policy& without_namespace_modes(const Policy& policy);
 
-// The policy as a webhook with this --mode applies it.
+// Returns the policy as a webhook with this --mode applies it.
 [[nodiscard]] Policy capped_at(Mode ceiling, const Policy& policy);
 
-// Of all that can refuse or patch, where no entry lowers it.
+// Returns the strictest mode of all that can refuse or patch, where no entry lowers it.
 [[nodiscard]] Mode strictest_mode(const Policy& policy);
-// Returns the highest ceiling of any namespace that these globs may match. None stand for all.
+// Returns the highest ceiling of any namespace that these globs may match. An empty list
+// stands for all namespaces.
 [[nodiscard]] Mode highest_ceiling(const Policy& policy,
                                    const std::vector<std::string>& namespaces);
 // Returns the strictest mode that applies in some namespace.

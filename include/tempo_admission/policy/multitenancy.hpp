@@ -1,4 +1,4 @@
-// Whether a Tempo keeps its tenants apart, by its flags and its tempo.yaml. Pure.
+// This header tells from a Tempo's flags and its tempo.yaml whether it keeps its tenants apart.
 #pragma once
 
 #include <string>
@@ -8,11 +8,11 @@
 namespace tempo_admission::policy {
 
 struct Multitenancy {
-  bool is_on = false;   // for certain
-  std::string missing;  // why it is not known; empty if it is
+  bool is_on = false;   // This is true only if multitenancy is certainly on.
+  std::string missing;  // This says why the setting is not known, and is empty if it is known.
 };
 
-// The version of the setup must be settled.
+// The caller must set `setup.version`. The function has no side effects.
 [[nodiscard]] Multitenancy multitenancy_of(const Policy& policy, const Setup& setup);
 
 }  // namespace tempo_admission::policy

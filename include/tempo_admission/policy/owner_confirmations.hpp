@@ -1,4 +1,4 @@
-// Confirmations of lost traces that the owners of a namespace keep in a ConfigMap there. Each value
+// The owners of a namespace can confirm an intended loss of traces in a ConfigMap there. Each value
 // is one entry, in words such as "code=change/loses-traces newValue=14d until=2027-01-05". It has
 // no quotes, so that a command with it can be pasted from Helm's log lines.
 #pragma once
@@ -17,18 +17,19 @@ namespace tempo_admission::policy {
 
 inline constexpr const char* confirmations_config_map = "tempo-admission-confirmations";
 
-// The policy allows it, and the server may read that ConfigMap.
+// Returns whether the policy lets owners confirm, and the webhook may read their ConfigMap.
 [[nodiscard]] bool owners_may_confirm(const Policy& policy, const Question& question);
 
-// The policy for the request's namespace, with the valid entries of the fetched ConfigMap among its
-// suppressions. A failed read confirms nothing.
+// Returns the policy for the request's namespace, with the valid entries of the fetched ConfigMap
+// among its suppressions. A failed read confirms nothing.
 [[nodiscard]] Policy with_owner_confirmations(const Policy& policy, const Question& question);
 
-// A finding for each entry of that ConfigMap that is ignored, unless it has only expired.
+// Returns a finding for each entry of that ConfigMap that is ignored, unless it has only expired.
 [[nodiscard]] Diagnostics faults_of_confirmations(const kube::Object& config_map,
                                                   std::chrono::sys_seconds now);
 
-// A shell command that adds the entries and keeps all others. The name must be a namespace's.
+// Returns a shell command that adds the entries and keeps all others. The name must be a
+// namespace's.
 [[nodiscard]] std::string command_to_confirm(std::string_view namespace_name,
                                              const std::vector<std::string>& entries);
 

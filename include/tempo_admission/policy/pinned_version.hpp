@@ -1,5 +1,5 @@
-// The label that names the Tempo of a pinned image. A chart writes the usual version label itself,
-// and its values can only add other labels.
+// This label names the version of Tempo in a pinned image. A chart writes the usual version label
+// itself, and its values can only add other labels.
 #pragma once
 
 namespace tempo_admission::policy {

@@ -1,5 +1,5 @@
-// The parts of a policy that its tests should hold: each rule, bound, annotation, protection and
-// raised severity that it adds to its preset.
+// This header lists the parts of a policy that its tests should cover: each rule, bound,
+// annotation, protection and raised severity that it adds to its preset.
 #pragma once
 
 #include <chrono>

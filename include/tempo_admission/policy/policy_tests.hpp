@@ -1,4 +1,4 @@
-// A file of tests for a policy. Knows nothing of how a test is run.
+// This header reads a file of tests for a policy. It knows nothing of how a test is run.
 #pragma once
 
 #include <chrono>
@@ -20,26 +20,28 @@ namespace tempo_admission::policy {
 
 struct ExpectedError {
   std::string code;
-  std::optional<std::string> path = {};  // nullopt: any
+  std::optional<std::string> path = {};  // Without a value, any path matches.
 };
 
-// One write and its expected result. Objects are JSON.
+// A test is one write and its expected result. Objects are JSON.
 struct PolicyTest {
   std::string name;
   Position position;
-  std::string object;      // empty for a deletion
-  std::string old_object;  // empty for a creation
+  std::string object;      // This is empty for a deletion.
+  std::string old_object;  // This is empty for a creation.
   std::string user = "anyone";
   std::vector<std::string> groups;
-  std::optional<std::vector<std::string>> config_maps;  // nullopt: the webhook may not read any
+  // These ConfigMaps are stored. Without a value, the webhook may not read any.
+  std::optional<std::vector<std::string>> config_maps;
   std::optional<std::chrono::sys_days> date;
   std::vector<ExpectedError> denied;
-  std::map<std::string, std::optional<std::string>> annotations;  // nullopt: absent
+  // An annotation whose value is nullopt must be absent.
+  std::map<std::string, std::optional<std::string>> annotations;
   bool is_selected = true;
 };
 
 struct PolicyTests {
-  std::optional<Mode> mode;  // in which the webhook must run
+  std::optional<Mode> mode;  // The webhook must run in this mode.
   Position mode_position;
   std::vector<PolicyTest> tests;
 };
@@ -49,14 +51,14 @@ struct TestObject {
   std::string json;
 };
 
-// Gets the name of a file, or the object itself.
+// This callback gets the name of a file, or the object itself.
 using ReadObject = std::function<Result<TestObject>(const yaml::Node& written)>;
 
-// Error: every mistake, with its position.
+// Returns the tests, or else every mistake, with its position.
 [[nodiscard]] Result<PolicyTests, Diagnostics> load_policy_tests(std::string_view yaml,
                                                                  const ReadObject& read_object);
 
-// JSON Schema (draft 2020-12) of such a file.
+// Returns the JSON Schema (draft 2020-12) of such a file.
 [[nodiscard]] std::string_view policy_tests_schema();
 
 // Explains to the author of a test why no rule has selected this write.

@@ -1,4 +1,5 @@
-// What the judge is asked: about which object, for which Tempo, and on which terms.
+// A Question is the input of decide(): the request with its object, what is known of the Tempo that
+// will read it, and the caller's options.
 #pragma once
 
 #include <chrono>
@@ -23,19 +24,19 @@
 
 namespace tempo_admission::policy {
 
-// How the object of a request holds Tempo's files.
+// A Holder says how the object of a request holds Tempo's files.
 struct Holder {
   enum class Is : std::uint8_t {
-    object,            // a manifest, a stored object, or that of an AdmissionReview
-    config_map_to_be,  // a chart or kustomize will put the file into a ConfigMap
-    file               // no ConfigMap will hold the file; the object only stands for it
+    object,            // It is a manifest, a stored object, or that of an AdmissionReview.
+    config_map_to_be,  // A chart or kustomize will put the file into a ConfigMap.
+    file               // No ConfigMap will hold the file; the object only stands for it.
   };
 
   Is is = Is::object;
-  // The key that Tempo reads as each kind of file. The rules for that kind judge it, whatever
-  // their selectors and keys are. Unless it is an object, there is exactly one.
+  // Tempo reads each kind of file from this key. The rules for that kind check it, whatever their
+  // selectors and keys are. Unless the holder is an object, there is exactly one key.
   std::map<TextFormat, std::string> keys = {};
-  bool is_mounted = false;  // a container is known to read its tenants from here
+  bool is_mounted = false;  // A container is known to read its tenants from here.
   // Without an object, the namespace may be a guess, which excludes no rule.
   bool has_namespace = true;
   // Rules select a file that is in no object yet by this. What is not known excludes no rule.
@@ -44,8 +45,9 @@ struct Holder {
   friend bool operator==(const Holder&, const Holder&) = default;
 };
 
-// What several readings of one review have in common. Neither member is owned, and a cache needs an
-// effort. Without them, each reading parses its files within a budget of its own.
+// One review may read its files several times, such as with and without variables expanded. These
+// readings share a budget of work (the effort) and a cache. Neither member is owned, and a cache
+// needs an effort. Without them, each reading parses its files within a budget of its own.
 struct SharedWork {
   Effort* effort = nullptr;
   tempo::ParseCache* cache = nullptr;
@@ -57,38 +59,40 @@ struct SharedWork {
   }
 };
 
-// Who puts the question to the judge.
+// The asker is whoever wants the decision.
 enum class Asker : std::uint8_t {
-  command,     // `check` or `scan` asks about an object, and nobody is known to write it
-  api_server,  // the request is an AdmissionReview, whose user writes the object
-  rollout      // the webhook asks about a file of the workload or resource that it reviews
+  command,     // `check` or `scan` asks about an object, and nobody is known to write it.
+  api_server,  // The request is an AdmissionReview, whose user writes the object.
+  rollout      // The webhook asks about a file of the workload or resource that it reviews.
 };
 
-// What a caller adds to the policy.
+// Terms are the options that a caller adds to the policy.
 struct Terms {
   Asker asker = Asker::command;
   // These three are what the user says about Tempo, which wins over the setup and the policy.
   std::optional<bool> expand_env = {};
   std::vector<std::string> targets = {};
   std::optional<tempo::ParsedVersion> version = {};
-  // The version that runs before an upgrade to `version`.
+  // This version runs before an upgrade to `version`.
   std::optional<tempo::Version> upgraded_from = {};
-  std::size_t max_findings = 0;  // in one file, for those who need them all; 0: as usual
-  bool keeps_defaults = false;   // configmap/defaults-lost says what to write
-  bool is_stored = false;  // the next write is an update, so the rules for updates judge it, too
-  bool assumes_namespace = false;   // neither the manifest nor the user has named one
-  ShellCommand kubectl{"kubectl"};  // how commands in hints start, with flags that choose a cluster
-  SharedWork work = {};             // its effort replaces the budget for the new files
+  std::size_t max_findings = 0;  // This caps the findings in one file. 0 keeps the usual cap.
+  bool keeps_defaults = false;   // The finding configmap/defaults-lost says what to write.
+  bool is_stored = false;  // The next write is an update, so the rules for updates judge it, too.
+  bool assumes_namespace = false;  // Neither the manifest nor the user has named one.
+  // Commands in hints start with this, which may have flags that choose a cluster.
+  ShellCommand kubectl{"kubectl"};
+  SharedWork work = {};  // Its effort replaces the budget for the new files.
 };
 
 inline const Holder plain_object;
 inline const Terms terms_of_api_server{.asker = Asker::api_server};
 
-// Borrows all that it refers to.
+// A Question borrows all that it refers to.
 struct Question {
   const kube::AdmissionRequest& request;
   kube::Phase phase = kube::Phase::validate;
-  // It is compared with the expiry of tokens and suppressions. Without it, tokens do not expire.
+  // The time is compared with the expiry of tokens and suppressions. Without it, tokens do not
+  // expire.
   std::optional<std::chrono::sys_seconds> now = {};
   const Setup& setup = unknown_setup;
   const Holder& holder = plain_object;

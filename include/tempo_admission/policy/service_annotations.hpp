@@ -1,4 +1,4 @@
-// What the rules for Services mean to those who see more than one Service's review.
+// These functions explain the policy's rules for Services to code that sees more than one review.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@
 
 namespace tempo_admission::policy {
 
-// The webhook's record of the annotations that it has added to a Service.
+// In this annotation, the webhook records the annotations that it has added to a Service.
 inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
 // Returns whether the value of that annotation says that the webhook has added this key and value.
 [[nodiscard]] bool is_recorded(std::string_view record, std::string_view key,
@@ -23,24 +23,26 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
   return service.json()["spec"]["type"].string_or_empty() == "LoadBalancer";
 }
 
-// The keys that the webhook has added to a stored Service, and that no rule gives it any more.
+// Returns the keys that the webhook has added to a stored Service, and that no rule gives it any
+// more.
 [[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
                                                             const Question& question);
 
-// For a Service of Tempo's that no rule concerns: the condition that the nearest rule has missed.
-// For a Service that opts out of a rule: that rule. nullopt for any other Service, and for those
-// that the presets leave out on purpose.
+// Returns the condition that the nearest rule has missed, if no rule selects a Service of Tempo's.
+// Names the rule if the Service opts out of it. Returns nullopt for any other Service, and for
+// those that the built-in policies leave out on purpose.
 [[nodiscard]] std::optional<std::string> why_no_rule_selects(const Policy& policy,
                                                              const Question& question);
 
-// The files from which rules with `exact` take their values.
+// Returns the files from which rules with `exact` take their values.
 [[nodiscard]] std::vector<std::string> files_of_exact_values(const Policy& policy);
 
-// By the name label, or by one of the charts in `recognize`.
+// Returns whether the object is known as Tempo's by the name label, or by one of the charts in
+// `recognize`.
 [[nodiscard]] bool is_recognized(const Policy& policy, const kube::Object& object);
 
-// Whether the rules are likely to have the Service of this workload scraped. Charts give both the
-// same name and labels.
+// Returns whether the rules are likely to have the Service of this workload scraped. Charts give
+// both the same name and labels.
 [[nodiscard]] bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload);
 
 }  // namespace tempo_admission::policy

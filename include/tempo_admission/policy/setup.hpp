@@ -1,5 +1,6 @@
-// What one Tempo will really run with, and what of that is not known. Every way in makes this
-// value, and the rules read no other. Knows nothing of repositories, charts or clusters.
+// A Setup describes the files, flags and version that one Tempo will run with, and what of that is
+// not known. Every kind of input becomes a Setup, so the rules know nothing of repositories, charts
+// or clusters.
 #pragma once
 
 #include <algorithm>
@@ -27,34 +28,37 @@ using tempo::Text;
 struct Setup {
   std::vector<Text> texts = {};
 
-  std::string image_tag = {};      // it decides the version unless a flag or a rule does
-  std::string version_label = {};  // that a chart will give the object
-  // Replaces every other choice, for a caller that judges the possible versions one by one.
+  std::string image_tag = {};      // The tag decides the version unless a flag or a rule does.
+  std::string version_label = {};  // A chart will give the object this label.
+  // This replaces every other choice, for a caller that judges the possible versions one by one.
   std::optional<ChosenVersion> version = {};
 
-  std::optional<bool> expand_env = {};  // -config.expand-env; nullopt: the policy says it
-  // What the files suggest about that flag. It counts only where the policy says `auto`.
+  // This is -config.expand-env. Without a value, the policy decides.
+  std::optional<bool> expand_env = {};
+  // This is what the files suggest about that flag. It counts only where the policy says `auto`.
   std::optional<bool> likely_expand_env = {};
-  std::vector<std::string> targets = {};  // -target of each process; empty: none is known
-  // With their flags and volumes, and the ports that Services lead to; empty: none is known.
+  std::vector<std::string> targets = {};  // This has the -target of each known process.
+  // Each known container comes with its flags and volumes, and the ports that Services lead to.
   std::vector<TempoContainer> containers = {};
-  // Paths, in those containers, of overrides files that are known to be empty.
+  // The overrides files at these paths in the containers are known to be empty.
   std::vector<std::string> files_without_tenants = {};
-  // What holds the overrides file, for the rules that select it; nullopt if no such file is known.
+  // Rules select the overrides file by this object, which holds it. It is nullopt if no such file
+  // is known.
   std::optional<kube::PlannedObject> overrides_object = {};
-  std::string bundled_store = {};  // an object store that is installed and removed with Tempo
-  std::map<std::string, std::string> tenant_ids = {};  // by name, if a gateway replaces names
+  std::string bundled_store = {};  // This object store is installed and removed with Tempo.
+  // If a gateway replaces the names of tenants, this maps each name to its ID.
+  std::map<std::string, std::string> tenant_ids = {};
 
-  std::vector<Gap> gaps = {};  // none: nothing is known to be missing
+  std::vector<Gap> gaps = {};  // Each gap is a part of the input that is known to be missing.
 
-  // The first text of this format; null if none is known.
+  // Returns the first text of this format, or null if none is known.
   [[nodiscard]] const Text* text(TextFormat format) const {
-    const auto found = std::ranges::find(texts, format, &Text::format);
-    return found == texts.end() ? nullptr : &*found;
+    const auto match = std::ranges::find(texts, format, &Text::format);
+    return match == texts.end() ? nullptr : &*match;
   }
 
-  // The names that a gateway replaces and that are nobody's ID. A block under one applies to
-  // nobody.
+  // Returns the names that a gateway replaces and that are no tenant's ID. Overrides under such a
+  // name apply to nobody.
   [[nodiscard]] std::set<std::string> replaced_names() const {
     std::set<std::string> names;
     for (const auto& [name, id] : tenant_ids) names.insert(name);
@@ -62,9 +66,9 @@ struct Setup {
     return names;
   }
 
-  // The index in `texts` of one of them.
-  [[nodiscard]] std::size_t number_of(const Text& own) const {
-    return static_cast<std::size_t>(&own - texts.data());
+  // Returns the index of `element`, which must refer into `texts`.
+  [[nodiscard]] std::size_t number_of(const Text& element) const {
+    return static_cast<std::size_t>(&element - texts.data());
   }
 
   friend bool operator==(const Setup&, const Setup&) = default;

@@ -1,5 +1,5 @@
-// Two Tempos on one bucket. Each applies its own retention to all blocks there, whoever wrote them.
-// Source: retainTenant in tempodb/retention.go of Tempo.
+// These functions check two Tempos that share one bucket. Each applies its own retention to all
+// blocks there, whoever wrote them. Source: retainTenant in tempodb/retention.go of Tempo.
 #pragma once
 
 #include <optional>
@@ -15,23 +15,24 @@
 namespace tempo_admission::policy {
 
 struct Store {
-  std::string address;           // equal for all spellings of one bucket and prefix; never shown
-  bool is_global = false;        // the address means the same in every cluster
-  bool is_deleted_from = false;  // by this Tempo
-  std::string retentions;        // equal for two Tempos only if they keep the same
+  // All spellings of one bucket and prefix give one address. It is never shown.
+  std::string address;
+  bool is_global = false;        // The address means the same in every cluster.
+  bool is_deleted_from = false;  // This Tempo deletes old traces from the store.
+  std::string retentions;        // This is equal for two Tempos only if their retentions are.
 };
 
-// nullopt unless it is an object store, and its address and all tenants are known. The version of
-// the setup must be settled.
+// Returns where this Tempo keeps its traces. Returns nullopt unless that is an object store, and
+// its address and all tenants are known. The caller must set `setup.version`.
 [[nodiscard]] std::optional<Store> store_of(const Policy& policy, const Setup& setup,
                                             std::string_view namespace_name);
 
-// In these two, `pair.before` is another Tempo on the store, which `other` names. They report the
-// traces that it keeps and `pair.after` deletes: as the losses of a change that brings the two
-// together, and as manifest/shared-storage.
+// In these two functions, `pair.before` is another Tempo on the store, which `other_name` names.
+// They report the traces that it keeps and `pair.after` deletes: as the losses of a change that
+// brings the two together, and as manifest/shared-storage.
 [[nodiscard]] std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
-                                                  std::string_view other);
+                                                  std::string_view other_name);
 [[nodiscard]] std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,
-                                                      std::string_view other);
+                                                      std::string_view other_name);
 
 }  // namespace tempo_admission::policy

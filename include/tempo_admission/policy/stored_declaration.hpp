@@ -1,5 +1,5 @@
-// The declared tenants of a stored ConfigMap, for a caller that acts on them. Knows nothing of
-// clusters or of provisioning.
+// This header reads the tenants that a stored ConfigMap declares, for a caller that acts on them.
+// It knows nothing of clusters or of provisioning.
 #pragma once
 
 #include <chrono>
@@ -16,14 +16,15 @@ namespace tempo_admission::policy {
 
 struct StoredDeclaration {
   std::vector<Finding> findings;
-  std::string text;  // the values of the judged keys, one after the other
+  std::string text;  // This has the values of the checked keys, one after the other.
   Result<tempo::DeclaredObjects> objects;
-  tempo::DeclaredObjects written = {};  // only without `objects`: what can be read all the same
-  bool is_only_forbidden = false;       // `written` is all that is meant, but the policy refuses it
+  // If `objects` is an error, this has what can be read anyway.
+  tempo::DeclaredObjects written = {};
+  bool is_only_forbidden = false;  // `written` is complete, but the policy refuses it.
 };
 
 // Judges the ConfigMap as if it were created now. There are no objects if it has an error, whatever
-// the mode of the rule, or if no rule for declared tenants judges it. Pure and thread-safe.
+// the mode of the rule, or if no rule for declared tenants judges it. It is pure and thread-safe.
 [[nodiscard]] StoredDeclaration read_stored_declaration(const Policy& policy,
                                                         const kube::Object& config_map,
                                                         std::chrono::sys_seconds now);

@@ -1,4 +1,5 @@
-// Which of Tempo's settings a value or a line may decide that could not be read.
+// These functions tell which of Tempo's settings may depend on a gap, which is a Helm value or
+// another part of the input that could not be read.
 #pragma once
 
 #include <span>
@@ -8,20 +9,20 @@
 
 namespace tempo_admission::policy {
 
-// The reason of the first gap that may set this field of tempo.yaml; empty if none can. It knows
-// the fields about retention, storage and multitenancy.
+// Returns the reason of the first gap that may set this field of tempo.yaml, or "" if none can. It
+// knows the fields about retention, storage and multitenancy.
 [[nodiscard]] std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field);
 
-// Whether a line of a template may be about retention, storage or multitenancy.
+// Returns whether a line of a template may be about retention, storage or multitenancy.
 [[nodiscard]] bool may_decide_loss(std::string_view line);
 
-// The one Helm value that a gap leaves unknown. Borrows its path.
+// This class stands for the one Helm value that a gap leaves unknown. It borrows the value's path.
 class UnknownValue {
  public:
   explicit UnknownValue(std::string_view path);
 
   [[nodiscard]] bool sets(std::string_view limit) const;
-  // Whether it is known which limits it changes: those that it sets, or none.
+  // Returns whether it is known which limits the value changes: those that it sets, or none.
   [[nodiscard]] bool is_understood() const;
   [[nodiscard]] bool is_in_block_of(std::string_view tenant) const;
 

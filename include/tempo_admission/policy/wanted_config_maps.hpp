@@ -1,5 +1,5 @@
-// Which stored ConfigMaps the review of a ConfigMap can use: its neighbour, and for a copy the
-// original. Knows nothing of how they are read.
+// This header names the stored ConfigMaps that the review of a ConfigMap can use: the one with
+// Tempo's other file and, for a copy, the original. It knows nothing of how they are read.
 #pragma once
 
 #include <string>
@@ -10,7 +10,8 @@
 
 namespace tempo_admission::policy {
 
-// Names in the request's namespace, at most two. It reads no file, and is empty for other kinds.
+// Returns at most two names in the request's namespace, and none unless the object is a ConfigMap.
+// It reads no file.
 [[nodiscard]] std::vector<std::string> wanted_config_maps(const Policy& policy,
                                                           const kube::AdmissionRequest& request);
 

@@ -1,4 +1,4 @@
-// The rule about lost traces for one workload, beside the files that are stored now.
+// These functions find the traces that the write of one workload loses, given the stored files.
 #pragma once
 
 #include <optional>
@@ -13,23 +13,25 @@
 
 namespace tempo_admission::policy {
 
-// Borrows both setups, whose versions must be chosen.
+// A WorkloadChange borrows two setups, which describe the files and flags that Tempo runs with. The
+// `version` of each must be set.
 struct WorkloadChange {
-  const Setup* before = nullptr;  // null for a new workload
+  const Setup* before = nullptr;  // This is null for a new workload.
   const Setup& after;
-  std::string pod = {};  // a text that differs if the new pod's settings do
+  std::string pod = {};  // This text differs if the new pod's settings do.
 };
 
-// The texts count as fetched, so no finding quotes them. If the effort does not suffice, the one
-// finding says so.
+// Returns the losses, which quote no file because the writer may have no right to read it. If the
+// budget in `work` does not suffice, a single finding says that the files are too large.
 [[nodiscard]] std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
                                                    const WorkloadChange& change, SharedWork work);
 
-// That one finding, for an update of which something is too large to be read at all.
+// Returns that single finding, for an update of which something is too large to be read at all.
 [[nodiscard]] std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question);
 
-// A finding with this code if the process that deletes traces keeps Tempo's default, because its
-// tempo.yaml has the longer retention only for another module. It quotes nothing of the files.
+// Returns a finding with this code if the process that deletes traces keeps Tempo's default,
+// because its tempo.yaml has the longer retention only for another module. It quotes nothing of the
+// files.
 [[nodiscard]] std::optional<Diagnostic> check_unread_retention(const Policy& policy,
                                                                const Setup& setup,
                                                                const FindingInfo& info,
