@@ -1,3 +1,4 @@
+// This file merges the findings of several rules into one decision, and prepares them for readers.
 #include "policy/answer/conclusion.hpp"
 
 #include <algorithm>
@@ -22,9 +23,10 @@ namespace {
 
 // Each rule that selects a file finds Tempo's errors in it. Only the strictest keeps each.
 void drop_repeats_of_other_rules(std::vector<Finding>& findings) {
-  // A rule with the ratchet may only warn of what another refuses.
-  const auto identity = [](const Finding& one) {
-    return std::pair(identity_across_rules(one), one.what.severity);
+  // The severity counts, because a rule that tolerates old errors may only warn of what another
+  // refuses.
+  const auto identity = [](const Finding& finding) {
+    return std::pair(identity_across_rules(finding), finding.what.severity);
   };
   std::map<decltype(identity(findings.front())), const Finding*> strictest;
   for (const Finding& finding : findings) {
@@ -44,7 +46,7 @@ void order_findings(const Policy& policy, Decision& decision) {
   });
 }
 
-void note_would_deny(const Policy& policy, Decision& decision) {
+void mark_rules_that_would_deny(const Policy& policy, Decision& decision) {
   for (auto& hit : decision.rules)
     hit.would_deny = std::ranges::any_of(decision.findings, [&](const Finding& finding) {
       return hit.rule < policy.rules().size() && denies_if_enforced(finding) &&
@@ -63,13 +65,14 @@ void give_reason_once(const TextRule& rule, std::vector<Finding>& findings) {
   if (first != nullptr) first->what.hint += (first->what.hint.empty() ? "" : "; ") + rule.reason;
 }
 
-// A confirmation would not let this write pass, and the corrected write needs another one.
+// A write that breaks a limit on retention is offered no entry to confirm its loss of traces. The
+// entry would not let it pass, and the corrected write needs another one.
 void withhold_confirmations(std::vector<Finding>& findings) {
-  const auto breaks_retention = [](const Finding& one) {
-    return denies(one) && one.evidence.has(Evidence::retention_limit);
+  const auto breaks_retention = [](const Finding& finding) {
+    return denies(finding) && finding.evidence.has(Evidence::retention_limit);
   };
   if (std::ranges::none_of(findings, breaks_retention)) return;
-  for (Finding& finding : findings) finding.confirmation = finding.owners_entry = {};
+  for (Finding& finding : findings) finding.confirmation = finding.owners_entry = std::string();
 }
 
 // The words come first, because a hint may end in YAML to paste.
@@ -79,7 +82,8 @@ void say_if_old(Finding& finding) {
   hint = "already present before this change" + (hint.empty() ? "" : "; " + hint);
 }
 
-// Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
+// Removes credentials, because denials, warnings, the audit record, the log and reports all repeat
+// these texts.
 void redact(Finding& finding) {
   for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
                      &finding.missing, &finding.confirmation, &finding.owners_entry})
@@ -92,13 +96,13 @@ void append_part(Decision& part, Decision& decision) {
   if (std::ranges::count(decision.rules, part.rules.front().rule, &RuleHit::rule) == 0)
     decision.rules.push_back(part.rules.front());
   for (Finding& finding : part.findings) say_if_old(finding);
-  for (SuppressedFinding& one : part.suppressed) say_if_old(one.finding);
-  // That Tempo is newer concerns the object, whatever the number of its files.
-  std::erase_if(part.findings, [&](const Finding& found) {
-    return found.what.code == code::tempo_version_newer.code &&
-           std::ranges::any_of(decision.findings, [&](const Finding& known) {
-             return known.what.message == found.what.message && known.mode >= found.mode &&
-                    known.what.severity >= found.what.severity;
+  for (SuppressedFinding& suppressed : part.suppressed) say_if_old(suppressed.finding);
+  // A newer Tempo is reported once for the object, whatever the number of its files.
+  std::erase_if(part.findings, [&](const Finding& added) {
+    return added.what.code == code::tempo_version_newer.code &&
+           std::ranges::any_of(decision.findings, [&](const Finding& earlier) {
+             return earlier.what.message == added.what.message && earlier.mode >= added.mode &&
+                    earlier.what.severity >= added.what.severity;
            });
   });
   if (decision.findings.empty())
@@ -120,7 +124,7 @@ void conclude(const Policy& policy, Decision& decision) {
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
   if (decision.findings.empty()) return;
   withhold_confirmations(decision.findings);
-  note_would_deny(policy, decision);
+  mark_rules_that_would_deny(policy, decision);
   if (decision.rules.size() > 1) {
     order_findings(policy, decision);
     drop_repeats_of_other_rules(decision.findings);

@@ -1,4 +1,5 @@
-// Makes one decision of the findings of several rules. It changes what no finding does.
+// These functions merge the findings of several rules into one decision. They never change whether
+// a finding refuses or warns.
 #pragma once
 
 #include "tempo_admission/policy/decision.hpp"

@@ -1,5 +1,5 @@
-// Takes out of a decision what its reader may not see: a Secret's values, and those of a copy's
-// original.
+// These functions take out of a decision what its reader may not see: the values of a Secret, and
+// those of a stored ConfigMap (the original) with which a written copy was compared.
 #pragma once
 
 #include <string_view>

@@ -1,3 +1,5 @@
+// This file words the advice that follows the errors of a denial: how to confirm an intended loss
+// of traces, how to revoke a token meanwhile, and which pods to restart.
 #include "policy/answer/refusal_note.hpp"
 
 #include <algorithm>
@@ -28,11 +30,13 @@ namespace tempo_admission::policy {
 namespace {
 
 bool refuses_a_loss(const Decision& decision) {
-  return std::ranges::any_of(
-      decision.findings, [](const Finding& one) { return denies(one) && is_about_loss(one.what); });
+  return std::ranges::any_of(decision.findings, [](const Finding& finding) {
+    return denies(finding) && is_about_loss(finding.what);
+  });
 }
 
-// Tempo reads that file only at its start. No Tempo reads a preflight copy.
+// Returns whether the write changes tempo.yaml, which Tempo reads only at its start. A preflight
+// copy, which only tries out a change, does not count: no Tempo reads it.
 bool changes_config(const Model& model, const Question& question, const Decision& decision) {
   const auto is_changed = [&](const std::string& key) {
     return changes_key(question.request, key);
@@ -42,14 +46,15 @@ bool changes_config(const Model& model, const Question& question, const Decision
   });
 }
 
-// Empty unless the object's labels select its release.
+// Returns the label selector for the object's Helm release, or "" if that is not known.
 std::string selector_of_release(const kube::AdmissionRequest& request) {
   const std::string_view release = release_of(request);
   if (release.empty()) return {};
   return std::string(instance_label) + '=' + std::string(release);
 }
 
-// Both ConfigMaps of tempo-tenants have this annotation.
+// Returns how to revoke a token while an update of the chart tempo-tenants is refused. Both
+// ConfigMaps of that chart have the annotation below.
 std::string note_on_tokens(const kube::AdmissionRequest& request, const Decision& decision) {
   const bool is_update = request.operation == kube::Operation::update || decision.is_of_copy;
   const std::string selector = selector_of_release(request);
@@ -67,8 +72,8 @@ std::string note_on_tokens(const kube::AdmissionRequest& request, const Decision
 std::string note_on_ignored_entries(const Model& model, const Decision& decision) {
   std::vector<std::string> counts;
   std::size_t expired = 0;
-  for (const Finding& one : decision.findings)
-    if (denies(one)) expired = std::max(expired, one.expired_confirmations);
+  for (const Finding& finding : decision.findings)
+    if (denies(finding)) expired = std::max(expired, finding.expired_confirmations);
   if (expired > 0) counts.push_back(std::to_string(expired) + " expired");
   for (const auto& [fault, count] : model.ignored_confirmations.by_fault)
     counts.push_back(std::to_string(count) + ' ' + fault);
@@ -77,15 +82,16 @@ std::string note_on_ignored_entries(const Model& model, const Decision& decision
          joined(counts);
 }
 
-// For a refused change of access, such as a rotation. The ratchet would let a revocation pass,
-// unless the refusal is about who writes.
+// Returns advice for a refused change of access, such as the rotation of a token. A rule with
+// `ratchet` tolerates old errors and so lets a revocation pass, unless the refusal is about who
+// writes.
 std::string note_on_revoking(const Policy& policy, const Question& question,
                              const Decision& decision) {
   const auto& rules = policy.model().texts;
-  const auto stops_revocation = [&](const Finding& one) {
-    const auto rule = std::ranges::find(rules, one.rule, &TextRule::name);
-    return denies(one) &&
-           (one.what.cause == Cause::caller || rule == rules.end() || !rule->ratchet);
+  const auto stops_revocation = [&](const Finding& finding) {
+    const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
+    return denies(finding) &&
+           (finding.what.cause == Cause::caller || rule == rules.end() || !rule->ratchet);
   };
   if (question.request.operation != kube::Operation::update ||
       std::ranges::count(decision.changes, TenantChange::What::access, &TenantChange::what) == 0 ||
@@ -101,10 +107,10 @@ std::string take_owners_command(const Policy& policy, const Question& question,
                                 Decision& decision) {
   if (decision.allowed || !owners_may_confirm(policy, question)) return {};
   std::vector<std::string> entries;
-  for (Finding& one : decision.findings) {
-    if (!denies(one) || one.owners_entry.empty()) continue;
-    if (!is_one_of(one.owners_entry, entries)) entries.push_back(one.owners_entry);
-    one.confirmation.clear();
+  for (Finding& finding : decision.findings) {
+    if (!denies(finding) || finding.owners_entry.empty()) continue;
+    if (!is_one_of(finding.owners_entry, entries)) entries.push_back(finding.owners_entry);
+    finding.confirmation.clear();
   }
   return entries.empty() ? "" : command_to_confirm(question.request.namespace_name, entries);
 }
@@ -114,8 +120,8 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
                          const std::string& owners_command) {
   const Model& model = policy.model();
   std::string note = note_on_ignored_entries(model, decision);
-  if (std::ranges::any_of(decision.findings, [](const Finding& one) {
-        return denies(one) && !one.confirmation.empty();
+  if (std::ranges::any_of(decision.findings, [](const Finding& finding) {
+        return denies(finding) && !finding.confirmation.empty();
       }))
     note += "\n  with the webhook's Helm chart, add such an entry to the value policy.suppressions";
   if (!owners_command.empty())
@@ -123,8 +129,8 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
             "\n  with GitOps, first commit what it prints up to the pipe";
   if (refuses_a_loss(decision) && changes_config(model, question, decision))
     note += "\n  then restart the pods that do not roll";
-  const std::string of_tokens = note_on_tokens(question.request, decision);
-  return note + (of_tokens.empty() ? note_on_revoking(policy, question, decision) : of_tokens);
+  const std::string token_note = note_on_tokens(question.request, decision);
+  return note + (token_note.empty() ? note_on_revoking(policy, question, decision) : token_note);
 }
 
 // The charts label memcached and the gateway as they label Tempo.

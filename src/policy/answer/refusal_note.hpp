@@ -1,5 +1,5 @@
-// What follows the errors of a denial: how to confirm a loss, and what the refusal means for the
-// rest of its release.
+// These functions word what follows the errors of a denial: how to confirm a loss, and what the
+// refusal means for the rest of its release.
 #pragma once
 
 #include <optional>
@@ -11,16 +11,17 @@
 
 namespace tempo_admission::policy {
 
-// Where owners may confirm, returns the command that confirms all refused losses, and takes the
-// policy's entries out of those findings. Empty otherwise.
+// Returns the command with which the namespace's owners confirm all refused losses of traces, and
+// clears the `confirmation` of those findings. Returns "" if owners may not confirm.
 [[nodiscard]] std::string take_owners_command(const Policy& policy, const Question& question,
                                               Decision& decision);
 
-// Further lines for the denial, each after a line break; empty if there is nothing to add.
+// Returns further lines for the denial, each after a line break, or "" if there is nothing to add.
 [[nodiscard]] std::string refusal_note(const Policy& policy, const Question& question,
                                        const Decision& decision, const std::string& owners_command);
 
-// For a confirmed write of tempo.yaml. Its refused attempt may have given the pods their checksum.
+// Returns the advice to restart the pods after a confirmed write of tempo.yaml. They may not roll,
+// because the refused attempt may have given them the new checksum already.
 [[nodiscard]] std::optional<std::string> restart_advice(const Policy& policy,
                                                         const Question& question,
                                                         const Decision& decision);

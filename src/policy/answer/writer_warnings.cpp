@@ -1,3 +1,5 @@
+// This file chooses the warnings for whoever writes an object. It leaves out those that the writer
+// has had before, or will get when the workload is written.
 #include "policy/answer/writer_warnings.hpp"
 
 #include <algorithm>
@@ -28,16 +30,17 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The ratchet does not know these as old if it is off, or if no rule selects the object.
-bool is_said_once_for_a_file(const Finding& finding) {
+// Returns whether the finding is worth a warning only when its file changes. Nothing else marks it
+// as old if the rule does not compare with the stored object, or if no rule selects the object.
+bool warns_once_per_file(const Finding& finding) {
   return finding.evidence.has(Evidence::unlabelled) || finding.what.is_of_some_versions ||
          finding.what.code == code::configmap_plaintext_credential.code;
 }
 
 bool stores_a_new_file(const kube::AdmissionRequest& request, const Decision& decision,
                        const Finding& finding) {
-  const auto version_of = [](const kube::Object& one) {
-    return one.labels().find(kube::version_label);
+  const auto version_of = [](const kube::Object& object) {
+    return object.labels().find(kube::version_label);
   };
   return decision.allowed && (changes_key(request, finding.key) ||
                               version_of(request.object) != version_of(request.old_object));
@@ -51,19 +54,21 @@ bool is_left_to_workload(const Model& model, const Question& question, const Fin
          question.request.is_core("ConfigMap") && reviews_mounted_files(model, question);
 }
 
-// The numbers of the lines that have a variable, and that the stored file has too.
+// Returns the numbers of the lines that have a variable, and that the stored file has too.
 std::set<std::uint32_t> unchanged_variables(const kube::AdmissionRequest& request,
                                             const std::string& key) {
   const auto has_variable = [](std::string_view line) { return line.find("${") != line.npos; };
-  std::multiset<std::string_view> stored;
+  std::multiset<std::string_view> stored_lines;
   for (auto text = request.old_object.data().find(key).value_or(""); !text.empty();)
-    if (const std::string_view line = take_line(text); has_variable(line)) stored.insert(line);
-  std::set<std::uint32_t> numbers;
+    if (const std::string_view line = take_line(text); has_variable(line))
+      stored_lines.insert(line);
+  std::set<std::uint32_t> line_numbers;
   auto text = request.object.data().find(key).value_or("");
-  for (std::uint32_t number = 1; !text.empty() && !stored.empty(); ++number)
-    if (const std::string_view line = take_line(text); has_variable(line) && stored.extract(line))
-      numbers.insert(number);
-  return numbers;
+  for (std::uint32_t number = 1; !text.empty() && !stored_lines.empty(); ++number)
+    if (const std::string_view line = take_line(text);
+        has_variable(line) && stored_lines.extract(line))
+      line_numbers.insert(number);
+  return line_numbers;
 }
 
 // The writer has heard before that such a variable needs -config.expand-env.
@@ -83,10 +88,10 @@ std::vector<Finding> worth_a_warning(const Model& model, const Question& questio
   const kube::AdmissionRequest& request = question.request;
   const bool holds_files = request.is_core("ConfigMap") || request.is_core("Secret");
   std::vector<Finding> kept;
-  std::ranges::copy_if(decision.findings, std::back_inserter(kept), [&](const Finding& one) {
-    const bool is_repeat =
-        holds_files && is_said_once_for_a_file(one) && !stores_a_new_file(request, decision, one);
-    return !denies(one) && !is_repeat && !is_left_to_workload(model, question, one);
+  std::ranges::copy_if(decision.findings, std::back_inserter(kept), [&](const Finding& finding) {
+    const bool is_repeat = holds_files && warns_once_per_file(finding) &&
+                           !stores_a_new_file(request, decision, finding);
+    return !denies(finding) && !is_repeat && !is_left_to_workload(model, question, finding);
   });
   drop_unchanged_variables(request, kept);
   return kept;

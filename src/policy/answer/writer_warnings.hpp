@@ -1,5 +1,5 @@
-// Chooses what the writer of an object is warned of: what this write causes. Reports, the log and
-// the metrics keep every finding.
+// This header chooses what the writer of an object is warned of: what this write causes. Reports,
+// the log and the metrics keep every finding.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@
 
 namespace tempo_admission::policy {
 
-// `owners_command` is that of take_owners_command().
+// `owners_command` is the command that confirms the refused losses of traces. It may be empty.
 [[nodiscard]] std::vector<std::string> warnings_for_writer(const Policy& policy,
                                                            const Question& question,
                                                            const Decision& decision,
