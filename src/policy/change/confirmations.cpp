@@ -1,3 +1,6 @@
+// A confirmation is an entry of the policy's suppressions that lets an intended loss of traces
+// pass. This file matches such entries with the causes of a loss, and writes the entry that a
+// refusal offers. A "block" here is one tenant's part of the overrides file.
 #include "policy/change/confirmations.hpp"
 
 #include <algorithm>
@@ -28,85 +31,88 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Of the names in one printed suppression, which redact() cuts at 4 KiB.
+// This bounds the tenants' names in one printed entry, because redact() cuts a text at 4 KiB.
 constexpr std::size_t max_confirmed_bytes = 3000;
 constexpr std::chrono::days time_to_confirm{7};
 
-// A tool writes the tenants and tempo.yaml one after the other, so a cut may come in two steps.
-bool is_within_cut(const Suppression& one, const LossCause& cause) {
-  const auto least = retention_in(one.new_value);
-  return cause.before->is_known() && least && cause.after->number >= *least &&
-         retention_in(one.old_value) >= cause.before->number;
+// Returns whether the retention shrinks within the range that the entry confirms. A tool writes the
+// tenants and tempo.yaml one after the other, so a cut may come in two steps.
+bool is_within_cut(const Suppression& entry, const LossCause& cause) {
+  const auto lowest_confirmed = retention_in(entry.new_value);
+  return cause.before->is_known() && lowest_confirmed && cause.after->number >= *lowest_confirmed &&
+         retention_in(entry.old_value) >= cause.before->number;
 }
 
 // "48h" and "2d" are one value. An entry without a value is for any.
-bool has_value_of(const Suppression& one, const LossCause& cause) {
+bool has_value_of(const Suppression& entry, const LossCause& cause) {
   const bool is_cut = cause.kind == LossCause::Kind::retention && cause.after->is_known();
-  if (!one.old_value.empty()) return is_cut && is_within_cut(one, cause);
-  if (is_cut && parse_go_duration(one.new_value) == cause.after->number) return true;
-  return one.new_value.empty() || one.new_value == new_value_of(cause) ||
-         one.new_value == word_of_setting(cause);
+  if (!entry.old_value.empty()) return is_cut && is_within_cut(entry, cause);
+  if (is_cut && parse_go_duration(entry.new_value) == cause.after->number) return true;
+  return entry.new_value.empty() || entry.new_value == new_value_of(cause) ||
+         entry.new_value == word_of_setting(cause);
 }
 
 // With a value, the names are meant literally: "*" is the block of that name, and no name stands
 // for a cause in tempo.yaml.
-bool is_for_tenant(const Suppression& one, const LossCause& cause) {
-  if (one.new_value.empty())
-    return one.tenants.empty() ||
-           matches_any(one.tenants, cause.tenant.substr(0, max_tenant_bytes));
-  return one.tenants.empty() ? cause.changed_block.empty()
-                             : is_one_of(cause.changed_block, one.tenants);
+bool is_for_tenant(const Suppression& entry, const LossCause& cause) {
+  if (entry.new_value.empty())
+    return entry.tenants.empty() ||
+           matches_any(entry.tenants, cause.tenant.substr(0, max_tenant_bytes));
+  return entry.tenants.empty() ? cause.changed_block.empty()
+                               : is_one_of(cause.changed_block, entry.tenants);
 }
 
 // A review that does not see the pod prints this entry for a variable, so it also holds where the
 // variable's value is seen.
-bool confirms_variable(const Suppression& one, const LossCause& cause) {
-  return cause.after->is_from_literal && one.code == code::change_not_known.code &&
-         one.new_value == "unknown";
+bool confirms_variable(const Suppression& entry, const LossCause& cause) {
+  return cause.after->is_from_literal && entry.code == code::change_not_known.code &&
+         entry.new_value == "unknown";
 }
 
-bool confirms_values(const Suppression& one, const LossCause& cause) {
-  if (!is_for_tenant(one, cause) ||
-      !(one.paths.empty() || is_one_of(cause.after->field, one.paths)))
+bool confirms_values(const Suppression& entry, const LossCause& cause) {
+  if (!is_for_tenant(entry, cause) ||
+      !(entry.paths.empty() || is_one_of(cause.after->field, entry.paths)))
     return false;
-  return (one.code == code_of(cause) && has_value_of(one, cause)) || confirms_variable(one, cause);
+  return (entry.code == code_of(cause) && has_value_of(entry, cause)) ||
+         confirms_variable(entry, cause);
 }
 
-std::string word_of_write(const char* start, const ChangeContext& context) {
+std::string digest_word(const char* prefix, const ChangeContext& context) {
   constexpr std::size_t digits = 12;
-  return start + context.digest_of_write.substr(0, digits);
+  return prefix + context.digest_of_write.substr(0, digits);
 }
 
 // The digest of a workload leaves out the volumes, so that it serves all components. The word that
 // is printed for a workload therefore confirms nothing about them.
-bool confirms_write(const Suppression& one, const LossCause& cause, const ChangeContext& context) {
-  if (context.digest_of_write.empty() || one.code != code_of(cause) ||
-      one.new_value.find('-') == std::string::npos)
+bool confirms_write(const Suppression& entry, const LossCause& cause,
+                    const ChangeContext& context) {
+  if (context.digest_of_write.empty() || entry.code != code_of(cause) ||
+      entry.new_value.find('-') == std::string::npos)
     return false;
   const bool has_word =
-      one.new_value == word_of_write("write-", context) ||
-      (one.new_value == word_of_write("rollout-", context) && !cause.is_about_volume());
-  return has_word && (one.tenants.empty() || is_one_of(cause.changed_block, one.tenants));
+      entry.new_value == digest_word("write-", context) ||
+      (entry.new_value == digest_word("rollout-", context) && !cause.is_about_volume());
+  return has_word && (entry.tenants.empty() || is_one_of(cause.changed_block, entry.tenants));
 }
 
 // What is not known of the change excludes no entry.
-bool holds_in(const Suppression& one, const ChangeContext& context) {
-  const bool is_here = one.namespaces.empty() || context.namespace_name.empty() ||
-                       matches_any(one.namespaces, context.namespace_name);
-  const bool is_for_object =
-      one.config_map.empty() || context.config_map.empty() || one.config_map == context.config_map;
+bool holds_in(const Suppression& entry, const ChangeContext& context) {
+  const bool is_for_namespace = entry.namespaces.empty() || context.namespace_name.empty() ||
+                                matches_any(entry.namespaces, context.namespace_name);
+  const bool is_for_object = entry.config_map.empty() || context.config_map.empty() ||
+                             entry.config_map == context.config_map;
   const bool is_for_release =
-      one.release.empty() || context.release.empty() || one.release == context.release;
-  return is_here && is_for_object && is_for_release;
+      entry.release.empty() || context.release.empty() || entry.release == context.release;
+  return is_for_namespace && is_for_object && is_for_release;
 }
 
-// Whatever its date.
-bool covers(const Suppression& one, const LossCause& cause, const ChangeContext& context) {
-  return one.code.starts_with("change/") && holds_in(one, context) &&
-         (confirms_values(one, cause) || confirms_write(one, cause, context));
+// Returns whether the entry confirms the cause, whether or not it has expired.
+bool covers(const Suppression& entry, const LossCause& cause, const ChangeContext& context) {
+  return entry.code.starts_with("change/") && holds_in(entry, context) &&
+         (confirms_values(entry, cause) || confirms_write(entry, cause, context));
 }
 
-// Returns how many names do not fit.
+// Adds the tenants whose overrides change to the entry. Returns how many names do not fit.
 std::size_t add_changed_blocks(std::span<const LossCause> causes, Suppression& entry) {
   std::size_t bytes = 0;
   std::size_t left_out = 0;
@@ -121,16 +127,17 @@ std::size_t add_changed_blocks(std::span<const LossCause> causes, Suppression& e
   return left_out;
 }
 
-// The word for a known place names its setting already.
+// Adds the values and the field to the entry. A known place of storage needs no field, because the
+// digest in its new value covers that.
 void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry) {
   const LossCause& first = causes.front();
   const bool is_retention = first.kind == LossCause::Kind::retention;
   entry.new_value = new_value_of(first);
   if (is_retention && first.is_certain() &&
-      std::ranges::none_of(causes, [](const LossCause& one) { return one.hidden.before; }))
+      std::ranges::none_of(causes, [](const LossCause& cause) { return cause.hidden.before; }))
     entry.old_value = retention_text(*first.before);
-  const auto has_same_field = [&](const LossCause& one) {
-    return one.after->field == first.after->field;
+  const auto has_same_field = [&](const LossCause& cause) {
+    return cause.after->field == first.after->field;
   };
   const bool is_in_one_field = entry.tenants.empty() && !first.after->field.empty() &&
                                std::ranges::all_of(causes, has_same_field);
@@ -161,8 +168,8 @@ std::string as_policy_entry(const Suppression& entry) {
   return text + ", reason: intended}";
 }
 
-// As owner_confirmations.cpp reads it. Empty without a date, or if a tenant's name would need
-// quotes.
+// Returns the entry as KEY=VALUE words, for the ConfigMap in which a namespace's owners confirm.
+// Returns "" without a date, or if a tenant's name would need quotes.
 std::string as_owners_entry(const Suppression& entry) {
   const auto is_plain = [](char c) {
     return is_letter_or_digit(c) || std::string_view("!-_.*()").find(c) != std::string_view::npos;
@@ -184,16 +191,16 @@ std::string as_owners_entry(const Suppression& entry) {
 
 const Suppression* confirmation_of(const LossCause& cause, const Model& model,
                                    const ChangeContext& context) {
-  for (const Suppression& one : model.suppressions)
-    if (!one.has_expired(context.now) && covers(one, cause, context)) return &one;
+  for (const Suppression& entry : model.suppressions)
+    if (!entry.has_expired(context.now) && covers(entry, cause, context)) return &entry;
   return nullptr;
 }
 
 std::size_t expired_confirmations_of(const LossCause& cause, const Model& model,
                                      const ChangeContext& context) {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(model.ignored_confirmations.expired,
-                            [&](const Suppression& one) { return covers(one, cause, context); }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+      model.ignored_confirmations.expired,
+      [&](const Suppression& entry) { return covers(entry, cause, context); }));
 }
 
 void offer_confirmation(std::span<const LossCause> causes, Naming naming,
@@ -209,7 +216,7 @@ void offer_confirmation(std::span<const LossCause> causes, Naming naming,
   if (naming == Naming::by_values)
     add_confirmed_values(causes, entry);
   else
-    entry.new_value = word_of_write(
+    entry.new_value = digest_word(
         causes.front().evidence.has(Evidence::workload) ? "rollout-" : "write-", context);
   finding.owners_entry = as_owners_entry(entry);
   finding.confirmation = as_policy_entry(entry);

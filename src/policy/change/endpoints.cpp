@@ -1,3 +1,4 @@
+// This file normalizes the endpoint of an object store, so that two spellings of it compare equal.
 #include "policy/change/endpoints.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// What the endpoint of an object store says about which store it is.
+// These functions tell which object store an endpoint names.
 #pragma once
 
 #include <cstdint>
@@ -12,11 +12,12 @@ namespace tempo_admission::policy {
 // Tempo does not start with an S3 endpoint that is empty or a URL, so such a value names no store.
 [[nodiscard]] bool has_unusable_endpoint(const RetentionAndStorage& state);
 
-// Equal for all spellings of one host and port. `namespace_name` is Tempo's, and may be empty.
+// Returns a text that is equal for all spellings of one host and port. `namespace_name` is Tempo's,
+// and may be empty.
 [[nodiscard]] std::string host_of_store(const RetentionAndStorage& state,
                                         std::string_view namespace_name);
 
-// Where a result of host_of_store() names one and the same server.
+// The scope says where a result of host_of_store() names one and the same server.
 enum class HostScope : std::uint8_t { unknown, cluster, global };
 [[nodiscard]] HostScope scope_of_host(std::string_view address);
 

@@ -1,3 +1,6 @@
+// This file compares Tempo's retention and storage before and after a change, and lists each way in
+// which traces may be lost. A "block" here is one tenant's part of the overrides file, and a
+// "claim" is a PersistentVolumeClaim.
 #include "policy/change/loss_causes.hpp"
 
 #include <algorithm>
@@ -36,21 +39,21 @@ bool may_get_shorter(const Setting& before, const Setting& after) {
   return !before.is_same(after) && !keeps_all && !kept_nothing;
 }
 
-bool are_alike(const TenantBlock* before, const TenantBlock* after) {
-  if (before == nullptr || after == nullptr) return before == after;
+bool have_same_block_retention(const TenantBlock* before, const TenantBlock* after) {
+  if (before == nullptr || after == nullptr) return before == nullptr && after == nullptr;
   if (!before->retention || !after->retention) return !before->retention && !after->retention;
   return before->retention->is_same(*after->retention);
 }
 
-// At least one of the lists has a block.
-std::string_view first_name(std::span<const TenantBlock> some,
-                            std::span<const TenantBlock> others) {
-  if (some.empty()) return others.front().tenant;
-  if (others.empty()) return some.front().tenant;
-  return std::min(some.front().tenant, others.front().tenant);
+// Returns the name that sorts first in two sorted lists. At least one of the lists has a block.
+std::string_view first_name(std::span<const TenantBlock> old_blocks,
+                            std::span<const TenantBlock> new_blocks) {
+  if (old_blocks.empty()) return new_blocks.front().tenant;
+  if (new_blocks.empty()) return old_blocks.front().tenant;
+  return std::min(old_blocks.front().tenant, new_blocks.front().tenant);
 }
 
-// Removes the first block if it is this tenant's; null if it is not.
+// Removes and returns the first block if it is this tenant's. Returns null otherwise.
 const TenantBlock* take_block_of(std::string_view tenant, std::span<const TenantBlock>& blocks) {
   if (blocks.empty() || blocks.front().tenant != tenant) return nullptr;
   const TenantBlock* first = &blocks.front();
@@ -58,6 +61,7 @@ const TenantBlock* take_block_of(std::string_view tenant, std::span<const Tenant
   return first;
 }
 
+// A Comparison collects the causes of loss between two states, which it borrows.
 class Comparison {
  public:
   Comparison(const RetentionAndStorage& before, const RetentionAndStorage& after,
@@ -79,7 +83,9 @@ class Comparison {
   // Only the first difference is reported. A missing backend or bucket may be added, so neither may
   // be removed in silence. Traces on no volume end with their pod anyway.
   void compare_storage() {
-    const auto is_unset = [](const Setting& one) { return one.is_known() && one.text.empty(); };
+    const auto is_unset = [](const Setting& setting) {
+      return setting.is_known() && setting.text.empty();
+    };
     if (is_unset(before_.backend) || before_.is_on_no_volume) return;
     if (add_if_changed(Kind::storage, before_.backend, after_.backend)) {
       if (!is_unset(after_.backend)) return;
@@ -92,24 +98,24 @@ class Comparison {
       if ((had_bucket || !is_unset(before_.address[i])) &&
           add_if_changed(Kind::storage, before_.address[i], after_.address[i]))
         return;
-    compare_holders();
+    compare_store_and_volumes();
   }
 
-  // Variables and unchanged flags are left out, because the review of a ConfigMap does not see
-  // them.
+  // Returns a text that identifies the new place of storage. Variables and unchanged flags are left
+  // out, because the review of a ConfigMap does not see them.
   [[nodiscard]] std::string new_place() const {
     const bool keeps_backend = before_.backend.is_same(after_.backend);
     std::string place = keeps_backend ? "in" : after_.backend.text;
-    const auto add = [&](const Setting* old, const Setting& now) {
-      if (keeps_backend && old != nullptr && old->is_same(now)) return;
-      place.append(now.field)
+    const auto add_to_place = [&](const Setting* old_setting, const Setting& new_setting) {
+      if (keeps_backend && old_setting != nullptr && old_setting->is_same(new_setting)) return;
+      place.append(new_setting.field)
           .append("=")
-          .append(now.is_known() && !now.is_from_literal ? now.text : "$")
+          .append(new_setting.is_known() && !new_setting.is_from_literal ? new_setting.text : "$")
           .append("\n");
     };
     for (std::size_t i = 0; i < after_.address.size(); ++i)
-      add(i < before_.address.size() ? &before_.address[i] : nullptr, after_.address[i]);
-    add(&before_.endpoint, after_.endpoint);
+      add_to_place(i < before_.address.size() ? &before_.address[i] : nullptr, after_.address[i]);
+    add_to_place(&before_.endpoint, after_.endpoint);
     return place;
   }
 
@@ -118,7 +124,7 @@ class Comparison {
            host_of_store(before_, namespace_name_) != host_of_store(after_, namespace_name_);
   }
 
-  void compare_holders() {
+  void compare_store_and_volumes() {
     if (!before_.bundled_store.empty() && after_.bundled_store.empty()) {
       causes_.push_back(
           {.kind = Kind::bundled_store, .before = &before_.backend, .after = &after_.backend});
@@ -148,10 +154,10 @@ class Comparison {
 
   // Traces are stored under the ID, and stay within reach while any name has it.
   void compare_tenant_ids() {
-    std::set<std::string_view> reached;
-    for (const auto& [name, id] : after_.tenant_ids) reached.insert(id.text);
+    std::set<std::string_view> reachable_ids;
+    for (const auto& [name, id] : after_.tenant_ids) reachable_ids.insert(id.text);
     for (const auto& [name, id] : before_.tenant_ids)
-      if (after_.tenant_ids.contains(name) && !reached.contains(id.text))
+      if (after_.tenant_ids.contains(name) && !reachable_ids.contains(id.text))
         causes_.emplace_back(cause_in(Kind::tenant_id, id, after_.tenant_ids.at(name))).tenant =
             name;
   }
@@ -165,20 +171,24 @@ class Comparison {
   // Without multitenancy, all traces belong to one tenant. Source: pkg/util/auth.go of Tempo.
   void compare_retentions() {
     if (before_.multitenancy.is_known() && !before_.multitenancy.is_on()) {
-      constexpr std::string_view only = "single-tenant";
-      compare_tenant(only, before_.block_of(only), after_.block_of(only));
+      constexpr std::string_view only_tenant = "single-tenant";
+      compare_tenant(only_tenant, before_.block_of(only_tenant), after_.block_of(only_tenant));
     } else {
       compare_named_tenants();
-      compare_tenant({}, nullptr, nullptr);
+      constexpr std::string_view all_other_tenants;
+      compare_tenant(all_other_tenants, /*old_block=*/nullptr, /*new_block=*/nullptr);
     }
     compare_unseen_blocks();
     compare_idle_module();
   }
 
+  // Returns whether a cause points to this very setting already.
   [[nodiscard]] bool is_reported(const Setting& after) const {
     return std::ranges::find(causes_, &after, &LossCause::after) != causes_.end();
   }
 
+  // The compactor and the backend worker each have a retention. This compares that of the one which
+  // is not known to run.
   void compare_idle_module() {
     if (!before_.may_idle_module_run) return;
     const Setting& before = *before_.of_idle_module;
@@ -191,12 +201,12 @@ class Comparison {
   // Both lists are sorted, so one pass pairs them: the name that comes first is next, and each
   // side that has it moves on.
   void compare_named_tenants() {
-    std::span<const TenantBlock> old = before_.blocks;
-    std::span<const TenantBlock> now = after_.blocks;
-    while (!old.empty() || !now.empty()) {
-      const std::string_view name = first_name(old, now);
-      const TenantBlock* old_block = take_block_of(name, old);
-      const TenantBlock* new_block = take_block_of(name, now);
+    std::span<const TenantBlock> old_blocks = before_.blocks;
+    std::span<const TenantBlock> new_blocks = after_.blocks;
+    while (!old_blocks.empty() || !new_blocks.empty()) {
+      const std::string_view name = first_name(old_blocks, new_blocks);
+      const TenantBlock* old_block = take_block_of(name, old_blocks);
+      const TenantBlock* new_block = take_block_of(name, new_blocks);
       if (name != "*") compare_tenant(name, old_block, new_block);
     }
   }
@@ -212,14 +222,14 @@ class Comparison {
     cause.affects = name.empty() ? LossCause::Affects::others : LossCause::Affects::tenant;
     cause.tenant = name;
     const TenantBlock* wildcard = after_.block_of("*");
-    if (!are_alike(old_block, new_block))
+    if (!have_same_block_retention(old_block, new_block))
       cause.changed_block = name;
-    else if (new_block == nullptr && !are_alike(before_.block_of("*"), wildcard))
+    else if (new_block == nullptr && !have_same_block_retention(before_.block_of("*"), wildcard))
       cause.changed_block = "*";
     cause.loses_block =
         !cause.changed_block.empty() && after_.block_of(cause.changed_block) == nullptr;
-    if (const TenantBlock* applies = new_block != nullptr ? new_block : wildcard)
-      cause.block_position = applies->position;
+    if (const TenantBlock* applied_block = new_block != nullptr ? new_block : wildcard)
+      cause.block_position = applied_block->position;
   }
 
   // A block without a retention takes that of the process, not that of the defaults.
@@ -251,21 +261,23 @@ std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
   return Comparison(before, after, namespace_name).causes();
 }
 
+// The neighbour is the ConfigMap with Tempo's other file. `alone` has the causes that were found
+// without it, and `beside` those that were found with it.
 std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
                                              const std::vector<LossCause>& beside,
                                              NeighbourIs trust) {
-  std::set<LossCause::Subject> certain;
-  std::set<LossCause::Subject> confirmed;
-  for (const LossCause& cause : beside) confirmed.insert(cause.subject());
+  std::set<LossCause::Subject> subjects_alone;
+  std::set<LossCause::Subject> subjects_beside;
+  for (const LossCause& cause : beside) subjects_beside.insert(cause.subject());
   std::erase_if(alone, [&](const LossCause& cause) {
-    const bool is_refuted = trust == NeighbourIs::guarded &&
-                            cause.affects == LossCause::Affects::others &&
-                            cause.changed_block.empty() && !confirmed.contains(cause.subject());
+    const bool is_refuted =
+        trust == NeighbourIs::guarded && cause.affects == LossCause::Affects::others &&
+        cause.changed_block.empty() && !subjects_beside.contains(cause.subject());
     return cause.is_about_retention() && (!cause.is_certain() || is_refuted);
   });
-  for (const LossCause& cause : alone) certain.insert(cause.subject());
+  for (const LossCause& cause : alone) subjects_alone.insert(cause.subject());
   for (const LossCause& cause : beside)
-    if (!certain.contains(cause.subject()))
+    if (!subjects_alone.contains(cause.subject()))
       alone.emplace_back(cause).evidence.add(Evidence::neighbour);
   return alone;
 }

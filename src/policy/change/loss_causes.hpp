@@ -1,4 +1,6 @@
-// Compares what keeps traces before and after a change. Knows nothing of policies or wording.
+// These functions compare what keeps traces before and after a change, and know nothing of policies
+// or wording. A "block" here is one tenant's part of the overrides file. The "neighbour" of a
+// ConfigMap is the one with Tempo's other file.
 #pragma once
 
 #include <cstdint>
@@ -12,48 +14,49 @@
 
 namespace tempo_admission::policy {
 
-// One way in which a change loses traces, or may. Borrows from both sides.
+// A cause is one way in which a change loses traces, or may. It borrows from both states.
 struct LossCause {
   enum class Kind : std::uint8_t {
     retention,
-    unseen_blocks,  // tenants' blocks come or go where they cannot be read
+    unseen_blocks,  // Tenants' blocks come or go where they cannot be read.
     storage,
     endpoint,
     volume,
-    claims,       // fewer replicas, whose claims Kubernetes deletes
-    config_file,  // the ConfigMap loses its tempo.yaml
+    claims,       // There are fewer replicas, and Kubernetes deletes the spare volume claims.
+    config_file,  // The ConfigMap loses its tempo.yaml.
     bundled_store,
     multitenancy,
     tenant_id,
     overrides_path
   };
-  // Whose retention it is, if that is not one tenant with a name.
+  // This says whose retention changes. `others` are all tenants without a block.
   enum class Affects : std::uint8_t { tenant, others, blocks_without_retention };
 
   Kind kind = Kind::retention;
   const Setting* before = nullptr;
   const Setting* after = nullptr;
-  std::string_view missing = {};  // why the loss is not certain; empty if it is
+  std::string_view missing = {};  // This says why the loss is uncertain, or is empty.
   EvidenceSet evidence = {};
-  std::string new_place = {};  // of a certain move: all its settings that differ; never shown
+  // If the storage certainly moves, this has all its settings that differ. It is never shown.
+  std::string new_place = {};
 
   Affects affects = Affects::others;
   std::string_view tenant = {};
-  // The block in the overrides file whose change causes it: the tenant's, or "*". Empty if the
+  // This names the block whose change causes the loss: the tenant's, or "*". It is empty if the
   // cause is in tempo.yaml.
   std::string_view changed_block = {};
-  bool loses_block = false;          // the changed block is removed
-  Position block_position = {};      // of the block that applies afterwards, if there is one
-  bool lasts_until_restart = false;  // the new tempo.yaml ends it
-  bool is_of_onboarded = false;      // as in Loss
-  // What is from a fetched ConfigMap, and so must not be shown.
+  bool loses_block = false;          // The changed block is removed.
+  Position block_position = {};      // The block that applies afterwards, if any, is here.
+  bool lasts_until_restart = false;  // The loss ends once the pods read the new tempo.yaml.
+  bool is_of_onboarded = false;      // The tenant had neither a block nor a way to write.
+  // These flags mark what is from a fetched ConfigMap, and so must not be shown.
   struct Hidden {
     bool before = false;
     bool after = false;
     bool tenant = false;
   } hidden = {};
 
-  // Equal for two causes that are about the same setting of the same tenants.
+  // The subject is equal for two causes that are about the same setting of the same tenants.
   using Subject = std::tuple<Kind, Affects, std::string_view>;
   [[nodiscard]] Subject subject() const { return {kind, affects, tenant}; }
 
@@ -68,12 +71,13 @@ struct LossCause {
   [[nodiscard]] bool is_undo() const { return evidence.has(Evidence::undo); }
 };
 
-// In the order: storage, then tenants by name, then all other tenants.
+// Returns the causes in this order: storage, then tenants by name, then all other tenants.
 [[nodiscard]] std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
                                                          const RetentionAndStorage& after,
                                                          std::string_view namespace_name = {});
 
-// Whether a later change of the neighbour is refused if it loses traces beside this object.
+// A neighbour is guarded if a later change of it is refused when it loses traces beside this
+// object.
 enum class NeighbourIs : bool { unguarded, guarded };
 
 // Joins the causes that an object shows alone with those that it shows beside its neighbour, which
@@ -83,12 +87,13 @@ enum class NeighbourIs : bool { unguarded, guarded };
                                                            const std::vector<LossCause>& beside,
                                                            NeighbourIs trust);
 
-// For a change of which nothing is known. Borrows `unknown`, which says what is missing.
+// Returns the cause for a change of which nothing is known. It borrows `unknown`, which says what
+// is missing.
 [[nodiscard]] inline LossCause unknown_cause(LossCause::Kind kind, const Setting& unknown) {
   return {.kind = kind, .before = &unknown, .after = &unknown, .missing = unknown.missing};
 }
 
-// For a change whose files do not fit the budget of a review.
+// Returns the cause for a change whose files do not fit the budget of a review.
 [[nodiscard]] inline LossCause too_large_to_compare() {
   static const Setting unread{.missing = "the files are too large to compare"};
   LossCause cause = unknown_cause(LossCause::Kind::unseen_blocks, unread);

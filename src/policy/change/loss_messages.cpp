@@ -1,3 +1,6 @@
+// This file words the findings about lost traces: the message says who loses what, and the hint how
+// to keep it. `writer` names the chart, or the kind of tempo-operator's resource, that generates
+// tempo.yaml. A value is "hidden" if it comes from a stored ConfigMap, which no answer may quote.
 #include "policy/change/loss_messages.hpp"
 
 #include <algorithm>
@@ -17,6 +20,7 @@
 #include "tempo_admission/base/duration_text.hpp"
 #include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -26,30 +30,38 @@ namespace {
 
 constexpr std::string_view arrow = " \u2192 ";
 
-// Where the writers of tempo.yaml read the retention of the process. Sources: the values.yaml of
-// Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
+// A row says from which `key` a writer fills a retention `field` of tempo.yaml. Sources: the
+// values.yaml of Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
 struct RetentionKey {
   std::string_view writer;
   std::string_view field;
   std::string_view key;
-  std::string_view holder = "the chart's values";
-  // The chart's usual key, to which --fix moves a retention. `key` wins over it, so it is named
-  // only where the values are known.
+  std::string_view location = "the chart's values";
+  // This is the chart's usual key, to which --fix moves a retention. `key` wins over it, so it is
+  // named only where the values are known.
   std::string_view usual_key = {};
 };
 constexpr auto retention_keys = std::to_array<RetentionKey>({
-    {"tempo", "compactor.compaction.block_retention", "tempo.retention"},
-    {"tempo", "backend_worker.compaction.block_retention",
-     "tempo.backendWorker.compaction.block_retention"},
-    {"tempo-distributed", "compactor.compaction.block_retention",
-     "compactor.config.compaction.block_retention"},
-    {"tempo-distributed", "backend_worker.compaction.block_retention",
-     "backendWorker.config.compaction.block_retention", "the chart's values",
-     "backendScheduler.config.provider.compaction.compaction.block_retention"},
-    {"TempoStack", "compactor.compaction.block_retention", "spec.retention.global.traces",
-     "the resource"},
-    {"TempoMonolithic", "compactor.compaction.block_retention",
-     "spec.extraConfig.tempo.compactor.compaction.block_retention", "the resource"},
+    {.writer = "tempo", .field = "compactor.compaction.block_retention", .key = "tempo.retention"},
+    {.writer = "tempo",
+     .field = "backend_worker.compaction.block_retention",
+     .key = "tempo.backendWorker.compaction.block_retention"},
+    {.writer = "tempo-distributed",
+     .field = "compactor.compaction.block_retention",
+     .key = "compactor.config.compaction.block_retention"},
+    {.writer = "tempo-distributed",
+     .field = "backend_worker.compaction.block_retention",
+     .key = "backendWorker.config.compaction.block_retention",
+     .location = "the chart's values",
+     .usual_key = "backendScheduler.config.provider.compaction.compaction.block_retention"},
+    {.writer = "TempoStack",
+     .field = "compactor.compaction.block_retention",
+     .key = "spec.retention.global.traces",
+     .location = "the resource"},
+    {.writer = "TempoMonolithic",
+     .field = "compactor.compaction.block_retention",
+     .key = "spec.extraConfig.tempo.compactor.compaction.block_retention",
+     .location = "the resource"},
 });
 
 // Six digits are too few to give the text away.
@@ -57,27 +69,27 @@ std::string short_digest(std::string_view text) {
   return std::to_string(fnv1a<std::uint32_t>(text) % 1'000'000U);
 }
 
-std::string who_loses(std::span<const LossCause> causes) {
+std::string affected_tenants_text(std::span<const LossCause> causes) {
   constexpr std::size_t max_named = 3;
   if (causes.front().affects == LossCause::Affects::blocks_without_retention)
     return "tenants whose overrides set no retention";
-  const auto named = static_cast<std::size_t>(
+  const auto named_count = static_cast<std::size_t>(
       std::ranges::count(causes, LossCause::Affects::tenant, &LossCause::affects));
   std::vector<std::string_view> names;
-  for (const LossCause& cause : causes.first(std::min(named, max_named)))
+  for (const LossCause& cause : causes.first(std::min(named_count, max_named)))
     names.push_back(cause.tenant);
   std::string text = joined(names);
-  if (named > max_named) text += " and " + std::to_string(named - max_named) + " more";
-  if (named == causes.size()) return text;
+  if (named_count > max_named) text += " and " + std::to_string(named_count - max_named) + " more";
+  if (named_count == causes.size()) return text;
   return text.empty() ? "tenants without overrides" : text + ", and tenants without overrides";
 }
 
-std::string what_retention_does(std::span<const LossCause> causes) {
+std::string retention_loss_message(std::span<const LossCause> causes) {
   const LossCause& cause = causes.front();
   const auto is_like_first = [&](const LossCause& other) {
     return other.before->is_same(*cause.before) && other.after->is_same(*cause.after);
   };
-  std::string text = who_loses(causes) + ": retention ";
+  std::string text = affected_tenants_text(causes) + ": retention ";
   if (!std::ranges::all_of(causes, is_like_first))
     return text + (cause.is_certain() ? "gets shorter; older traces are deleted" : "changes");
   if (!cause.before->is_known() && !cause.after->is_known()) return text + "changes";
@@ -88,35 +100,41 @@ std::string what_retention_does(std::span<const LossCause> causes) {
                                           : "; traces older than " + after + " are deleted");
 }
 
-std::string what_multitenancy_does(const LossCause& cause) {
+std::string multitenancy_loss_message(const LossCause& cause) {
   if (!cause.is_certain()) return "multitenancy may be switched";
   return cause.after->is_on()
              ? "multitenancy is switched on; stored traces belong to the tenant 'single-tenant'"
              : "multitenancy is switched off; the traces of all tenants cannot be read";
 }
 
-// The kinds of causes whose words do not depend on the values.
+// A row has the words for one of the kinds of causes whose words do not depend on the values.
 struct FixedWords {
   LossCause::Kind kind;
   const char* message;
   const char* hint;
-  const char* new_value = nullptr;  // null: it follows from the setting
+  const char* new_value = nullptr;  // If this is null, the value follows from the setting.
 };
 
 constexpr auto fixed_words = std::to_array<FixedWords>({
-    {LossCause::Kind::unseen_blocks, "the tenants' overrides may change",
-     "check that no tenant gets a shorter retention"},
-    {LossCause::Kind::overrides_path, "the path of the tenants' overrides changes",
-     "keep the path, or compare both files with tempo-admission tenants --base"},
-    {LossCause::Kind::bundled_store,
-     "the bundled MinIO is dropped; its volume is deleted with all stored traces",
-     "move the blocks to an object store outside the release first, or annotate MinIO's claim with "
-     "helm.sh/resource-policy: keep",
-     "no-minio"},
-    {LossCause::Kind::claims, "with fewer replicas, Kubernetes deletes a claim that holds traces",
-     "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain (in the chart tempo: "
-     "persistence.enableStatefulSetAutoDeletePVC: false)"},
-    {LossCause::Kind::config_file, "tempo.yaml is removed", "keep the key", "no-tempo-yaml"},
+    {.kind = LossCause::Kind::unseen_blocks,
+     .message = "the tenants' overrides may change",
+     .hint = "check that no tenant gets a shorter retention"},
+    {.kind = LossCause::Kind::overrides_path,
+     .message = "the path of the tenants' overrides changes",
+     .hint = "keep the path, or compare both files with tempo-admission tenants --base"},
+    {.kind = LossCause::Kind::bundled_store,
+     .message = "the bundled MinIO is dropped; its volume is deleted with all stored traces",
+     .hint = "move the blocks to an object store outside the release first, or annotate MinIO's "
+             "claim with helm.sh/resource-policy: keep",
+     .new_value = "no-minio"},
+    {.kind = LossCause::Kind::claims,
+     .message = "with fewer replicas, Kubernetes deletes a claim that holds traces",
+     .hint = "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain (in the chart tempo: "
+             "persistence.enableStatefulSetAutoDeletePVC: false)"},
+    {.kind = LossCause::Kind::config_file,
+     .message = "tempo.yaml is removed",
+     .hint = "keep the key",
+     .new_value = "no-tempo-yaml"},
 });
 
 const FixedWords* fixed_words_for(const LossCause& cause) {
@@ -124,7 +142,7 @@ const FixedWords* fixed_words_for(const LossCause& cause) {
   return row == fixed_words.end() ? nullptr : row;
 }
 
-std::string what_storage_does(const LossCause& cause) {
+std::string storage_loss_message(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   const std::string field(cause.after->field);
   if (const FixedWords* words = fixed_words_for(cause)) return words->message;
@@ -136,7 +154,7 @@ std::string what_storage_does(const LossCause& cause) {
     case LossCause::Kind::tenant_id:
       return std::string(cause.tenant) + ": the tenantId changes; its stored traces cannot be read";
     case LossCause::Kind::multitenancy:
-      return what_multitenancy_does(cause);
+      return multitenancy_loss_message(cause);
     default:
       if (is_certain)
         return "the storage moves: " + field + " changes; stored traces cannot be read";
@@ -149,12 +167,12 @@ bool has_place_in_users_file(const Setting& setting) {
   return setting.layer != nullptr && setting.layer->in_users_file(setting.position).known();
 }
 
-// For a retention that is in no block of a tenant.
+// Returns the hint for a retention that is set outside the tenants' overrides.
 std::string how_to_set_for_all(const LossCause& cause, std::string_view writer,
                                const std::string& value) {
   if (!cause.after->flag.empty())
     return "to keep them, set the flag -" + std::string(cause.after->flag) + " to " + value;
-  const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
+  const auto key_row = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
     return row.writer == writer && row.field == cause.after->field;
   });
   // The user may have set it with a key that wins over the one in retention_keys, as
@@ -164,10 +182,11 @@ std::string how_to_set_for_all(const LossCause& cause, std::string_view writer,
            (writer == "TempoStack" ? " (spec.retention.global.traces, unless extraConfig has one)"
                                    : "");
   const bool knows_values = cause.after->layer != nullptr && cause.after->layer->made_for;
-  if (key != retention_keys.end())
+  if (key_row != retention_keys.end())
     return "to keep them, set " +
-           std::string(knows_values && !key->usual_key.empty() ? key->usual_key : key->key) + ": " +
-           value + " in " + std::string(key->holder);
+           std::string(knows_values && !key_row->usual_key.empty() ? key_row->usual_key
+                                                                   : key_row->key) +
+           ": " + value + " in " + std::string(key_row->location);
   const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
   return "to keep them, set " + field + " to " + value;
 }
@@ -182,7 +201,7 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view write
   if (writer == "TempoStack" && !cause.changed_block.empty())
     return "to keep them, set spec.retention.perTenant." + std::string(cause.changed_block) +
            ".traces: " + value + ", beside the tenant's limits";
-  // A block with nothing else would have no rate limit, and Tempo would refuse all spans.
+  // Overrides with nothing else would have no rate limit, and Tempo would refuse all spans.
   if (cause.loses_block)
     return "to keep them, keep the tenant's overrides, with its limits and " + entry;
   if (!cause.changed_block.empty())
@@ -213,31 +232,33 @@ std::string how_to_keep(const LossCause& cause, std::string_view writer) {
   }
 }
 
-// Which field of a fetched tempo.yaml applies is not said either.
+// Returns a hint that shows neither the retention nor which field of a stored tempo.yaml applies.
 std::string how_to_keep_hidden(const LossCause& cause, std::string_view writer,
                                std::string_view namespace_name) {
-  const ShellCommand tenants{"tempo-admission", "tenants", "--cluster", "-n", namespace_name};
-  const std::string shown = " (" + tenants.text() + " shows it)";
+  const ShellCommand tenants_command{"tempo-admission", "tenants", "--cluster", "-n",
+                                     namespace_name};
+  const std::string where_to_look = " (" + tenants_command.text() + " shows it)";
   if (!cause.changed_block.empty())
     return "to keep them, set compaction.block_retention in the tenant's overrides to its current "
            "retention" +
-           shown;
+           where_to_look;
   return (cause.hidden.after ? "keep the current retention"
                              : how_to_set_for_all(cause, writer, "the current retention")) +
-         shown;
+         where_to_look;
 }
 
-std::string who_loses_unnamed(std::span<const LossCause> causes) {
-  std::vector<LossCause> shown;
-  std::ranges::copy_if(causes, std::back_inserter(shown),
+std::string visible_tenants_text(std::span<const LossCause> causes) {
+  std::vector<LossCause> visible_causes;
+  std::ranges::copy_if(causes, std::back_inserter(visible_causes),
                        [](const LossCause& cause) { return !cause.hidden.tenant; });
-  if (shown.empty()) return "some tenants";
-  return who_loses(shown) + (shown.size() < causes.size() ? ", and others" : "");
+  if (visible_causes.empty()) return "some tenants";
+  return affected_tenants_text(visible_causes) +
+         (visible_causes.size() < causes.size() ? ", and others" : "");
 }
 
-std::string what_hidden_retention_does(std::span<const LossCause> causes) {
+std::string hidden_retention_loss_message(std::span<const LossCause> causes) {
   const LossCause& cause = causes.front();
-  const std::string text = who_loses_unnamed(causes) + ": retention ";
+  const std::string text = visible_tenants_text(causes) + ": retention ";
   if (!cause.is_certain()) return text + "changes";
   const bool shows_value = std::ranges::all_of(causes, [&](const LossCause& other) {
     return !other.hidden.after && other.after->is_same(*cause.after);
@@ -286,40 +307,43 @@ std::string word_of_setting(const LossCause& cause) {
 Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view writer) {
   const LossCause& cause = causes.front();
   const bool is_certain = cause.is_certain();
-  std::string message = cause.kind == LossCause::Kind::retention ? what_retention_does(causes)
-                                                                 : what_storage_does(cause);
+  std::string message = cause.kind == LossCause::Kind::retention ? retention_loss_message(causes)
+                                                                 : storage_loss_message(cause);
   if (!is_certain) message.append("; traces may be lost: ").append(cause.missing);
-  Diagnostic what = diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, {},
-                               std::move(message), how_to_keep(cause, writer));
-  what.from_policy = true;
-  return what;
+  Diagnostic description =
+      diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, Position(),
+                 std::move(message), how_to_keep(cause, writer));
+  description.from_policy = true;
+  return description;
 }
 
-// What is missing may name a variable of the fetched file, so it is not said.
+// The message leaves out why a loss is uncertain, because that may name a variable of a stored
+// file.
 Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_view writer,
                                 std::string_view namespace_name) {
   const LossCause& cause = causes.front();
   const bool is_retention = cause.kind == LossCause::Kind::retention;
   std::string message =
-      is_retention ? what_hidden_retention_does(causes) : what_storage_does(cause);
+      is_retention ? hidden_retention_loss_message(causes) : storage_loss_message(cause);
   if (!cause.is_certain()) message += "; traces may be lost";
-  Diagnostic what = diagnostic(
-      cause.is_certain() ? code::change_loses_traces : code::change_not_known, {},
-      std::move(message),
-      is_retention ? how_to_keep_hidden(cause, writer, namespace_name) : how_to_keep(cause, {}));
-  what.from_policy = true;
-  return what;
+  Diagnostic description =
+      diagnostic(cause.is_certain() ? code::change_loses_traces : code::change_not_known,
+                 Position(), std::move(message),
+                 is_retention ? how_to_keep_hidden(cause, writer, namespace_name)
+                              : how_to_keep(cause, /*writer=*/std::string_view()));
+  description.from_policy = true;
+  return description;
 }
 
 Diagnostic describe_secret_retention(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
-  Diagnostic what = diagnostic(
-      is_certain ? code::change_loses_traces : code::change_not_known, {},
+  Diagnostic description = diagnostic(
+      is_certain ? code::change_loses_traces : code::change_not_known, Position(),
       is_certain ? "a retention gets shorter; older traces are deleted"
                  : "a retention may get shorter; traces may be lost: " + std::string(cause.missing),
       "keep the old retention; its value is not shown, because it may be in a Secret");
-  what.from_policy = true;
-  return what;
+  description.from_policy = true;
+  return description;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-// Says who loses what, and how to keep it.
+// These functions word who loses which traces by a change, and how to keep them.
 #pragma once
 
 #include <cstdint>
@@ -15,25 +15,25 @@ namespace tempo_admission::policy {
 // Names the value after the change, for a suppression that confirms exactly this cause: "2d". The
 // address of a store is only named by a digest, because no output repeats the strings of a file.
 [[nodiscard]] std::string new_value_of(const LossCause& cause);
-// The same, but of new storage it names only the first setting that differs. Such a word is
-// accepted, and not printed.
+// Returns the same as new_value_of(), but for new storage it names only the first setting that
+// differs. A suppression may have such a word, but none is printed.
 [[nodiscard]] std::string word_of_setting(const LossCause& cause);
 
-// "14d", "unlimited" or "unknown".
+// Returns a text such as "14d", "unlimited" or "unknown".
 [[nodiscard]] std::string retention_text(const Setting& retention);
-// The nanoseconds of such a text, or of a Go duration; nullopt for any other.
+// Returns the nanoseconds of such a text or of a Go duration, and nullopt for any other text.
 [[nodiscard]] std::optional<std::int64_t> retention_in(std::string_view text);
 
-// One finding for causes that differ only in their tenants; there must be one at least. `writer` is
-// that of the Change.
+// Returns one finding for one or more causes that differ only in their tenants. `writer` names the
+// chart or the kind of resource that generates the files, and may be empty.
 [[nodiscard]] Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view writer);
 
-// The same for causes of which something is hidden. It shows only the rest.
+// Returns such a finding without the values and names that the causes mark as hidden.
 [[nodiscard]] Diagnostic describe_hidden_loss(std::span<const LossCause> causes,
                                               std::string_view writer,
                                               std::string_view namespace_name);
 
-// The same for a retention that is in a Secret: it names no tenant and no duration.
+// Returns such a finding for a retention that is in a Secret: it names no tenant and no duration.
 [[nodiscard]] Diagnostic describe_secret_retention(const LossCause& cause);
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,6 @@
+// This file groups the causes of lost traces, and makes one finding of each group. A finding offers
+// a confirmation, which is an entry of the suppressions that lets an intended loss pass. A "block"
+// here is one tenant's part of the overrides file.
 #include "policy/change/losses.hpp"
 
 #include <algorithm>
@@ -30,9 +33,11 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::size_t max_loss_findings = 20;  // those beyond are one finding for each code
+// Beyond this many findings, the remaining causes are grouped by their code.
+constexpr std::size_t max_loss_findings = 20;
 
-// Causes that make one finding. They differ only in their tenants, unless they are beyond the cap.
+// A group has the causes that make one finding. They differ only in their tenants, unless they are
+// beyond the cap.
 struct CauseGroup {
   const Suppression* confirmed_by = nullptr;
   std::vector<LossCause> causes = {};
@@ -63,35 +68,37 @@ auto grouping_key(const LossCause& cause) {
 std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Model& model,
                                   const ChangeContext& context) {
   std::vector<CauseGroup> groups;
-  std::map<std::pair<const Suppression*, decltype(grouping_key({}))>, std::size_t> numbers;
-  std::map<std::pair<bool, std::string_view>, std::size_t> beyond_cap;
+  std::map<std::pair<const Suppression*, decltype(grouping_key(LossCause()))>, std::size_t>
+      index_by_key;
+  std::map<std::pair<bool, std::string_view>, std::size_t> index_beyond_cap;
   for (const LossCause& cause : causes) {
-    const Suppression* confirmed = confirmation_of(cause, model, context);
-    const std::pair key(confirmed, grouping_key(cause));
-    const auto known = numbers.find(key);
-    const bool has_room = known != numbers.end() || numbers.size() < max_loss_findings;
-    const std::size_t number =
-        has_room ? numbers.try_emplace(key, groups.size()).first->second
-                 : beyond_cap.try_emplace({confirmed != nullptr, code_of(cause)}, groups.size())
-                       .first->second;
-    if (number == groups.size())
-      groups.push_back({.confirmed_by = confirmed, .is_uniform = has_room});
-    groups[number].causes.push_back(cause);
+    const Suppression* confirmation = confirmation_of(cause, model, context);
+    const std::pair key(confirmation, grouping_key(cause));
+    const auto existing = index_by_key.find(key);
+    const bool has_room = existing != index_by_key.end() || index_by_key.size() < max_loss_findings;
+    const std::size_t group_index =
+        has_room
+            ? index_by_key.try_emplace(key, groups.size()).first->second
+            : index_beyond_cap.try_emplace({confirmation != nullptr, code_of(cause)}, groups.size())
+                  .first->second;
+    if (group_index == groups.size())
+      groups.push_back({.confirmed_by = confirmation, .is_uniform = has_room});
+    groups[group_index].causes.push_back(cause);
   }
   return groups;
 }
 
-// At the new value if that is written, else at the block that applies.
+// Places the finding at the new value if that is written, else at the block that applies.
 void locate_loss(const LossCause& cause, Loss& loss) {
-  Diagnostic& what = loss.finding.what;
+  Diagnostic& description = loss.finding.what;
   const bool is_in_block = cause.kind == LossCause::Kind::retention && cause.after->field.empty();
   if (cause.changed_block.empty() && !is_in_block) {
-    what.position = cause.after->position;
+    description.position = cause.after->position;
     loss.text = cause.after->layer;
     return;
   }
   loss.file = TextFormat::overrides;
-  what.position =
+  description.position =
       is_in_block && cause.after->position.known() ? cause.after->position : cause.block_position;
 }
 
@@ -114,7 +121,7 @@ EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& c
   return evidence;
 }
 
-// nullopt if no entry can name the change.
+// Returns how a confirmation names the change, or nullopt if no entry can name the change.
 std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
   const bool shows_values = group.is_uniform && !hides_confirmation(first);
@@ -125,7 +132,8 @@ std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& co
 }
 
 // Adds what else the writer can do, besides keeping the old value.
-void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding& finding) {
+void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& context,
+                              Finding& finding) {
   const LossCause& first = group.causes.front();
   std::string& hint = finding.what.hint;
   if (finding.evidence.has(Evidence::undo)) {
@@ -157,7 +165,7 @@ bool may_fall_below(const Limit& limit, const LossCause& cause, const ChangeCont
 
 // Whoever confirms a loss must learn of a minimum that this review may be unable to enforce.
 void name_minimum(const CauseGroup& group, const std::vector<Limit>& retention,
-                  const ChangeContext& context, Diagnostic& what) {
+                  const ChangeContext& context, Diagnostic& description) {
   constexpr std::size_t max_named = 3;
   constexpr std::size_t max_compared = 100;  // Among more tenants, any minimum may apply.
   const Limit* longest = nullptr;
@@ -172,43 +180,46 @@ void name_minimum(const CauseGroup& group, const std::vector<Limit>& retention,
       longest = &limit;
   }
   if (longest == nullptr || !longest->min) return;
-  what.message += "; the policy requires at least " + longest->min->text;
-  if (!longest->tenants.empty()) what.message += " for " + first_few(longest->tenants, max_named);
+  description.message += "; the policy requires at least " + longest->min->text;
+  if (!longest->tenants.empty())
+    description.message += " for " + first_few(longest->tenants, max_named);
 }
 
 Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
   const bool is_secret = context.has_secret && first.kind == LossCause::Kind::retention;
+  const FindingCollector collector(model, /*now=*/std::nullopt,
+                                   /*namespace_name=*/std::string_view(), context.write);
   Loss loss{.finding = {.rule = {},
                         .mode = model.loss_mode,
                         .key = {},
                         .what = is_secret ? describe_secret_retention(first)
                                           : describe_group(group, context),
-                        .evidence = evidence_of_group(group, {model, {}, {}, context.write})},
+                        .evidence = evidence_of_group(group, collector)},
             .handling = {.confirmation = group.confirmed_by}};
   loss.is_of_onboarded = std::ranges::all_of(group.causes, &LossCause::is_of_onboarded);
   loss.finding.expired_confirmations = expired_confirmations_of(first, model, context);
   locate_loss(first, loss);
   if (is_secret) return loss;
-  add_ways_on(group, context, loss.finding);
+  add_alternatives_to_hint(group, context, loss.finding);
   for (const LossCause& cause : group.causes)
     if (cause.kind == LossCause::Kind::retention)
       loss.tenants.emplace_back(cause.tenant.empty() ? "*" : cause.tenant);
   return loss;
 }
 
-// A gap that hides the retention hides the storage too.
+// Unreadable input that hides the retention hides the storage too, which needs no second finding.
 void drop_repeated_unknowns(std::vector<LossCause>& causes) {
-  std::vector<std::string_view> said;
+  std::vector<std::string_view> reported_reasons;
   for (const LossCause& cause : causes)
     if (cause.kind == LossCause::Kind::retention && !cause.is_certain() &&
-        !is_one_of(cause.missing, said))
-      said.push_back(cause.missing);
+        !is_one_of(cause.missing, reported_reasons))
+      reported_reasons.push_back(cause.missing);
   std::erase_if(causes, [&](const LossCause& cause) {
     if (cause.kind == LossCause::Kind::retention || cause.is_certain()) return false;
-    const bool is_said = is_one_of(cause.missing, said);
-    said.push_back(cause.missing);
-    return is_said;
+    const bool is_repeat = is_one_of(cause.missing, reported_reasons);
+    reported_reasons.push_back(cause.missing);
+    return is_repeat;
   });
 }
 
@@ -218,9 +229,9 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
                             std::vector<LossCause> causes) {
   std::vector<Loss> losses;
   drop_repeated_unknowns(causes);
-  const auto place =
+  const auto known_namespace =
       context.namespace_name.empty() ? std::nullopt : std::optional(context.namespace_name);
-  const std::vector<Limit> retention = limits_at(place, context.now, model.retention);
+  const std::vector<Limit> retention = limits_at(known_namespace, context.now, model.retention);
   for (const CauseGroup& group : in_groups(causes, model, context)) {
     losses.push_back(loss_of(group, model, context));
     if (!context.has_secret) name_minimum(group, retention, context, losses.back().finding.what);
@@ -232,7 +243,7 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
 }
 
 void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model) {
-  if (FindingCollector(model, {}).is_error(code::change_loses_traces)) return;
+  if (FindingCollector(model, /*now=*/std::nullopt).is_error(code::change_loses_traces)) return;
   for (LossCause& cause : causes)
     if (cause.is_certain()) cause.missing = new_file_is_refused;
 }

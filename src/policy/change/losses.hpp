@@ -1,4 +1,5 @@
-// The one rule about lost traces, for every command: turns causes into findings.
+// These functions turn the causes of lost traces into findings, for the webhook and every command.
+// A confirmation is an entry of the suppressions that lets an intended loss pass.
 #pragma once
 
 #include <chrono>
@@ -13,19 +14,21 @@
 
 namespace tempo_admission::policy {
 
-// Where and when a change is made.
+// The context says where and when a change is made.
 struct ChangeContext {
-  std::string_view namespace_name;  // empty: not known, so a confirmation for any one counts
-  std::string_view writer;          // as in a Change
+  std::string_view namespace_name;  // If this is empty, a confirmation for any namespace counts.
+  std::string_view writer;          // This chart or kind of resource generates the files.
   std::optional<std::chrono::sys_seconds> now;
-  bool has_secret = false;  // the settings may come from one, so no tenant or duration is shown
-  // Names what the request writes. An entry with it confirms a loss whose values must not be shown.
+  bool has_secret = false;  // A Secret may hold the settings, so no tenant or duration is shown.
+  // This identifies what the request writes. An entry with it confirms a loss whose values must not
+  // be shown.
   std::string digest_of_write = {};
-  std::string_view neighbour = {};  // the name of that ConfigMap
+  std::string_view neighbour = {};  // This names the ConfigMap with Tempo's other file.
   Write write = Write::stored;
-  std::string_view config_map = {};  // whose update is reviewed; empty for any other change
-  std::string_view release = {};     // to which the reviewed object belongs; empty: not known
-  bool sees_all_entries = true;  // false: any tenant may be among those that a cause does not name
+  std::string_view config_map = {};  // This names the updated ConfigMap, if there is one.
+  std::string_view release = {};     // This is the object's Helm release, if it is known.
+  // If this is false, any tenant may be among those that a cause does not name.
+  bool sees_all_entries = true;
 };
 
 // The findings have the policy's mode for losses, and no rule or key yet.

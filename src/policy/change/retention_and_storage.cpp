@@ -1,3 +1,5 @@
+// This file finds how long a Tempo keeps traces and where it stores them. It reads Tempo's files
+// and its Setup, which has the flags and volumes of its containers.
 #include "policy/change/retention_and_storage.hpp"
 
 #include <algorithm>
@@ -22,32 +24,35 @@ struct BackendFields {
   std::string_view endpoint;
 };
 constexpr auto backend_fields = std::to_array<BackendFields>({
-    {"local", {"storage.trace.local.path"}, {}},
-    {"s3", {"storage.trace.s3.bucket", "storage.trace.s3.prefix"}, "storage.trace.s3.endpoint"},
-    {"gcs",
-     {"storage.trace.gcs.bucket_name", "storage.trace.gcs.prefix"},
-     "storage.trace.gcs.endpoint"},
-    {"azure",
-     {"storage.trace.azure.container_name", "storage.trace.azure.storage_account_name",
-      "storage.trace.azure.prefix"},
-     "storage.trace.azure.endpoint_suffix"},
+    {.name = "local", .address = {"storage.trace.local.path"}, .endpoint = {}},
+    {.name = "s3",
+     .address = {"storage.trace.s3.bucket", "storage.trace.s3.prefix"},
+     .endpoint = "storage.trace.s3.endpoint"},
+    {.name = "gcs",
+     .address = {"storage.trace.gcs.bucket_name", "storage.trace.gcs.prefix"},
+     .endpoint = "storage.trace.gcs.endpoint"},
+    {.name = "azure",
+     .address = {"storage.trace.azure.container_name", "storage.trace.azure.storage_account_name",
+                 "storage.trace.azure.prefix"},
+     .endpoint = "storage.trace.azure.endpoint_suffix"},
 });
 
-// Of the file systems above the path, the deepest one holds it.
+// Records the volume that holds the path, which is that of the deepest file system above it.
 void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage& state) {
   if (setup.containers.empty()) state.volume.missing = "the volumes of Tempo are not known";
-  const FileSystem* holder = nullptr;
+  const FileSystem* deepest_mount = nullptr;
   for (const TempoContainer& container : setup.containers)
-    for (const FileSystem& one : container.file_systems) {
-      const bool is_above = (path.text + '/').starts_with(one.path + '/');
-      if (is_above && (holder == nullptr || one.path.size() > holder->path.size())) holder = &one;
+    for (const FileSystem& mount : container.file_systems) {
+      const bool is_above = (path.text + '/').starts_with(mount.path + '/');
+      if (is_above && (deepest_mount == nullptr || mount.path.size() > deepest_mount->path.size()))
+        deepest_mount = &mount;
     }
-  if (holder == nullptr) return;
-  state.volume.text = holder->volume;
-  state.claims.number = holder->claims.value_or(1);
-  state.deletes_spare_claims = holder->deletes_spare_claims && holder->claims;
-  if (holder->storage_class)
-    state.storage_class = Setting{.text = "class " + *holder->storage_class};
+  if (deepest_mount == nullptr) return;
+  state.volume.text = deepest_mount->volume;
+  state.claims.number = deepest_mount->claims.value_or(1);
+  state.deletes_spare_claims = deepest_mount->deletes_spare_claims && deepest_mount->claims;
+  if (deepest_mount->storage_class)
+    state.storage_class = Setting{.text = "class " + *deepest_mount->storage_class};
 }
 
 // A backend that a variable chooses may be any of them.
@@ -83,9 +88,9 @@ std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenan
   constexpr std::uint64_t for_container = 30'000;
   if (tenants == nullptr) return for_config;
   std::uint64_t for_variable = for_item;
-  for (const TempoContainer& one : setup.containers)
-    for_variable +=
-        for_container + ((one.arguments.size() + one.environment.size()) * 3 * for_item);
+  for (const TempoContainer& container : setup.containers)
+    for_variable += for_container +
+                    ((container.arguments.size() + container.environment.size()) * 3 * for_item);
   std::uint64_t sum = for_config;
   for (const tempo::Tenant& tenant : tenants->tenants)
     sum +=

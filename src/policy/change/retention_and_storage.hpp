@@ -1,5 +1,5 @@
-// All that decides whether the traces that a Tempo has stored stay, and can be read. Knows nothing
-// of changes or findings.
+// RetentionAndStorage has all settings that decide whether stored traces stay and can be read. It
+// knows nothing of changes or findings.
 #pragma once
 
 #include <cstdint>
@@ -22,26 +22,27 @@ using tempo::TenantBlock;
 
 struct RetentionAndStorage : tempo::Retentions {
   Setting backend = {};
-  std::vector<Setting> address = {};  // in that backend: bucket and prefix, or the path
+  std::vector<Setting> address = {};  // This has the bucket and prefix, or the path.
   Setting endpoint = {};
   bool is_plain_http = false;
-  bool is_on_no_volume = false;  // the pods are known, and their local path is on none
-  Setting volume = {};           // that holds the local path; an empty text if none does
-  std::optional<Setting> storage_class = {};  // of that volume, if it is known
-  Setting claims = {};                        // their number, if the volume is a claim of each pod
+  bool is_on_no_volume = false;  // The pods are known, and their local path is on no volume.
+  Setting volume = {};  // This volume holds the local path. Its text is empty if none does.
+  std::optional<Setting> storage_class = {};  // This is the class of that volume, if it is known.
+  Setting claims = {};  // This counts the PersistentVolumeClaims, if each pod has its own.
   bool deletes_spare_claims = false;
-  std::string bundled_store = {};  // that holds the bucket
+  std::string bundled_store = {};  // This store holds the bucket, and is removed with Tempo.
   Setting multitenancy = {};
-  std::map<std::string, Setting> tenant_ids = {};  // these two as in Setup
-  std::set<std::string> replaced_names = {};
+  std::map<std::string, Setting> tenant_ids = {};  // A gateway replaces these names with IDs.
+  std::set<std::string> replaced_names = {};       // These replaced names are no tenant's ID.
 };
 
-// What a Tempo with these files runs with, given the flags and the gaps of its setup. Borrows the
-// setup.
+// Returns what a Tempo with these files runs with, given the setup's flags and what it leaves
+// unknown. The result borrows the setup.
 [[nodiscard]] tempo::EffectiveConfig effective_config(tempo::ConfigSources files,
                                                       const Setup& setup);
 
-// An upper bound of what it takes to find and compare the retentions. `tenants` may be null.
+// Returns at most how many CPU instructions it takes to find and compare the retentions. `tenants`
+// may be null.
 [[nodiscard]] std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
                                                         const Setup& setup);
 
