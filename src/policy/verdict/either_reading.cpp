@@ -1,3 +1,5 @@
+// If it is not known whether Tempo runs with -config.expand-env, its files are checked in two
+// "readings": literally, and with their variables expanded. This file joins the two decisions.
 #include "policy/verdict/either_reading.hpp"
 
 #include <algorithm>
@@ -19,23 +21,27 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Borrows from the finding. The message is left out, because it may quote a value.
+// Returns a key that is equal for the same finding in both readings, and borrows from the finding.
+// The message is left out, because it may quote a value.
 auto identity_across_readings(const Finding& finding) {
-  const Diagnostic& what = finding.what;
-  return std::tie(what.position, what.path, what.code, what.severity, finding.key, finding.rule);
+  const Diagnostic& problem = finding.what;
+  return std::tie(problem.position, problem.path, problem.code, problem.severity, finding.key,
+                  finding.rule);
 }
 
-// The findings of one reading that the other lacks.
+// Returns the findings of one reading that the other lacks.
 std::vector<Finding*> only_in(Decision& reading, const Decision& other) {
-  std::set<decltype(identity_across_readings({}))> known;
-  for (const auto& finding : other.findings) known.insert(identity_across_readings(finding));
-  std::vector<Finding*> own;
+  std::set<decltype(identity_across_readings(other.findings.front()))> other_identities;
+  for (const auto& finding : other.findings)
+    other_identities.insert(identity_across_readings(finding));
+  std::vector<Finding*> exclusive;
   for (auto& finding : reading.findings)
-    if (!known.contains(identity_across_readings(finding))) own.push_back(&finding);
-  return own;
+    if (!other_identities.contains(identity_across_readings(finding)))
+      exclusive.push_back(&finding);
+  return exclusive;
 }
 
-// Mode::off if there is no error.
+// Returns the strictest mode of any error, or Mode::off if there is no error.
 Mode strictest_error(const std::vector<Finding*>& findings) {
   Mode mode = Mode::off;
   for (const auto* finding : findings)
@@ -46,14 +52,15 @@ Mode strictest_error(const std::vector<Finding*>& findings) {
 // An error stays one if the other reading has its own, in a mode that is at least as strict: a rule
 // that only warns must not help another to refuse.
 void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
-                      Mode of_other_reading, const FindingCollector& collector) {
+                      Mode other_error_mode, const FindingCollector& collector) {
   for (auto* finding : findings) {
-    Diagnostic& what = finding->what;
-    what.message.insert(0, condition);
-    if (!what.edits.empty())
-      what.no_edits_because = "it depends on -config.expand-env; pass --expand-env=true or false";
-    what.edits.clear();
-    if (what.severity == Severity::error && finding->mode <= of_other_reading) continue;
+    Diagnostic& problem = finding->what;
+    problem.message.insert(0, condition);
+    if (!problem.edits.empty())
+      problem.no_edits_because =
+          "it depends on -config.expand-env; pass --expand-env=true or false";
+    problem.edits.clear();
+    if (problem.severity == Severity::error && finding->mode <= other_error_mode) continue;
     finding->evidence.add(Evidence::one_reading);
     collector.weigh(*finding);
   }
@@ -64,26 +71,29 @@ void join_verdicts(Decision& joint, const Decision& other) {
   joint.tempo_runs = tempo::agreed_answer(joint.tempo_runs, other.tempo_runs);
   joint.loaded_by = joint.loaded_by & other.loaded_by;
   for (auto& file : joint.files) {
-    const auto same = std::ranges::find(other.files, file.kind, &FileVerdict::kind);
-    if (same == other.files.end()) continue;
-    file.accepts = tempo::agreed_answer(file.accepts, same->accepts);
-    file.runs = tempo::agreed_answer(file.runs, same->runs);
+    const auto other_file = std::ranges::find(other.files, file.kind, &FileVerdict::kind);
+    if (other_file == other.files.end()) continue;
+    file.accepts = tempo::agreed_answer(file.accepts, other_file->accepts);
+    file.runs = tempo::agreed_answer(file.runs, other_file->runs);
   }
 }
 
-// Only the last reading looks for these. They hold whether or not Tempo expands variables.
-bool is_found_once(const Finding& finding) {
+// Only the expanded reading looks for lost traces and inherited retentions. They hold whether or
+// not Tempo expands variables.
+bool holds_in_both_readings(const Finding& finding) {
   return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited);
 }
 
-Decision take_those_found_once(Decision& decision) {
-  Decision once;
-  for (Finding& one : std::exchange(decision.findings, {}))
-    (is_found_once(one) ? once : decision).findings.push_back(std::move(one));
-  for (SuppressedFinding& one : std::exchange(decision.suppressed, {}))
-    (is_found_once(one.finding) ? once : decision).suppressed.push_back(std::move(one));
-  decision.suppressed_count -= once.suppressed.size();
-  return once;
+Decision take_unconditional_findings(Decision& decision) {
+  Decision unconditional;
+  for (Finding& finding : std::exchange(decision.findings, {}))
+    (holds_in_both_readings(finding) ? unconditional : decision)
+        .findings.push_back(std::move(finding));
+  for (SuppressedFinding& suppressed : std::exchange(decision.suppressed, {}))
+    (holds_in_both_readings(suppressed.finding) ? unconditional : decision)
+        .suppressed.push_back(std::move(suppressed));
+  decision.suppressed_count -= unconditional.suppressed.size();
+  return unconditional;
 }
 
 bool finds_an_error(const Decision& decision) {
@@ -107,7 +117,7 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
   std::ranges::move(literal.findings, std::back_inserter(findings));
   literal.findings = std::move(findings);
 
-  // What an update changes is recorded as the Tempo sees it that can run the file.
+  // The changes of an update are taken from the reading in which Tempo can run the file.
   if (refused_without > refused_with) literal.changes = std::move(expanded.changes);
   if (expanded.suppressed_count > literal.suppressed_count) {
     literal.suppressed = std::move(expanded.suppressed);
@@ -124,13 +134,13 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
 
 Decision for_either_reading(Decision literal, Decision expanded, Search search,
                             const FindingCollector& collector) {
-  Decision once = take_those_found_once(expanded);
+  Decision unconditional = take_unconditional_findings(expanded);
   // A reading that was cut short may have missed its reason to refuse.
   if (search == Search::complete || !finds_an_error(literal))
     literal = joined_readings(std::move(literal), std::move(expanded), collector);
-  std::ranges::move(once.findings, std::back_inserter(literal.findings));
-  std::ranges::move(once.suppressed, std::back_inserter(literal.suppressed));
-  literal.suppressed_count += once.suppressed.size();
+  std::ranges::move(unconditional.findings, std::back_inserter(literal.findings));
+  std::ranges::move(unconditional.suppressed, std::back_inserter(literal.suppressed));
+  literal.suppressed_count += unconditional.suppressed.size();
   return literal;
 }
 

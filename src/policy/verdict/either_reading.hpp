@@ -1,5 +1,5 @@
-// One decision for a Tempo that may run with or without -config.expand-env (`expandEnv: auto`).
-// Knows nothing of how each reading was judged.
+// This header makes one decision for a Tempo that may run with or without -config.expand-env
+// (`expandEnv: auto`). Each of the two cases is a "reading" of its files.
 #pragma once
 
 #include "tempo_admission/policy/decision.hpp"

@@ -1,3 +1,6 @@
+// This file decides whether a finding refuses, warns or is dropped. That depends on the policy's
+// severities and suppressions, and on the evidence: what the rule knows about its finding, such as
+// that the fault is old or uncertain.
 #include "tempo_admission/policy/finding_collector.hpp"
 
 #include <algorithm>
@@ -6,6 +9,7 @@
 #include <string_view>
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -17,16 +21,17 @@
 namespace tempo_admission::policy {
 namespace {
 
+// An outcome is what one piece of evidence does to a finding.
 enum class Outcome : std::uint8_t {
-  counts,       // with the severity of its code
-  as_loss,      // it is an error if the policy refuses change/loses-traces
-  as_unknown,   // it counts only if the policy refuses change/not-known, and else warns
-  warns,        // whatever that severity is, and it no longer says that Tempo would stop
-  tolerated,    // it is old: it warns, and still says whether Tempo would stop
-  old_error,    // it is tolerated if it would be an error, and else counts
-  old_warning,  // it is tolerated if it would be a warning, and else counts
-  dropped,      // it is not reported
-  unenforced    // it counts, in no higher mode than warn
+  counts,       // It has the severity of its code.
+  as_loss,      // It is an error if the policy refuses change/loses-traces.
+  as_unknown,   // It counts only if the policy refuses change/not-known, and else warns.
+  warns,        // It warns whatever its severity, and no longer says that Tempo would stop.
+  tolerated,    // It is old: it warns, and still says whether Tempo would stop.
+  old_error,    // It is tolerated if it would be an error, and else counts.
+  old_warning,  // It is tolerated if it would be a warning, and else counts.
+  dropped,      // It is not reported.
+  unenforced    // It counts, in no higher mode than warn.
 };
 
 struct EvidenceRow {
@@ -65,7 +70,7 @@ constexpr auto evidence_table = [] {
   // clang-format on
 }();
 
-// What the table says to all the evidence of one finding.
+// This set has the table's outcomes for all the evidence of one finding.
 class Outcomes {
  public:
   Outcomes(EvidenceSet evidence, const Model& model, Write write) {
@@ -86,16 +91,17 @@ class Outcomes {
   unsigned bits_ = 0;
 };
 
-Severity severity_in_policy(const Model& model, const auto& what, Severity otherwise) {
-  if (what.stops_tempo()) return Severity::error;
-  const auto chosen = model.severities.find(what.code);
-  return chosen == model.severities.end() ? otherwise : chosen->second;
+Severity severity_in_policy(const Model& model, const auto& problem, Severity default_severity) {
+  if (problem.stops_tempo()) return Severity::error;
+  const auto chosen = model.severities.find(problem.code);
+  return chosen == model.severities.end() ? default_severity : chosen->second;
 }
 
-std::string_view path_without_tenant(const Diagnostic& what) {
-  const std::string_view path = what.path;
-  const bool starts_with_tenant = !what.tenant_name.empty() && path.starts_with(what.tenant_name);
-  return starts_with_tenant ? path.substr(std::min(what.tenant_name.size() + 1, path.size()))
+std::string_view path_without_tenant(const Diagnostic& problem) {
+  const std::string_view path = problem.path;
+  const bool starts_with_tenant =
+      !problem.tenant_name.empty() && path.starts_with(problem.tenant_name);
+  return starts_with_tenant ? path.substr(std::min(problem.tenant_name.size() + 1, path.size()))
                             : path;
 }
 
@@ -116,20 +122,20 @@ Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
 }
 
 void FindingCollector::weigh(Finding& finding) const {
-  Diagnostic& what = finding.what;
+  Diagnostic& problem = finding.what;
   const Outcomes outcomes(finding.evidence, model_, write_);
-  const Severity severity = severity_of(what, finding.evidence);
+  const Severity severity = severity_of(problem, finding.evidence);
   const bool is_old =
       outcomes.has(Outcome::tolerated) ||
       outcomes.has(severity == Severity::error ? Outcome::old_error : Outcome::old_warning);
   if (is_old) {
     finding.evidence.add(Evidence::old);
-    what.is_old = true;
-    what.is_tolerated |= severity_of(what) == Severity::error;
+    problem.is_old = true;
+    problem.is_tolerated |= severity_of(problem) == Severity::error;
   }
   finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
-  what.severity = is_old ? Severity::warning : severity;
-  if (outcomes.has(Outcome::warns)) lower_to_warning(what);
+  problem.severity = is_old ? Severity::warning : severity;
+  if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
 }
 
 bool FindingCollector::drops(EvidenceSet evidence) const {
@@ -147,46 +153,47 @@ Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
   return needs_confirmation ? Enforcement::confirm : Enforcement::by_severity;
 }
 
-Mode FindingCollector::mode_of(Mode of_rule, EvidenceSet evidence) const {
+Mode FindingCollector::mode_of(Mode rule_mode, EvidenceSet evidence) const {
   const bool is_unenforced = Outcomes(evidence, model_, write_).has(Outcome::unenforced);
-  return is_unenforced ? under_ceiling(of_rule, Mode::warn) : of_rule;
+  return is_unenforced ? under_ceiling(rule_mode, Mode::warn) : rule_mode;
 }
 
-Severity FindingCollector::severity_of(const Diagnostic& what, EvidenceSet evidence) const {
+Severity FindingCollector::severity_of(const Diagnostic& problem, EvidenceSet evidence) const {
   const Enforcement enforcement = enforcement_of(evidence);
   if (enforcement == Enforcement::warn) return Severity::warning;
-  return severity_in_policy(model_, what,
-                            enforcement == Enforcement::confirm ? Severity::error : what.severity);
+  return severity_in_policy(
+      model_, problem, enforcement == Enforcement::confirm ? Severity::error : problem.severity);
 }
 
-Severity FindingCollector::severity_of(const tempo::UnlistedFinding& what) const {
-  return severity_in_policy(model_, what, what.severity);
+Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) const {
+  return severity_in_policy(model_, problem, problem.severity);
 }
 
 bool FindingCollector::is_error(const FindingInfo& info) const {
-  return severity_of(diagnostic(info, {}, "")) == Severity::error;
+  return severity_of(diagnostic(info, Position(), "")) == Severity::error;
 }
 
-const Suppression* FindingCollector::suppression_of(const Diagnostic& what,
+const Suppression* FindingCollector::suppression_of(const Diagnostic& problem,
                                                     std::string_view namespace_name,
                                                     const Handling& handling) const {
-  if (model_.suppressions.empty() || what.stops_tempo()) return nullptr;
-  if (is_about_loss(what)) return handling.confirmation;
-  const Concern concern{what.tenant_name,
-                        handling.path.empty() ? path_without_tenant(what) : handling.path,
-                        namespace_name};
-  return find_suppression(model_.suppressions, what.code, concern, now_);
+  if (model_.suppressions.empty() || problem.stops_tempo()) return nullptr;
+  if (is_about_loss(problem)) return handling.confirmation;
+  const Concern concern{
+      .tenant = problem.tenant_name,
+      .path = handling.path.empty() ? path_without_tenant(problem) : handling.path,
+      .namespace_name = namespace_name};
+  return find_suppression(model_.suppressions, problem.code, concern, now_);
 }
 
-bool FindingCollector::suppresses(const Diagnostic& what) const {
-  return suppression_of(what, namespace_name_, {}) != nullptr;
+bool FindingCollector::suppresses(const Diagnostic& problem) const {
+  return suppression_of(problem, namespace_name_, Handling()) != nullptr;
 }
 
-bool FindingCollector::suppresses(const tempo::UnlistedFinding& what,
+bool FindingCollector::suppresses(const tempo::UnlistedFinding& problem,
                                   std::string_view tenant) const {
   const Concern concern{.tenant = tenant, .namespace_name = namespace_name_};
-  return !what.stops_tempo() &&
-         find_suppression(model_.suppressions, what.code, concern, now_) != nullptr;
+  return !problem.stops_tempo() &&
+         find_suppression(model_.suppressions, problem.code, concern, now_) != nullptr;
 }
 
 bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view tenant,
@@ -196,11 +203,11 @@ bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view te
          find_suppression(model_.suppressions, info.code, concern, now_) == nullptr;
 }
 
-bool FindingCollector::follows_from_name(const Diagnostic& what) const {
-  if (what.tenant_name != "defaults" || severity_of(what) == Severity::error) return false;
-  const bool concerns_spans = what.code == code::overrides_no_rate_limit.code ||
-                              what.code == code::configmap_single_tenant.code;
-  const Concern concern{.tenant = what.tenant_name, .namespace_name = namespace_name_};
+bool FindingCollector::follows_from_name(const Diagnostic& problem) const {
+  if (problem.tenant_name != "defaults" || severity_of(problem) == Severity::error) return false;
+  const bool concerns_spans = problem.code == code::overrides_no_rate_limit.code ||
+                              problem.code == code::configmap_single_tenant.code;
+  const Concern concern{.tenant = problem.tenant_name, .namespace_name = namespace_name_};
   return concerns_spans &&
          find_suppression(model_.suppressions, code::overrides_tenant_named_defaults.code, concern,
                           now_) == nullptr;
