@@ -1,3 +1,4 @@
+// This file answers what a policy assumes about Tempo, mostly from its rules for Tempo's files.
 #include "tempo_admission/policy/assumptions.hpp"
 
 #include <optional>
@@ -13,6 +14,7 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -29,8 +31,8 @@ std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& se
   const VersionFacts facts{.settings = model.tempo, .setup = setup, .terms = terms};
   std::vector<ChosenVersion> choices;
   for (const std::size_t rule : rules_selecting(model, TextFormat::config, object, namespace_name))
-    choices.push_back(choose_version(facts, model.texts[rule], {}));
-  if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), {}));
+    choices.push_back(choose_version(facts, model.texts[rule], kube::Object()));
+  if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), kube::Object()));
   return choices;
 }
 

@@ -1,3 +1,5 @@
+// This file finds the traces that a change of a whole installation loses. It compares two setups,
+// which describe the files and flags that Tempo runs with before and after the change.
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
@@ -23,7 +25,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A claim of the same name in another namespace is another volume.
+// A PersistentVolumeClaim of the same name in another namespace is another volume.
 void leave_claims_behind(RetentionAndStorage& state) {
   if (!state.volume.text.empty()) state.volume.text += " in another namespace";
   state.bundled_store.clear();
@@ -36,21 +38,23 @@ bool makes_default_longer(const LossCause& cause) {
          cause.after->number >= cause.before->number;
 }
 
-void mark_onboarded(const Change& change, const RetentionAndStorage& kept,
+// Marks the causes about new tenants, which had neither overrides nor a way to write.
+void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
                     std::vector<LossCause>& causes) {
   for (LossCause& cause : causes)
-    cause.is_of_onboarded = change.onboarded.contains(cause.tenant) && kept.multitenancy.is_on() &&
-                            kept.block_of(cause.tenant) == nullptr;
+    cause.is_of_onboarded = change.onboarded.contains(cause.tenant) &&
+                            old_state.multitenancy.is_on() &&
+                            old_state.block_of(cause.tenant) == nullptr;
 }
 
-// The causes refer to `kept` and `keeps`, which are the states of the two setups.
+// The causes refer to `old_state` and `new_state`, which are the states of the two setups.
 std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
-                                 const RetentionAndStorage& kept,
-                                 const RetentionAndStorage& keeps) {
+                                 const RetentionAndStorage& old_state,
+                                 const RetentionAndStorage& new_state) {
   // If the new files cannot be read, running pods go on with what they have.
   if (after.is_unreadable()) return {};
-  std::vector<LossCause> causes = loss_causes_between(kept, keeps, change.namespace_name);
-  mark_onboarded(change, kept, causes);
+  std::vector<LossCause> causes = loss_causes_between(old_state, new_state, change.namespace_name);
+  mark_onboarded(change, old_state, causes);
   return causes;
 }
 
@@ -71,21 +75,21 @@ class ChangedReferences {
   ChangedReferences(const Change& change, const ParsedSetup& before, const ParsedSetup& after)
       : old_pods_(without_variables(change.before)),
         new_pods_(without_variables(change.after)),
-        kept_(before.state_in(old_pods_)),
-        keeps_(after.state_in(new_pods_)) {}
+        old_state_(before.state_in(old_pods_)),
+        new_state_(after.state_in(new_pods_)) {}
 
   // The added causes borrow from this, and replace the uncertain ones about the same setting.
   void add_to(std::vector<LossCause>& causes) const {
-    std::vector<LossCause> own = loss_causes_between(kept_, keeps_);
-    std::erase_if(own, [](const LossCause& one) {
-      return !one.before->has_variable && !one.after->has_variable;
+    std::vector<LossCause> variable_causes = loss_causes_between(old_state_, new_state_);
+    std::erase_if(variable_causes, [](const LossCause& cause) {
+      return !cause.before->has_variable && !cause.after->has_variable;
     });
     std::set<LossCause::Subject> subjects;
-    for (const LossCause& one : own) subjects.insert(one.subject());
-    std::erase_if(causes, [&](const LossCause& one) {
-      return !one.is_certain() && subjects.contains(one.subject());
+    for (const LossCause& cause : variable_causes) subjects.insert(cause.subject());
+    std::erase_if(causes, [&](const LossCause& cause) {
+      return !cause.is_certain() && subjects.contains(cause.subject());
     });
-    causes.insert(causes.end(), own.begin(), own.end());
+    causes.insert(causes.end(), variable_causes.begin(), variable_causes.end());
   }
 
  private:
@@ -99,14 +103,17 @@ class ChangedReferences {
 
   Setup old_pods_;
   Setup new_pods_;
-  RetentionAndStorage kept_;
-  RetentionAndStorage keeps_;
+  RetentionAndStorage old_state_;
+  RetentionAndStorage new_state_;
 };
 
+// Returns whether some container spells out the value of an environment variable.
 bool has_literals(const Change& change) {
-  const auto has_some = [](const TempoContainer& one) { return !one.literals.empty(); };
-  return std::ranges::any_of(change.before.containers, has_some) ||
-         std::ranges::any_of(change.after.containers, has_some);
+  const auto has_literal_values = [](const TempoContainer& container) {
+    return !container.literals.empty();
+  };
+  return std::ranges::any_of(change.before.containers, has_literal_values) ||
+         std::ranges::any_of(change.after.containers, has_literal_values);
 }
 
 }  // namespace
@@ -114,8 +121,9 @@ bool has_literals(const Change& change) {
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Model& model = in_namespace(policy, change.namespace_name).model();
   if (model.loss_mode == Mode::off) return {};
-  const ParsedSetup before(model, change.before, ParsedSetup::Is::running, {change.effort});
-  const ParsedSetup after(model, change.after, ParsedSetup::Is::planned, {change.effort});
+  const ParsedSetup before(model, change.before, ParsedSetup::Is::running,
+                           {.effort = change.effort});
+  const ParsedSetup after(model, change.after, ParsedSetup::Is::planned, {.effort = change.effort});
   const ChangeContext context{.namespace_name = change.namespace_name,
                               .writer = change.writer,
                               .now = change.now,
@@ -123,10 +131,10 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
                               .release = change.release};
   if (before.is_too_large() || after.is_too_large())
     return losses_of(model, context, {too_large_to_compare()});
-  const RetentionAndStorage kept = before.state();
-  RetentionAndStorage keeps = after.state();
-  if (change.changes_namespace) leave_claims_behind(keeps);
-  std::vector<LossCause> causes = causes_of(change, after, kept, keeps);
+  const RetentionAndStorage old_state = before.state();
+  RetentionAndStorage new_state = after.state();
+  if (change.changes_namespace) leave_claims_behind(new_state);
+  std::vector<LossCause> causes = causes_of(change, after, old_state, new_state);
   std::optional<ChangedReferences> references;
   if (has_literals(change) && !after.is_unreadable())
     references.emplace(change, before, after).add_to(causes);
@@ -148,7 +156,9 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
   if (model.loss_mode == Mode::off) return std::nullopt;
   const Setting unknown{.missing = "nothing is known"};
   const LossCause cause = unknown_cause(LossCause::Kind::storage, unknown);
-  Loss loss = losses_of(model, {namespace_name, {}, now}, {cause}).front();
+  Loss loss =
+      losses_of(model, {.namespace_name = namespace_name, .writer = {}, .now = now}, {cause})
+          .front();
   Finding& finding = loss.finding;
   finding.rule = "check";
   finding.what.message = std::move(message);
@@ -157,8 +167,8 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
 }
 
 Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
-  const ParsedSetup read(policy.model(), setup, ParsedSetup::Is::planned);
-  const Setting setting = read.state().multitenancy;
+  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned);
+  const Setting setting = files.state().multitenancy;
   return {.is_on = setting.is_on(), .missing = setting.missing};
 }
 
@@ -166,13 +176,13 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
   const ParsedSetup before(policy.model(), change.before, ParsedSetup::Is::running);
   const ParsedSetup after(policy.model(), change.after, ParsedSetup::Is::planned);
   if (before.is_unreadable() || after.is_unreadable()) return false;
-  const RetentionAndStorage kept = before.state();
-  const RetentionAndStorage keeps = after.state();
+  const RetentionAndStorage old_state = before.state();
+  const RetentionAndStorage new_state = after.state();
   // No Tempo has run with a file that all refuse, so its unknowns say nothing.
-  const auto counts = [&](const LossCause& cause) {
+  const auto is_possible_loss = [&](const LossCause& cause) {
     return cause.is_certain() || (!before.is_refused() && !makes_default_longer(cause));
   };
-  return std::ranges::any_of(loss_causes_between(kept, keeps), counts);
+  return std::ranges::any_of(loss_causes_between(old_state, new_state), is_possible_loss);
 }
 
 }  // namespace tempo_admission::policy

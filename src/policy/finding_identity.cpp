@@ -6,9 +6,10 @@
 
 namespace tempo_admission::policy {
 
-std::string identity_across_states(const Diagnostic& what) {
-  std::string identity = what.code + '\0' + what.tenant_name + '\0' + what.offending_value + '\0';
-  for (const char c : what.path) {
+std::string identity_across_states(const Diagnostic& problem) {
+  std::string identity =
+      problem.code + '\0' + problem.tenant_name + '\0' + problem.offending_value + '\0';
+  for (const char c : problem.path) {
     const bool is_in_index = is_digit(c) && identity.ends_with('[');
     if (!is_in_index) identity += c;
   }

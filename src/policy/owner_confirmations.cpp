@@ -1,3 +1,5 @@
+// The owners of a namespace can confirm an intended loss of traces in a ConfigMap there. This file
+// reads its entries of KEY=VALUE words as suppressions, and writes the command that adds one.
 #include "tempo_admission/policy/owner_confirmations.hpp"
 
 #include <re2/re2.h>
@@ -15,6 +17,7 @@
 #include "policy/change/loss_messages.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/shell.hpp"
@@ -32,7 +35,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::size_t max_owner_entries = 32;  // that hold today
+constexpr std::size_t max_owner_entries = 32;  // Expired entries do not count.
 constexpr std::size_t max_owner_entry_bytes = 4096;
 constexpr std::chrono::days longest_confirmation{31};
 
@@ -75,12 +78,13 @@ Result<EntryValues> values_in_entry(std::string_view text) {
   return values;
 }
 
-// The error follows a count of entries, and quotes nothing. An entry may have expired.
+// Parses one entry, which may have expired. An error quotes nothing, and is worded to follow "an
+// entry" or a count of entries.
 Result<Suppression> read_owners_entry(std::string_view text, std::chrono::sys_seconds now) {
   if (text.size() > max_owner_entry_bytes) return failure("with more than 4 KiB");
-  auto read = values_in_entry(text);
-  if (!read) return tl::unexpected(read.error());
-  EntryValues& values = *read;
+  auto parsed = values_in_entry(text);
+  if (!parsed) return tl::unexpected(parsed.error());
+  EntryValues& values = *parsed;
   const auto until = parse_rfc3339(values["until"] + "T00:00:00Z");
   if (!is_one_of(values["code"], {code::change_loses_traces.code, code::change_not_known.code}))
     return failure("without the code of a loss");
@@ -101,7 +105,7 @@ Result<Suppression> read_owners_entry(std::string_view text, std::chrono::sys_se
                      .release = values["release"]};
 }
 
-// By their keys.
+// Returns each key of the ConfigMap with its entry, or with the reason why that is ignored.
 std::vector<std::pair<std::string_view, Result<Suppression>>> entries_in(
     const kube::Object& config_map, std::chrono::sys_seconds now) {
   std::vector<std::pair<std::string_view, Result<Suppression>>> entries;
@@ -147,7 +151,7 @@ Diagnostics faults_of_confirmations(const kube::Object& config_map, std::chrono:
   for (const auto& [key, entry] : entries_in(config_map, now))
     if (!entry)
       faults.push_back(diagnostic(
-          code::policy_no_effect, {},
+          code::policy_no_effect, Position(),
           in_quotes(key) + " is an entry " + entry.error().message + ", so it confirms nothing",
           "remove it, or write it as the refusal prints it", std::string(key)));
   return faults;

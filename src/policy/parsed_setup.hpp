@@ -1,4 +1,5 @@
-// Parses the texts of a setup for a comparison.
+// ParsedSetup parses the files of a Setup, which describes what one Tempo runs with, so that
+// retention and storage can be compared before and after a change.
 #pragma once
 
 #include <algorithm>
@@ -23,34 +24,38 @@
 
 namespace tempo_admission::policy {
 
-// The texts of a setup, as its Tempo reads them. Variables count as expanded, because somebody will
-// replace them. Borrows the setup.
+// This class holds the files as their Tempo reads them. Variables count as expanded, because
+// somebody will replace them. It borrows the setup.
 class ParsedSetup {
  public:
   // A running Tempo may be older than its image says now, if that one refuses the files.
   enum class Is : bool { running, planned };
 
-  ParsedSetup(const Model& model, const Setup& setup, Is is, SharedWork work = {}) : setup_(setup) {
+  ParsedSetup(const Model& model, const Setup& setup, Is stage, SharedWork work = {})
+      : setup_(setup) {
     const ChosenVersion& chosen = setup.version.value();
     process_ = work.given_to(lenient_process(chosen, model));
     version_ = chosen.version;
-    others_ = chosen.others;
-    for (const Text* text : config_texts()) read_config(*text, is);
+    other_versions_ = chosen.others;
+    for (const Text* text : config_texts()) read_config(*text, stage);
     const auto& texts = setup.texts;
     const auto tenants = std::ranges::find(texts, TextFormat::overrides, &Text::format);
     if (tenants != texts.end())
-      tenants_ = tempo::read_tenants_of(tenants->bytes, process_, others_);
+      tenants_ = tempo::read_tenants_of(tenants->bytes, process_, other_versions_);
     if (work.effort != nullptr) pay_for_comparing(model, *work.effort);
   }
 
-  // The effort did not suffice, or a file is beyond the limits, so state() says nothing.
+  // Returns whether the budget of work ran out or a file is beyond the limits. If so, state() says
+  // nothing.
   [[nodiscard]] bool is_too_large() const { return is_too_large_; }
   [[nodiscard]] bool is_unreadable() const {
     return has_unreadable_config_ || (tenants_ && !is_readable(*tenants_));
   }
 
   [[nodiscard]] bool is_refused() const {
-    const auto is_refused_text = [this](const Text* text) { return refuses(*text, others_); };
+    const auto is_refused_text = [this](const Text* text) {
+      return refuses(*text, other_versions_);
+    };
     return has_refused_config_ || (tenants_ && tenants_->tempo_accepts == false) ||
            std::ranges::any_of(decoded_, is_refused_text);
   }
@@ -61,16 +66,16 @@ class ParsedSetup {
     return runs(tempo::module::compactor | tempo::module::backend_worker);
   }
 
-  [[nodiscard]] bool runs(tempo::Modules any) const {
-    return effective_config({.version = version_, .layers = layers_}, setup_).runs(any);
+  [[nodiscard]] bool runs(tempo::Modules modules) const {
+    return effective_config({.version = version_, .layers = layers_}, setup_).runs(modules);
   }
 
-  // Null without an overrides file.
+  // Returns null without an overrides file.
   [[nodiscard]] const tempo::OverridesJudgement* tenants() const { return tenants_.get(); }
 
   [[nodiscard]] RetentionAndStorage state() const { return state_in(setup_); }
 
-  // The state that the same files give with other containers. It borrows from `setup` too.
+  // Returns the state that the same files give with other containers. It borrows from `setup` too.
   [[nodiscard]] RetentionAndStorage state_in(const Setup& setup) const {
     tempo::ConfigSources files{.version = version_, .layers = layers_};
     if (tenants_ && is_readable(*tenants_)) files.overrides = &*tenants_;
@@ -94,16 +99,17 @@ class ParsedSetup {
     const auto loaded = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
       // Tempo 2.8 to 2.10 also load what a chart writes for Tempo 3, which has no compactor.
       if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
-      return contents_of(*text).is_decoded || !refuses(*text, others_);
+      return contents_of(*text).is_decoded || !refuses(*text, other_versions_);
     });
     return loaded == whole.rend() ? whole.back() : *loaded;
   }
 
   // Nobody reads the findings here, and wording them is most of the work.
-  [[nodiscard]] bool refuses(const Text& text, const std::vector<tempo::Version>& others) const {
+  [[nodiscard]] bool refuses(const Text& text,
+                             const std::vector<tempo::Version>& other_versions) const {
     tempo::ConfigSettings settings{process_};
     settings.max_diagnostics = 0;
-    return tempo::judge_config_of_any(text.bytes, settings, others).tempo_accepts == false;
+    return tempo::judge_config_of_any(text.bytes, settings, other_versions).tempo_accepts == false;
   }
 
   void pay_for_comparing(const Model& model, Effort& effort) {
@@ -111,26 +117,28 @@ class ParsedSetup {
         tenants_ ? tenants_->tenants.size() * cost_of(model.suppressions) : 0;
     const auto steps =
         steps_of(instructions_for_retentions(tenants_.get(), setup_) + for_confirming);
-    is_too_large_ =
-        !effort.spend(steps, "looking for lost traces") || (tenants_ && !tenants_->is_complete) ||
-        std::ranges::any_of(contents_, [](const auto& one) { return one.second.is_beyond_limits; });
+    const bool is_within_budget = effort.spend(steps, "looking for lost traces");
+    const auto is_beyond_limits = [](const auto& entry) { return entry.second.is_beyond_limits; };
+    is_too_large_ = !is_within_budget || (tenants_ && !tenants_->is_complete) ||
+                    std::ranges::any_of(contents_, is_beyond_limits);
   }
 
   tempo::ConfigContents& contents_of(const Text& text) {
     const auto [entry, is_new] = contents_.try_emplace(&text);
-    if (is_new) entry->second = tempo::config_contents(text.bytes, {process_}, others_);
+    if (is_new) entry->second = tempo::config_contents(text.bytes, {process_}, other_versions_);
     return entry->second;
   }
 
   // Judging costs several times as much as decoding, so a file that decodes is judged only on
   // demand.
-  void read_config(const Text& text, Is is) {
+  void read_config(const Text& text, Is stage) {
     tempo::ConfigContents& contents = contents_of(text);
     if (contents.is_decoded) decoded_.push_back(&text);
-    bool is_refused = !contents.is_decoded && refuses(text, others_);
-    if (is_refused && is == Is::running) {
+    bool is_refused = !contents.is_decoded && refuses(text, other_versions_);
+    if (is_refused && stage == Is::running) {
       std::vector<tempo::Version> older(tempo::known_versions.begin(), tempo::known_versions.end());
-      std::erase_if(older, [&](tempo::Version one) { return one >= minor_of(process_.version); });
+      std::erase_if(older,
+                    [&](tempo::Version version) { return version >= minor_of(process_.version); });
       is_refused = refuses(text, older);
       contents = tempo::config_contents(text.bytes, {process_}, older);
     }
@@ -145,10 +153,10 @@ class ParsedSetup {
 
   const Setup& setup_;
   tempo::TempoProcess process_;
-  std::vector<tempo::Version> others_;  // that may run as well
-  tempo::Version version_;              // that fits tempo.yaml best
+  std::vector<tempo::Version> other_versions_;  // These versions may run as well.
+  tempo::Version version_;                      // This version fits tempo.yaml best.
   std::map<const Text*, tempo::ConfigContents> contents_;
-  std::vector<const Text*> decoded_;  // whether Tempo refuses them all the same is not known yet
+  std::vector<const Text*> decoded_;  // These texts decode, but Tempo may still refuse them.
   std::vector<tempo::ConfigLayer> layers_;
   tempo::SharedJudgement tenants_;
   bool is_too_large_ = false;

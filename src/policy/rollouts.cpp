@@ -1,3 +1,5 @@
+// This file finds the policy's rule for a rollout, which is the write of a workload or of a
+// resource of tempo-operator, and answers what its review needs to know of the policy.
 #include "tempo_admission/policy/rollouts.hpp"
 
 #include <algorithm>
@@ -47,10 +49,10 @@ bool reviews_mounted_files(const Model& model, const Question& question) {
 
 const RolloutKind* rollout_kind_of(const kube::AdmissionRequest& request) {
   if (request.kind.group.empty()) return nullptr;
-  const auto* const found = std::ranges::find_if(rollout_kinds, [&](const RolloutKind& one) {
-    return one.group == request.kind.group && one.kind == request.kind.kind;
+  const auto* const match = std::ranges::find_if(rollout_kinds, [&](const RolloutKind& row) {
+    return row.group == request.kind.group && row.kind == request.kind.kind;
   });
-  return found == rollout_kinds.end() ? nullptr : found;
+  return match == rollout_kinds.end() ? nullptr : match;
 }
 
 std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& question) {
@@ -60,6 +62,7 @@ std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& qu
       !request.object.present() || rollout_kind_of(request) == nullptr ||
       is_exempt(model.exempt, request))
     return std::nullopt;
+  // Rules are numbered in this order: those for Services, for files, and for rollouts.
   std::size_t index = model.services.size() + model.texts.size();
   for (const RolloutRule& rule : model.rollouts) {
     if (is_under(rule, request)) return RuleHit{.rule = index, .mode = rule.mode};

@@ -1,3 +1,5 @@
+// This file checks two Tempos that share a bucket, where the one with the shorter retention deletes
+// the other's traces. In a `pair`, `before` is the other Tempo and `after` the one being checked.
 #include "tempo_admission/policy/shared_storage.hpp"
 
 #include <algorithm>
@@ -14,6 +16,7 @@
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -34,14 +37,16 @@ bool names_known_bucket(const RetentionAndStorage& state) {
     return false;
   // Only the prefix, which comes last, may be empty.
   return std::ranges::all_of(state.address, [&](const Setting& part) {
-    return part.is_known() && (!part.text.empty() || &part == &state.address.back());
+    const bool is_prefix = &part == &state.address.back();
+    return part.is_known() && (!part.text.empty() || is_prefix);
   });
 }
 
 bool has_pod_that_deletes(const Model& model, Setup setup) {
   if (setup.containers.empty()) return true;
-  std::erase_if(setup.containers, [](const TempoContainer& one) { return one.replicas == 0; });
-  std::erase_if(setup.texts, [](const Text& one) { return one.format != TextFormat::config; });
+  std::erase_if(setup.containers,
+                [](const TempoContainer& container) { return container.replicas == 0; });
+  std::erase_if(setup.texts, [](const Text& text) { return text.format != TextFormat::config; });
   return !setup.containers.empty() &&
          ParsedSetup(model, setup, ParsedSetup::Is::running).deletes_traces();
 }
@@ -57,25 +62,29 @@ std::string retentions_as_text(const RetentionAndStorage& state) {
 }
 
 // A Tempo that deletes nothing leaves the retention to the other one, as in a migration.
-std::vector<Loss> losses_to_other(const Model& model, const Change& pair, std::string_view other) {
+std::vector<Loss> losses_to_other(const Model& model, const Change& pair,
+                                  std::string_view other_name) {
   const ParsedSetup keeping(model, pair.before, ParsedSetup::Is::running);
   const ParsedSetup deleting(model, pair.after, ParsedSetup::Is::running);
   const RetentionAndStorage longer = keeping.state();
   const RetentionAndStorage shorter = deleting.state();
   std::vector<LossCause> causes = loss_causes_between(longer, shorter);
-  std::erase_if(causes, [](const LossCause& one) {
-    return one.kind != LossCause::Kind::retention || !one.is_certain() ||
-           one.before->number == for_ever;
+  std::erase_if(causes, [](const LossCause& cause) {
+    return cause.kind != LossCause::Kind::retention || !cause.is_certain() ||
+           cause.before->number == for_ever;
   });
-  std::vector<Loss> losses = losses_of(
-      model, {pair.namespace_name, pair.writer, pair.now, pair.has_secret()}, std::move(causes));
+  const ChangeContext context{.namespace_name = pair.namespace_name,
+                              .writer = pair.writer,
+                              .now = pair.now,
+                              .has_secret = pair.has_secret()};
+  std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {
-    Diagnostic& what = loss.finding.what;
+    Diagnostic& description = loss.finding.what;
     if (loss.text == nullptr) loss.text = pair.after.text(loss.file);
-    what.message.insert(
-        0, "this Tempo keeps less than " + std::string(other) + " on the same storage: ");
-    tempo::redact(what.message);
-    tempo::redact(what.hint);
+    description.message.insert(
+        0, "this Tempo keeps less than " + std::string(other_name) + " on the same storage: ");
+    tempo::redact(description.message);
+    tempo::redact(description.hint);
     tempo::redact(loss.finding.confirmation);
   }
   return losses;
@@ -94,22 +103,25 @@ std::optional<Store> store_of(const Policy& policy, const Setup& setup,
   if (scope == HostScope::unknown) return std::nullopt;
   std::string address = state.backend.text + '\n' + host;
   for (const Setting& part : state.address) address += '\n' + part.text;
-  return Store{std::move(address), scope == HostScope::global,
-               has_pod_that_deletes(policy.model(), setup), retentions_as_text(state)};
+  return Store{.address = std::move(address),
+               .is_global = scope == HostScope::global,
+               .is_deleted_from = has_pod_that_deletes(policy.model(), setup),
+               .retentions = retentions_as_text(state)};
 }
 
 std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
-                                    std::string_view other) {
+                                    std::string_view other_name) {
   const Model& model = in_namespace(policy, pair.namespace_name).model();
-  return model.loss_mode == Mode::off ? std::vector<Loss>() : losses_to_other(model, pair, other);
+  return model.loss_mode == Mode::off ? std::vector<Loss>()
+                                      : losses_to_other(model, pair, other_name);
 }
 
 std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,
-                                        std::string_view other) {
-  const std::vector<Loss> losses = losses_to_other(policy.model(), pair, other);
+                                        std::string_view other_name) {
+  const std::vector<Loss> losses = losses_to_other(policy.model(), pair, other_name);
   if (losses.empty()) return std::nullopt;
   const Diagnostic& first = losses.front().finding.what;
-  return diagnostic(code::manifest_shared_storage, {}, first.message, first.hint);
+  return diagnostic(code::manifest_shared_storage, Position(), first.message, first.hint);
 }
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,5 @@
+// This file checks a stored ConfigMap as if it were created now, and reads the tenants that it
+// declares. It rejects a preflight copy, which is only written to try out a change.
 #include "tempo_admission/policy/stored_declaration.hpp"
 
 #include <algorithm>
@@ -29,16 +31,17 @@ namespace {
 
 bool has_error(const std::vector<Finding>& findings) {
   return std::ranges::any_of(
-      findings, [](const Finding& each) { return each.what.severity == Severity::error; });
+      findings, [](const Finding& finding) { return finding.what.severity == Severity::error; });
 }
 
+// Returns the data keys of those rules for declared tenants that have selected the ConfigMap.
 std::set<std::string> keys_of_declaration(const Policy& policy, const Decision& decision) {
   std::set<std::string> keys;
   for (const TextRule& rule : policy.model().texts) {
-    const bool has_judged = std::ranges::any_of(decision.rules, [&](const RuleHit& hit) {
+    const bool has_selected = std::ranges::any_of(decision.rules, [&](const RuleHit& hit) {
       return policy.rules()[hit.rule].name == rule.name;
     });
-    if (has_judged && rule.format == TextFormat::declared_tenants)
+    if (has_selected && rule.format == TextFormat::declared_tenants)
       keys.insert(rule.keys.begin(), rule.keys.end());
   }
   return keys;
@@ -53,7 +56,7 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
             .text = {},
             .objects = failure("it is a preflight copy, whose changes are not on record")};
   kube::AdmissionRequest creation =
-      kube::config_map_request(config_map.namespace_name(), {}, config_map);
+      kube::config_map_request(config_map.namespace_name(), /*stored=*/kube::Object(), config_map);
   creation.dry_run = true;
   const Terms terms{.asker = Asker::command};
   const Question question{.request = creation, .now = now, .terms = terms};
@@ -66,7 +69,7 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
   for (const std::string& key : keys_of_declaration(policy, decision))
     for (const ConfigMapText& text : readings.texts(key)) {
       is_readable = is_readable && !text.fault;
-      parts.push_back({text.key, text.text()});
+      parts.push_back({.key = text.key, .text = text.text()});
       stored.text += text.text();
     }
   if (parts.empty())
@@ -84,7 +87,7 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
   if (stored.objects) return stored;
   if (parts.empty())
     for (const ConfigMapText& text : readings.texts("tenants.yaml"))
-      parts.push_back({text.key, text.text()});
+      parts.push_back({.key = text.key, .text = text.text()});
   stored.written = tempo::read_written_objects(parts, policy.model().text_limits);
   return stored;
 }

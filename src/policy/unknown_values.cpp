@@ -1,3 +1,5 @@
+// A gap is a part of the input that could not be read, such as a Helm value. This file estimates
+// from the names of its keys whether it may set retention, storage, multitenancy or a limit.
 #include "tempo_admission/policy/unknown_values.hpp"
 
 #include <algorithm>
@@ -13,8 +15,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The last keys of the values that may decide a loss, in Tempo's charts and in tempo.yaml, and of
-// the mappings around them.
+// These are the last keys of the values that may decide a loss, in Tempo's charts and in
+// tempo.yaml, and of the mappings around them.
 // clang-format off
 constexpr auto keys_of_retention = std::to_array<std::string_view>({
     "backendScheduler", "backendWorker", "backend_worker", "block_retention", "compaction",
@@ -30,7 +32,8 @@ constexpr auto keys_of_everything = std::to_array<std::string_view>({
     "config", "image", "structuredConfig", "tag", "tempo", "version"});
 // clang-format on
 
-// Keys of the charts that hold limits, and keys below which no other value changes a limit.
+// The first list has the charts' keys that hold limits. Below the keys of the second, no other
+// value changes a limit.
 constexpr std::array keys_of_limits = {"overrides", "global_overrides", "per_tenant_overrides"};
 constexpr std::array keys_without_limits = {
     "annotations",    "cache",          "env",       "extraEnv",  "gateway",
@@ -38,7 +41,7 @@ constexpr std::array keys_without_limits = {
     "podAnnotations", "receivers",      "replicas",  "resources", "remoteWriteUrl",
     "server",         "serviceAccount", "storage",   "traces"};
 
-// Parts of the lines in which a template sets such keys.
+// A line of a template that has one of these words may set retention, storage or multitenancy.
 constexpr auto deciding_words = std::to_array<std::string_view>(
     {"retention", "compaction_disabled", "backend:", "bucket:", "bucket_name", "container_name",
      " prefix:", "multitenancy", "persistence"});
@@ -50,7 +53,8 @@ std::string_view last_key_of(std::string_view path) {
   return path.substr(path.rfind('.') + 1);
 }
 
-// A missing file or a variable shows where it matters.
+// Returns whether the gap may set the field. A missing file or a variable does not count here,
+// because it is noticed where its value is used.
 bool may_decide(const Gap& gap, std::string_view field) {
   if (gap.kind == GapKind::file || gap.kind == GapKind::variable) return false;
   const std::string_view path = gap.only_value;
@@ -86,17 +90,17 @@ bool UnknownValue::sets(std::string_view limit) const {
 
 bool UnknownValue::is_understood() const {
   if (keys_.empty()) return false;
-  const auto has = [this](const auto& names) {
+  const auto has_key_among = [this](const auto& names) {
     return std::ranges::any_of(keys_, [&](std::string_view key) { return is_one_of(key, names); });
   };
   const bool sets_a_limit = std::ranges::any_of(
       tempo::known_fields(), [this](std::string_view limit) { return sets(limit); });
-  return sets_a_limit || (has(keys_without_limits) && !has(keys_of_limits));
+  return sets_a_limit || (has_key_among(keys_without_limits) && !has_key_among(keys_of_limits));
 }
 
 bool UnknownValue::is_in_block_of(std::string_view tenant) const {
-  const auto is_its_block = [&](std::string_view holder, std::string_view key) {
-    return is_one_of(holder, keys_of_limits) && key == tenant;
+  const auto is_its_block = [&](std::string_view parent_key, std::string_view key) {
+    return is_one_of(parent_key, keys_of_limits) && key == tenant;
   };
   return std::ranges::adjacent_find(keys_, is_its_block) != keys_.end();
 }

@@ -1,3 +1,5 @@
+// This file finds the traces that the write of a workload loses. It compares the old and the new
+// setup, which is the pod's flags and volumes together with the stored files that it mounts.
 #include "tempo_admission/policy/workload_change.hpp"
 
 #include <algorithm>
@@ -16,6 +18,7 @@
 #include "policy/tenants/lost_rates.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
@@ -36,15 +39,16 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The state that the file's author meant. A pod that started on an earlier file may still have it.
+// Returns the state that the file's author meant, if the retention is set only for a module that
+// does not run. A pod that started on an earlier file may still have it.
 RetentionAndStorage as_meant(RetentionAndStorage state) {
   if (state.of_idle_module && state.of_process.origin == Setting::Origin::builtin)
     state.of_process = *state.of_idle_module;
   return state;
 }
 
-// The retention that a deleting process applies, beside the one that is written for it. Borrows the
-// files.
+// This class detects that the process which deletes traces keeps Tempo's default retention, because
+// tempo.yaml sets one only for another module. It borrows the files.
 class UnreadRetention {
  public:
   explicit UnreadRetention(const ParsedSetup& files) : files_(files) {
@@ -53,7 +57,7 @@ class UnreadRetention {
     meant_ = as_meant(applied_);
   }
 
-  // It borrows from this; nullopt if no tenant loses by it.
+  // Returns a cause that borrows from this object, or nullopt if no tenant loses traces.
   [[nodiscard]] std::optional<LossCause> cause() const {
     if (meant_.of_process.is_same(applied_.of_process) || files_.is_broken()) return std::nullopt;
     const std::vector<LossCause> causes = loss_causes_between(meant_, applied_);
@@ -91,7 +95,8 @@ void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCau
   });
 }
 
-// Only flags and volumes are in the request.
+// Hides what comes from stored files, which no answer may quote. Only flags and volumes are in the
+// request itself.
 void mark_fetched_parts(LossCause& cause) {
   if (cause.is_about_volume()) return;
   const bool is_old_flag = cause.before->origin == Setting::Origin::flag;
@@ -120,8 +125,9 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   return losses_in_workload(model, context, std::move(causes));
 }
 
-// A new hashed ConfigMap had no earlier state in its own review. The first tenant stands for all,
-// and is named by its line.
+// Adds a finding if a tenant loses its rate limit, so that Tempo refuses its spans. A ConfigMap
+// whose name changes with its contents had no earlier state in its own review. The first tenant
+// stands for all, and is named by its line.
 void add_lost_rate(const Model& model, const ChangeContext& context, const ParsedSetup& before,
                    const ParsedSetup& after, std::vector<Loss>& losses) {
   const FindingCollector collector(model, context.now, context.namespace_name, context.write);
@@ -131,16 +137,16 @@ void add_lost_rate(const Model& model, const ChangeContext& context, const Parse
     return;
   for (const tempo::Tenant* tenant :
        tenants_that_lose_their_rate(*before.tenants(), *after.tenants())) {
-    Diagnostic what = lost_rate(*tenant);
-    if (collector.suppresses(what)) continue;
-    what.message.insert(
-        0, "line " + std::to_string(what.position.line) + " of the new overrides has ");
-    what.path = what.tenant_name = {};
-    return losses.push_back({.finding = {{}, model.loss_mode, {}, std::move(what)}});
+    Diagnostic problem = lost_rate(*tenant);
+    if (collector.suppresses(problem)) continue;
+    problem.message.insert(
+        0, "line " + std::to_string(problem.position.line) + " of the new overrides has ");
+    problem.path = problem.tenant_name = std::string();
+    return losses.push_back({.finding = {.mode = model.loss_mode, .what = std::move(problem)}});
   }
 }
 
-// nullopt if the files are too large.
+// Returns the losses, or nullopt if the files are too large.
 std::optional<std::vector<Loss>> compare_workloads(const Model& model, const ChangeContext& context,
                                                    const WorkloadChange& change, SharedWork work) {
   const ParsedSetup after(model, change.after, ParsedSetup::Is::running, work);
@@ -164,7 +170,7 @@ std::optional<std::vector<Loss>> compare_workloads(const Model& model, const Cha
   return losses;
 }
 
-// Returns the bytes of the files that it has taken out.
+// Removes the overrides files from the setup, and returns their bytes.
 std::string take_tenants(Setup& setup) {
   std::string bytes;
   std::erase_if(setup.texts, [&](const Text& text) {
@@ -184,14 +190,15 @@ std::optional<std::vector<Loss>> compare_without_tenants(const Model& model,
   Setup after = change.after;
   if (take_tenants(before) != take_tenants(after)) return std::nullopt;
   Effort effort(steps_for_config);
-  return compare_workloads(model, context, {.before = &before, .after = after}, {&effort});
+  return compare_workloads(model, context, {.before = &before, .after = after},
+                           {.effort = &effort});
 }
 
-// Nothing that the comparison would read differs, however large the files are.
+// Returns true if nothing that the comparison would read differs, however large the files are.
 bool keeps_all_settings(const WorkloadChange& change) {
   if (change.before == nullptr) return true;
-  const auto settings = [](const TempoContainer& one) {
-    return std::tie(one.arguments, one.environment, one.file_systems);
+  const auto settings = [](const TempoContainer& container) {
+    return std::tie(container.arguments, container.environment, container.file_systems);
   };
   return change.before->texts == change.after.texts &&
          minor_of(change.before->version->version) == minor_of(change.after.version->version) &&
@@ -199,7 +206,8 @@ bool keeps_all_settings(const WorkloadChange& change) {
                             settings);
 }
 
-// The text differs if a key or a value does. The reader of the review has bounded the depth.
+// Appends a text that differs if a key or a value does. The reader of the review has bounded the
+// depth.
 void append_values(kube::JsonValue value, std::string& text) {
   text += value.string_or_empty();
   if (const auto number = value.integer()) text += std::to_string(*number);
@@ -244,7 +252,7 @@ std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Set
   const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned, work);
   const UnreadRetention unread(files);
   if (!unread.cause()) return std::nullopt;
-  return diagnostic(info, {}, unread.message(),
+  return diagnostic(info, Position(), unread.message(),
                     "roll back or finish the upgrade, or scale that workload to 0");
 }
 
