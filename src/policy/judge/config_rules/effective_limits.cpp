@@ -1,3 +1,6 @@
+// Checks the values that take effect in one Tempo against a limit of the policy. Such a value comes
+// from a flag, else from tempo.yaml, else from Tempo's built-in defaults. It is wrapped as a
+// tenant's entry, so that the check for entries can be reused. `effort` is the budget of work.
 #include "policy/judge/config_rules/effective_limits.hpp"
 
 #include <algorithm>
@@ -35,6 +38,7 @@ std::string in_defaults(std::string_view field) {
   return std::string(defaults_section).append(field);
 }
 
+// Returns the limit as it applies to overrides.defaults, where only `max` and `allowed` count.
 Limit moved_to_defaults(Limit limit) {
   for (const Demand& demand : limit_demands)
     if (!is_one_of(demand.key, {"max", "allowed"})) demand.remove_from(limit);
@@ -43,23 +47,24 @@ Limit moved_to_defaults(Limit limit) {
   return limit;
 }
 
-// The value of a flag, or of a variable that the pod spells out.
-tempo::Tenant part_with(const tempo::Setting& setting, const Limit& limit) {
+// Returns an entry whose only field is the value of a flag, or of a variable that the pod defines.
+tempo::Tenant entry_with(const tempo::Setting& setting, const Limit& limit) {
   tempo::FieldValue value{
       .value = setting.value.value_or(setting.text),
       .has_placeholder = !setting.is_known(),
       .text = setting.text.empty() ? std::to_string(setting.number) : setting.text,
       .position = setting.position};
-  tempo::Tenant part;
-  (setting.is_known() ? part.fields : part.placeholders).push_back({limit.path, std::move(value)});
-  return part;
+  tempo::Tenant entry;
+  (setting.is_known() ? entry.fields : entry.placeholders)
+      .push_back({.path = limit.path, .value = std::move(value)});
+  return entry;
 }
 
-std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& part,
+std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& entry,
                                        const tempo::Setting& setting, Effort& effort) {
   std::optional<Diagnostic> breach;
-  if (!effort.spend(steps_for_config_limit(limit, part), "checking the limits")) return breach;
-  check_limits({limit}, part, effort, [&](Diagnostic fault) {
+  if (!effort.spend(steps_for_config_limit(limit, entry), "checking the limits")) return breach;
+  check_limits({limit}, entry, effort, [&](Diagnostic fault) {
     breach = diagnostic(code::configmap_defaults_above_limit, fault.position,
                         std::move(fault.message), "", limit.path);
     breach->from_policy = true;
@@ -69,7 +74,7 @@ std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& 
   return breach;
 }
 
-// The words are short, so that a warning has room for its hint.
+// Describes what the limit demands, briefly, so that a warning has room for its hint.
 BrokenLimit demand_of(const Limit& limit) {
   std::string_view subject = limit.path;
   if (subject.starts_with(defaults_section)) subject.remove_prefix(defaults_section.size());
@@ -89,7 +94,8 @@ bool is_zero_or_empty(const tempo::Setting& setting) {
 EffectiveLimits::EffectiveLimits(const ReadConfig& config, Variables variables, const Setup& setup)
     : config_(config), variables_(variables), settings_(config.effective(setup.containers)) {}
 
-// An unwritten zero is judged only where it lifts a cap, as it is in an entry.
+// Returns whether the default of this field needs no check. As in a tenant's entry, a zero that
+// nobody wrote is checked only where it means "unlimited".
 bool EffectiveLimits::has_no_effect(std::string_view field) const {
   const auto is_unset = [&](std::string_view limit) {
     return is_zero_or_empty(settings_.value(in_defaults(limit)));
@@ -105,9 +111,10 @@ bool EffectiveLimits::has_no_effect(std::string_view field) const {
 
 std::optional<LimitBreach> EffectiveLimits::check_default(const Limit& limit,
                                                           Effort& effort) const {
-  constexpr std::uint64_t for_lookups = 400'000;  // instructions, rounded up
+  constexpr std::uint64_t lookup_instructions = 400'000;  // This is rounded up.
   if (!limit.versions.contains(settings_.version()) ||
-      !effort.spend(steps_of(for_lookups), "checking the limits") || has_no_effect(limit.path))
+      !effort.spend(steps_of(lookup_instructions), "checking the limits") ||
+      has_no_effect(limit.path))
     return std::nullopt;
   const Limit on_defaults = moved_to_defaults(limit);
   return settings_.flags_for(on_defaults.path).empty() ? check_file(on_defaults, limit.path, effort)
@@ -117,13 +124,13 @@ std::optional<LimitBreach> EffectiveLimits::check_default(const Limit& limit,
 std::optional<LimitBreach> EffectiveLimits::check_file(const Limit& limit, std::string_view field,
                                                        Effort& effort) const {
   const tempo::Setting setting = settings_.value(limit.path);
-  tempo::Tenant part =
-      setting.is_from_literal ? part_with(setting, limit) : part_under(limit, config_, variables_);
+  tempo::Tenant entry =
+      setting.is_from_literal ? entry_with(setting, limit) : part_under(limit, config_, variables_);
   // Other lists of tempo.yaml may hold credentials, but these are shown in an entry too.
-  for (tempo::Field& written : part.fields)
+  for (tempo::Field& written : entry.fields)
     if (std::holds_alternative<std::vector<std::string>>(written.value.value))
       written.value.secret = false;
-  auto breach = first_breach(limit, part, setting, effort);
+  auto breach = first_breach(limit, entry, setting, effort);
   if (!breach) return std::nullopt;
   const std::string path = tempo::path_of_default(field, config_.contents);
   const std::string value =
@@ -137,7 +144,7 @@ std::optional<LimitBreach> EffectiveLimits::check_file(const Limit& limit, std::
 // The value is not shown, because it may be a misplaced credential.
 std::optional<LimitBreach> EffectiveLimits::check_flags(const Limit& limit, Effort& effort) const {
   for (const tempo::Setting& flag : settings_.flags_for(limit.path)) {
-    auto breach = first_breach(limit, part_with(flag, limit), flag, effort);
+    auto breach = first_breach(limit, entry_with(flag, limit), flag, effort);
     if (!breach) continue;
     const BrokenLimit broken = demand_of(limit);
     breach->path = '-' + std::string(flag.flag);

@@ -22,18 +22,19 @@ struct LimitBreach {
   BrokenLimit limit;
 };
 
-// Borrows the file and the setup.
+// Checks one tempo.yaml together with its setup, which is what is known of how Tempo is run, such
+// as the flags of its containers. It borrows both.
 class EffectiveLimits {
  public:
   EffectiveLimits(const ReadConfig& config, Variables variables, const Setup& setup);
 
-  // Judges what a tenant without an entry gets. Requires binds_defaults(limit). Both checks find
-  // nothing once the effort is spent.
+  // Checks what a tenant without an entry gets, and requires binds_defaults(limit). Both checks
+  // find nothing once `effort`, the budget of work, is spent.
   [[nodiscard]] std::optional<LimitBreach> check_default(const Limit& limit, Effort& effort) const;
   // Judges the flags that replace the field of a limit on tempo.yaml.
   [[nodiscard]] std::optional<LimitBreach> check_flags(const Limit& limit, Effort& effort) const;
 
-  // Whether these entries leave no tenant with the default of this field.
+  // Returns whether these entries leave no tenant with the default of this field.
   [[nodiscard]] bool is_replaced_by(const std::vector<tempo::Tenant>& entries,
                                     std::string_view field) const;
 

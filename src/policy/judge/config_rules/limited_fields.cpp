@@ -1,3 +1,5 @@
+// Picks the fields of a tempo.yaml that a limit of the policy is about, and presents them as a
+// tenant's entry. A placeholder is a ${VARIABLE} whose value only Tempo's environment knows.
 #include "policy/judge/config_rules/limited_fields.hpp"
 
 #include <cstdint>
@@ -25,16 +27,18 @@ ConfigFields fields_at(const tempo::Tenant& contents, std::string_view path) {
 
 ConfigFields open_places_at(const tempo::Tenant& contents, std::string_view path) {
   ConfigFields places;
-  for (const auto& open : contents.placeholders)
-    if (open.path.empty() || is_at_or_below(path, open.path) || is_at_or_below(open.path, path))
-      places.push_back(&open);
+  for (const auto& placeholder : contents.placeholders)
+    if (placeholder.path.empty() || is_at_or_below(path, placeholder.path) ||
+        is_at_or_below(placeholder.path, path))
+      places.push_back(&placeholder);
   return places;
 }
 
 std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
                                           std::string_view path) {
   for (const auto& field : contents.zeroed)
-    if (field.path == path) return tempo::Field{field.path, shown_as_null(field.value)};
+    if (field.path == path)
+      return tempo::Field{.path = field.path, .value = shown_as_null(field.value)};
   auto field = tempo::config_default(path, contents.version);
   if (!field) return field;
   auto& text = field->value.text;
@@ -50,9 +54,10 @@ tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables
     auto& copy = (is_from_env ? part.placeholders : part.fields).emplace_back(*field);
     copy.value.has_placeholder = is_from_env;
   }
-  if (const auto open = open_places_at(config.as_tenant, limit.path); !open.empty())
-    part.placeholders.push_back(*open.front());
-  // Sections of tenants have other names, so what is in this one counts as the section itself.
+  if (const auto open_places = open_places_at(config.as_tenant, limit.path); !open_places.empty())
+    part.placeholders.push_back(*open_places.front());
+  // The check for entries does not know the sections of tempo.yaml, so a placeholder inside the
+  // limited section counts as one for the whole section.
   for (auto& placeholder : part.placeholders)
     if (limit.is_section && is_at_or_below(placeholder.path, limit.path))
       placeholder.path = limit.path;
@@ -64,8 +69,8 @@ tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables
 }
 
 std::uint64_t steps_for_config_limit(const Limit& limit, const tempo::Tenant& part) {
-  constexpr std::uint64_t for_config_limit = 50'000;  // instructions, rounded up
-  return steps_of(for_config_limit) + steps_for_limits({limit}, {&part, 1});
+  constexpr std::uint64_t instructions_per_limit = 50'000;  // This is rounded up.
+  return steps_of(instructions_per_limit) + steps_for_limits({limit}, {&part, 1});
 }
 
 }  // namespace tempo_admission::policy

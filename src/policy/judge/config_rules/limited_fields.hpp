@@ -1,5 +1,4 @@
-// The fields of a tempo.yaml in the form of a tenant's entry, so that one check of limits serves
-// both.
+// Presents the fields of a tempo.yaml as a tenant's entry, so that one check of limits serves both.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +22,7 @@ using ConfigFields = std::vector<const tempo::Field*>;
 // Returns the places where the environment may set the field, or any field of the section.
 [[nodiscard]] ConfigFields open_places_at(const tempo::Tenant& contents, std::string_view path);
 
-// Where the file sets no value, Tempo holds zero after a null, and else its default.
+// Returns what Tempo holds where the file sets no value: zero after a null, and else its default.
 [[nodiscard]] std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
                                                         std::string_view path);
 
@@ -31,6 +30,7 @@ using ConfigFields = std::vector<const tempo::Field*>;
 [[nodiscard]] tempo::Tenant part_under(const Limit& limit, const ReadConfig& config,
                                        Variables variables);
 
+// Returns what checking that part costs, in steps of the review's budget of work.
 [[nodiscard]] std::uint64_t steps_for_config_limit(const Limit& limit, const tempo::Tenant& part);
 
 }  // namespace tempo_admission::policy
