@@ -1,3 +1,6 @@
+// Writes, reads and verifies the annotation that records a ConfigMap's last change, by which the
+// webhook recognizes an undo. The record has digests of the files before and after the change, and
+// of the neighbour, which is the ConfigMap with the other one of tempo.yaml and the overrides file.
 #include "policy/judge/files/change_record.hpp"
 
 #include <charconv>
@@ -12,6 +15,7 @@
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/review.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
@@ -26,21 +30,21 @@ namespace {
 constexpr const char* record_annotation = "tempo-admission.io/last-change";
 constexpr std::string_view unread_neighbour = "unread";
 constexpr std::chrono::hours time_to_undo{1};
-// Between the two phases of one request, and between the clocks of two pods.
+// This allows for the time between the two phases of a request, and for the clocks of two pods.
 constexpr std::chrono::minutes max_clock_difference{2};
 
 std::string_view record_text_of(const kube::Object& object) {
   return object.annotations().find(record_annotation).value_or("");
 }
 
-// "SECONDS.BEFORE.AFTER.NEIGHBOUR.change.keeps"
+// Returns a text of the form "SECONDS.BEFORE.AFTER.NEIGHBOUR.change.keeps".
 std::string text_of_record(const ChangeRecord& record) {
   return std::to_string(record.time.time_since_epoch().count()) + '.' + record.before + '.' +
          record.after + '.' + record.neighbour + (record.is_undo ? ".undo" : ".change") +
          (record.shortens_nothing ? ".keeps" : ".may-shorten");
 }
 
-// nullopt unless the object has a record of the change that led to the files with this digest.
+// Returns the object's record, if that is about the change that led to the files with this digest.
 std::optional<ChangeRecord> record_of(const kube::Object& object, const std::string& digest) {
   constexpr std::size_t max_bytes = 200;
   constexpr std::size_t part_count = 6;
@@ -71,65 +75,70 @@ std::string digest_of_files(const kube::Object& object) {
   std::map<std::string_view, std::string_view> files;
   for (const kube::StringMap& data : {object.data(), object.binary_data()})
     for (const auto& [key, value] : data.entries()) files.emplace(key, value.string_or_empty());
-  std::string all;
-  const auto add = [&all](std::string_view part) {
-    all.append(std::to_string(part.size())).append(":").append(part);
+  std::string hashed_text;
+  const auto add = [&hashed_text](std::string_view part) {
+    hashed_text.append(std::to_string(part.size())).append(":").append(part);
   };
   add(object.labels().find(kube::version_label).value_or(""));
   for (const auto& [key, text] : files) {
     add(key);
     add(text.substr(0, text.find_last_not_of(" \n") + 1));
   }
-  return crypto::sha256_hex(all).substr(0, digits);
+  return crypto::sha256_hex(hashed_text).substr(0, digits);
 }
 
 ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   const kube::AdmissionRequest& request = review.request;
-  neighbour_ = digest_of_neighbour(review.neighbour);
+  neighbour_digest_ = digest_of_neighbour(review.neighbour);
   record_ = {.time = review.now.value(),
              .before = request.old_object.present() ? digest_of_files(request.old_object) : "",
              .after = digest_of_files(request.object),
-             .neighbour = neighbour_};
-  const auto last = record_of(request.old_object, record_.before);
-  if (!last || last->is_undo || last->before != record_.after) return;
-  reverted_ = last;
-  const auto age = record_.time - last->time;
+             .neighbour = neighbour_digest_};
+  const auto last_change = record_of(request.old_object, record_.before);
+  if (!last_change || last_change->is_undo || last_change->before != record_.after) return;
+  reverted_ = last_change;
+  const auto age = record_.time - last_change->time;
   record_.is_undo = age >= -max_clock_difference && age <= time_to_undo;
-  if (record_.is_undo) record_.neighbour = last->neighbour;
+  if (record_.is_undo) record_.neighbour = last_change->neighbour;
 }
 
 // An upgrade changes both ConfigMaps, so the neighbour may be one change further. The validating
 // phase cannot verify the neighbour's digest in a record, so the neighbour's own record must agree.
 bool ChangeHistory::is_neighbour_as_before() const {
-  if (neighbour_ == unread_neighbour || !reverted_) return false;
-  auto since = record_of(review_.neighbour->stored.object(), neighbour_);
-  if (since && since->time < reverted_->time - max_clock_difference) since.reset();
-  if (!since) return neighbour_ == record_.neighbour;
-  if (neighbour_ == record_.neighbour) {
-    const bool came_later = since->neighbour == record_.before;
-    return !came_later || since->shortens_nothing || since->is_undo;
+  if (neighbour_digest_ == unread_neighbour || !reverted_) return false;
+  auto neighbour_change = record_of(review_.neighbour->stored.object(), neighbour_digest_);
+  if (neighbour_change && neighbour_change->time < reverted_->time - max_clock_difference)
+    neighbour_change.reset();
+  if (!neighbour_change) return neighbour_digest_ == record_.neighbour;
+  if (neighbour_digest_ == record_.neighbour) {
+    const bool came_later = neighbour_change->neighbour == record_.before;
+    return !came_later || neighbour_change->shortens_nothing || neighbour_change->is_undo;
   }
-  if (since->before != record_.neighbour) return false;
-  const bool restores_the_pair = since->is_undo && since->neighbour == record_.after;
-  return since->shortens_nothing || restores_the_pair;
+  if (neighbour_change->before != record_.neighbour) return false;
+  const bool restores_the_pair =
+      neighbour_change->is_undo && neighbour_change->neighbour == record_.after;
+  return neighbour_change->shortens_nothing || restores_the_pair;
 }
 
 // A patch removes nothing, so an empty record replaces one that came with a new object.
 std::optional<kube::PatchOp> ChangeHistory::patch() const {
   const kube::Object& object = review_.request.object;
-  std::string right = changes_files() ? text_of_record(record_)
-                                      : std::string(record_text_of(review_.request.old_object));
-  if (record_text_of(object) == right) return std::nullopt;
+  std::string correct_text = changes_files()
+                                 ? text_of_record(record_)
+                                 : std::string(record_text_of(review_.request.old_object));
+  if (record_text_of(object) == correct_text) return std::nullopt;
   std::string path = "/metadata/annotations";
   if (!object.annotations().entries().is(kube::JsonType::object))
-    return kube::PatchOp{path, std::map<std::string, std::string>{{record_annotation, right}}};
+    return kube::PatchOp{
+        .path = path,
+        .value = std::map<std::string, std::string>{{record_annotation, correct_text}}};
   kube::append_escaped_pointer(path += '/', record_annotation);
-  return kube::PatchOp{std::move(path), std::move(right)};
+  return kube::PatchOp{.path = std::move(path), .value = std::move(correct_text)};
 }
 
 // Between the two phases the neighbour may change, and the hour for an undo may end. A record may
 // also claim less than is true.
-bool ChangeHistory::is_true(const ChangeRecord& written) const {
+bool ChangeHistory::describes_this_write(const ChangeRecord& written) const {
   const bool is_true_of_undo =
       written.is_undo ? reverted_ && written.neighbour == reverted_->neighbour : !record_.is_undo;
   return changes_files() && written.before == record_.before && is_true_of_undo &&
@@ -143,12 +152,12 @@ std::optional<Diagnostic> ChangeHistory::check() const {
   const auto written = record_of(request.object, record_.after);
   const bool is_kept =
       !changes_files() && record_text_of(request.object) == record_text_of(request.old_object);
-  if (!written || is_kept || is_true(*written)) return std::nullopt;
+  if (!written || is_kept || describes_this_write(*written)) return std::nullopt;
   // A backup has the record of some other change, which is too old to excuse anything.
   const bool has_expired = record_.time - written->time > time_to_undo + max_clock_difference;
   if (has_expired && written->before != record_.before) return std::nullopt;
   return diagnostic(
-      code::configmap_bad_record, {},
+      code::configmap_bad_record, Position(),
       std::string("the annotation ") + record_annotation + " does not describe this write",
       "set it to \"\" in the manifest, and write the ConfigMap again");
 }

@@ -1,5 +1,6 @@
-// The record of a ConfigMap's last change, by which the webhook knows an undo. The mutating phase
-// writes it as an annotation, and the validating phase refuses one that could excuse a loss.
+// The webhook records a ConfigMap's last change in order to recognize an undo. The mutating phase
+// writes the record as an annotation, and the validating phase refuses a false one that could
+// excuse a loss of traces. The neighbour is the ConfigMap with Tempo's other file.
 #pragma once
 
 #include <chrono>
@@ -12,47 +13,48 @@
 
 namespace tempo_admission::policy {
 
-// Of the files of a ConfigMap or Secret, and of the label that says which Tempo reads them.
+// Returns a digest of the files of a ConfigMap or Secret, and of its label with Tempo's version.
 [[nodiscard]] std::string digest_of_files(const kube::Object& object);
 
+// Describes one change. `before` and `after` are digests of the ConfigMap's files.
 struct ChangeRecord {
   std::chrono::sys_seconds time = {};
   std::string before = {};
   std::string after = {};
-  // The digest of the neighbour at that time. An undo keeps that of the change which it undoes.
+  // This is the neighbour's digest at that time. An undo keeps that of the change which it undoes.
   std::string neighbour = {};
   bool is_undo = false;
-  bool shortens_nothing = false;  // whatever the neighbour holds
+  bool shortens_nothing = false;  // No retention gets shorter, whatever the neighbour holds.
 };
 
-// What the records say about the update of one review. Borrows the review, which must have a time.
+// Tells what the records say about one update. It borrows the review, which must have a time.
 class ChangeHistory {
  public:
   explicit ChangeHistory(const Review& review);
 
-  // The update restores the files from before the last change, which is at most an hour old and was
-  // no undo itself.
+  // Returns whether the update restores the files from before the last change, which must be at
+  // most an hour old and no undo itself.
   [[nodiscard]] bool is_undo() const { return record_.is_undo; }
-  // For an undo: the neighbour gives no tenant less than it did before the undone change.
+  // Returns whether the neighbour gives no tenant less than it did before the undone change.
   [[nodiscard]] bool is_neighbour_as_before() const;
   void note_that_nothing_is_shortened() { record_.shortens_nothing = true; }
 
-  // Gives the object the right record; nullopt if it has that.
+  // Returns the patch that gives the object the correct record, or nullopt if it has that already.
   [[nodiscard]] std::optional<kube::PatchOp> patch() const;
-  // configmap/bad-record if this write makes a record fit the files, and that record misstates the
-  // write. A record of other files only costs the undo.
+  // Returns configmap/bad-record if this write makes a record fit the files, and that record
+  // misstates the write. A record of other files passes, because it cannot excuse an undo.
   [[nodiscard]] std::optional<Diagnostic> check() const;
 
  private:
   [[nodiscard]] bool changes_files() const {
     return !record_.before.empty() && record_.before != record_.after;
   }
-  [[nodiscard]] bool is_true(const ChangeRecord& written) const;
+  [[nodiscard]] bool describes_this_write(const ChangeRecord& written) const;
 
   const Review& review_;
-  std::string neighbour_;                 // its digest now
-  ChangeRecord record_;                   // of this update
-  std::optional<ChangeRecord> reverted_;  // of the change that it takes back, however old
+  std::string neighbour_digest_;
+  ChangeRecord record_;                   // It describes this update.
+  std::optional<ChangeRecord> reverted_;  // This update takes that change back, however old it is.
 };
 
 }  // namespace tempo_admission::policy

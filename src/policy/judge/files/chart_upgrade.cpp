@@ -1,3 +1,5 @@
+// Detects that the upgrade of a Helm chart moves a ConfigMap from the policy's rule for the old
+// versions of that chart to the rule for the new ones.
 #include "policy/judge/files/chart_upgrade.hpp"
 
 #include <algorithm>

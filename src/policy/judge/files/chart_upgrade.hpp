@@ -7,8 +7,8 @@
 
 namespace tempo_admission::policy {
 
-// True if only the version in the chart's label takes the ConfigMap out of `from`, and `to` checks
-// the same files afterwards.
+// Returns true if only the version in the chart's label takes the ConfigMap out of `from`, and `to`
+// checks the same files afterwards.
 [[nodiscard]] bool upgrade_moves(const Review& review, const TextRule& from, const TextRule& to);
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,6 @@
+// Recognizes preflight copies. A deployment tool creates such a ConfigMap before it changes
+// anything, to have it checked in the place of the real one, its original. The copy's mark is an
+// annotation with the name of the original.
 #include "policy/judge/files/copies.hpp"
 
 #include <algorithm>
@@ -9,6 +12,7 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -23,8 +27,9 @@ std::string_view copy_mark_of(const kube::Object& object) {
   return object.annotations().find(copy_annotation).value_or("");
 }
 
-// The policy takes such a name for that of a real ConfigMap, which must not escape its rule.
-bool has_own_rule(const Review& review, std::string_view name, std::string_view original) {
+// Returns whether a rule selects `name` but not the original. The policy then takes it for the name
+// of a real ConfigMap, which must not escape its rule.
+bool has_separate_rule(const Review& review, std::string_view name, std::string_view original) {
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
     return matches_any(rule.filter.names, name) && !matches_any(rule.filter.names, original);
   });
@@ -36,9 +41,9 @@ std::string_view original_of(const Review& review, const kube::Object& object) {
   const std::string_view original = copy_mark_of(object);
   // A file that a container is known to read is real, whatever its ConfigMap says.
   if (original.empty() || !review.request.is_core("ConfigMap") || !review.holder.keys.empty())
-    return {};
-  const bool is_named_so = object.name() == std::string(original) + copy_ending;
-  return is_named_so && !has_own_rule(review, object.name(), original) ? original : "";
+    return std::string_view();
+  const bool has_name_of_copy = object.name() == std::string(original) + copy_ending;
+  return has_name_of_copy && !has_separate_rule(review, object.name(), original) ? original : "";
 }
 
 kube::AdmissionRequest for_original(const Review& review, kube::Operation operation) {
@@ -56,20 +61,20 @@ std::optional<Diagnostic> check_copy_mark(const Review& review) {
     return std::nullopt;
   const std::string annotation = std::string("the annotation ") + copy_annotation;
   if (request.operation == kube::Operation::create)
-    return diagnostic(code::configmap_bad_copy, {},
+    return diagnostic(code::configmap_bad_copy, Position(),
                       "a preflight copy must have the name of its original followed by " +
                           std::string(copy_ending) +
                           ", and no policy rule may select it by that name",
                       "rename the ConfigMap, or remove " + annotation);
   if (mark.empty() && original_of(review, request.old_object).empty()) return std::nullopt;
   return diagnostic(
-      code::configmap_bad_copy, {}, "an update must not change " + annotation,
+      code::configmap_bad_copy, Position(), "an update must not change " + annotation,
       "leave it as it is; a ConfigMap is a preflight copy only if it was created as one");
 }
 
 Diagnostic original_not_read(const Review& review, const std::string& why) {
   return diagnostic(
-      code::configmap_not_read, {},
+      code::configmap_not_read, Position(),
       "this preflight copy was not compared with '" +
           std::string(original_of(review, review.request.object)) + "': " + why,
       review.fetched.is_allowed

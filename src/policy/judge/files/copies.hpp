@@ -17,28 +17,29 @@
 
 namespace tempo_admission::policy {
 
-// The name of the original of one of the review's objects; empty if that is not a copy.
+// Returns the name of the object's original, or "" if the object is not a copy.
 [[nodiscard]] std::string_view original_of(const Review& review, const kube::Object& object);
 
-// The request that the creation of a copy stands for: one about the original's name.
+// Returns the request that the creation of a copy stands for, which has the original's name.
 [[nodiscard]] kube::AdmissionRequest for_original(const Review& review, kube::Operation operation);
 
-// configmap/bad-copy, if the request marks an object that cannot be a copy, or changes the mark of
-// one.
+// Returns configmap/bad-copy if the request puts the annotation on an object that cannot be a copy,
+// or changes it on a copy.
 [[nodiscard]] std::optional<Diagnostic> check_copy_mark(const Review& review);
 
-// configmap/not-read for the creation of a copy.
+// Returns configmap/not-read, which says why a new copy was not compared with its original.
 [[nodiscard]] Diagnostic original_not_read(const Review& review, const std::string& why);
 
-// Whether it is a declaration that a hook of tempo-tenants stores and deletes, only to ask about a
-// secretNamespace. It is judged in full, but grants nothing: `provision` does not follow it.
+// Returns whether the object is a declaration of tenants that a hook of the chart tempo-tenants
+// stores and deletes, only to ask about a secretNamespace. It is checked in full, but grants
+// nothing, because `provision` ignores it.
 [[nodiscard]] inline bool is_preflight_declaration(const kube::Object& object) {
   return object.name().find("-preflight") != std::string_view::npos &&
          object.annotations().find("helm.sh/hook").value_or("").starts_with("pre-");
 }
 
-// Such a copy passes if its original cannot be read. As a creation it would be refused for errors
-// that the update inherits, and that could block a revocation.
+// Returns whether the copy passes if its original cannot be read. As a creation it would be refused
+// for errors that the update inherits, and that could block a revocation.
 [[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {
   return copy.labels().find("tempo-admission.io/only-compare") == "true";
 }

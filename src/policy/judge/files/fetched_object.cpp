@@ -1,3 +1,4 @@
+// Parses a ConfigMap that was fetched from the API server, or keeps the reason why it is missing.
 #include "tempo_admission/policy/fetched_object.hpp"
 
 #include <optional>
@@ -13,12 +14,12 @@
 namespace tempo_admission::policy {
 
 FetchedObject::FetchedObject(const Fetched& fetched, std::string_view name) {
-  const auto found = fetched.config_maps.find(name);
-  if (found == fetched.config_maps.end()) {
+  const auto entry = fetched.config_maps.find(name);
+  if (entry == fetched.config_maps.end()) {
     failure_ = fetched.is_allowed ? "it was not fetched" : "the webhook may not read ConfigMaps";
     return;
   }
-  const FetchedConfigMap& stored = found->second;
+  const FetchedConfigMap& stored = entry->second;
   is_absent_ = stored.is_absent;
   failure_ = stored.json.empty() ? stored.failure : "the API server's answer is not valid";
   if (!stored.json.empty())

@@ -1,3 +1,6 @@
+// Adapts the policy's rules to files that are known to be Tempo's, whatever their labels and keys
+// are. The holder is what contains such a file: an object, a ConfigMap that a chart or kustomize
+// will make (a planned object), or nothing but the file itself.
 #include "policy/judge/files/held_files.hpp"
 
 #include <cstddef>
@@ -25,23 +28,23 @@
 namespace tempo_admission::policy {
 namespace {
 
-void aim_at(const std::string& key, TextRule& rule) {
+void restrict_to_key(const std::string& key, TextRule& rule) {
   rule.filter.drop_selector();
   rule.keys = {key};
 }
 
 // A key that the policy selects as it is stays with the rules that select it.
-void aim_at_mounted_keys(const Model& model, const Question& question,
-                         std::vector<TextRule>& rules) {
+void adapt_to_mounted_keys(const Model& model, const Question& question,
+                           std::vector<TextRule>& rules) {
   const Review as_written{question, model};
   for (const auto& [format, key] : question.holder.keys) {
     if (!why_not_judged(as_written, key)) continue;
     for (TextRule& rule : rules)
-      if (rule.format == format) aim_at(key, rule);
+      if (rule.format == format) restrict_to_key(key, rule);
   }
 }
 
-// The planned object in the form that selectors read.
+// Returns the planned object in the form that selectors read.
 std::string json_of(const kube::PlannedObject& planned) {
   TextBuffer out;
   JsonWriter json(out);
@@ -51,7 +54,7 @@ std::string json_of(const kube::PlannedObject& planned) {
   return out.take();
 }
 
-// Leaves the conditions on what is known of the future object.
+// Returns the filter without its conditions on what is not yet known of the planned object.
 ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& planned,
                            std::string_view namespace_name) {
   if (planned.name.empty()) filter.names.clear();
@@ -62,7 +65,8 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
   // A chart of Tempo meets the last requirement in place of the name label.
   const bool may_be_tempos = !knows_chart || !planned.knows_label(std::string(name_label));
   if (may_be_tempos) filter.drop_name_requirement();
-  std::erase_if(requirements, [&](const auto& one) { return !planned.knows_label(one.key); });
+  std::erase_if(requirements,
+                [&](const auto& requirement) { return !planned.knows_label(requirement.key); });
   return filter;
 }
 
@@ -76,19 +80,21 @@ TextRule rule_without_requirements(TextFormat format, const std::string& key) {
   return rule;
 }
 
-void aim_at_file(const Model& model, const Question& question, std::vector<TextRule>& rules) {
+// Turns off the rules that will not select the file, and lets the others select it by its key
+// alone.
+void adapt_to_file(const Model& model, const Question& question, std::vector<TextRule>& rules) {
   const Holder& holder = question.holder;
   const auto& [format, key] = *holder.keys.begin();
   const kube::AdmissionRequest& request = question.request;
-  std::vector<std::size_t> selecting;
+  std::vector<std::size_t> selecting_indexes;
   if (!holder.has_namespace || !is_exempt(model.exempt, request))
-    selecting = rules_selecting(model, format, holder.planned,
-                                holder.has_namespace ? request.namespace_name : "");
+    selecting_indexes = rules_selecting(model, format, holder.planned,
+                                        holder.has_namespace ? request.namespace_name : "");
   for (TextRule& rule : rules) rule.mode = Mode::off;
   bool is_covered = false;
-  for (const std::size_t number : selecting) {
-    TextRule& rule = rules[number];
-    rule.mode = model.texts[number].mode;
+  for (const std::size_t index : selecting_indexes) {
+    TextRule& rule = rules[index];
+    rule.mode = model.texts[index].mode;
     rule.keys = {key};
     rule.filter = {.operations = rule.filter.operations};
     is_covered |= covers(rule.filter, request.operation);
@@ -108,14 +114,14 @@ std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
   request.namespace_name = namespace_name;
   std::vector<std::size_t> by_labels;
   std::vector<std::size_t> despite_labels;
-  for (std::size_t number = 0; number < model.texts.size(); ++number) {
-    const TextRule& rule = model.texts[number];
+  for (std::size_t index = 0; index < model.texts.size(); ++index) {
+    const TextRule& rule = model.texts[index];
     if (rule.format != format || rule.mode == Mode::off) continue;
     ObjectFilter filter = known_part_of(rule.filter, planned, namespace_name);
     const bool may_have_key = planned.key.empty() || is_one_of(planned.key, rule.keys);
-    if (may_have_key && selects(filter, object, request)) by_labels.push_back(number);
+    if (may_have_key && selects(filter, object, request)) by_labels.push_back(index);
     filter.drop_selector();
-    if (selects(filter, object, request)) despite_labels.push_back(number);
+    if (selects(filter, object, request)) despite_labels.push_back(index);
   }
   return by_labels.empty() ? despite_labels : by_labels;
 }
@@ -123,9 +129,9 @@ std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
 std::vector<TextRule> rules_for_holder(const Model& model, const Question& question) {
   std::vector<TextRule> rules = model.texts;
   if (question.holder.is == Holder::Is::object)
-    aim_at_mounted_keys(model, question, rules);
+    adapt_to_mounted_keys(model, question, rules);
   else
-    aim_at_file(model, question, rules);
+    adapt_to_file(model, question, rules);
   return rules;
 }
 

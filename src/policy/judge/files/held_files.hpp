@@ -1,5 +1,5 @@
-// The rules for files that are known to be Tempo's, because it mounts them or a chart makes them.
-// Labels and keys only guess at that, so they do not count here.
+// Finds the rules for files that are known to be Tempo's, because it mounts them or a chart makes
+// them. Labels and keys only guess at that, so they do not count here.
 #pragma once
 
 #include <cstddef>
@@ -14,13 +14,13 @@
 
 namespace tempo_admission::policy {
 
-// The policy's rules for files, in its order, as they apply to the holder of the question. For a
-// file that is in no object, a rule without requirements follows them if none of them selects it.
+// Returns the policy's rules for files, in its order, adapted to the question's holder, which is
+// what contains the files. If no rule selects a file that is in no object, a rule without
+// requirements is appended.
 [[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);
 
-// The indexes in `model.texts` of the rules that will select a file which Tempo reads. As for a
-// mounted key, selectors and keys are ignored if they leave no rule. An empty namespace is not
-// known.
+// Returns the indexes in `model.texts` of the rules that will select a file which Tempo reads.
+// Selectors and keys are ignored if they leave no rule. An empty namespace means an unknown one.
 [[nodiscard]] std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
                                                        const kube::PlannedObject& planned,
                                                        std::string_view namespace_name);

@@ -1,3 +1,6 @@
+// Looks for enable_legacy_overrides, without which Tempo 3 refuses tenants in the flat format. It
+// may be in the setup (the files and flags that Tempo is known to run with), or in the neighbour
+// (the separate ConfigMap with tempo.yaml).
 #include "policy/judge/files/legacy_setting.hpp"
 
 #include <algorithm>
@@ -24,7 +27,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Most files need not be read.
+// This cheap search spares most files from being parsed.
 bool mentions_legacy(std::string_view config) {
   return config.find("enable_legacy_overrides") != std::string_view::npos;
 }
@@ -59,7 +62,7 @@ bool is_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
       .allows_flat_tenants();
 }
 
-bool has_own_config(const Review& review) {
+bool has_config_in_same_object(const Review& review) {
   const auto is_held = [&](const std::string& key) {
     return holds_key(review.request.object, key);
   };
@@ -75,17 +78,17 @@ bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
 }
 
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
-                                       const Diagnostic& what) {
+                                       const Diagnostic& problem) {
   const Review& review = config_map.review;
   // `check` needs no such advice, because it can be given both files.
-  if (what.code != code::overrides_legacy_format.code || !review.has_writer() ||
-      review.model.tempo.legacy_overrides.has_value() || has_own_config(review))
+  if (problem.code != code::overrides_legacy_format.code || !review.has_writer() ||
+      review.model.tempo.legacy_overrides.has_value() || has_config_in_same_object(review))
     return std::nullopt;
   if (review.neighbour != nullptr) {
     Neighbour& neighbour = *review.neighbour;
     neighbour.is_missed |= neighbour.is_unread || neighbour.effort.is_spent();
   }
-  Diagnostic advised = what;
+  Diagnostic advised = problem;
   advised.hint.insert(0,
                       "if Tempo runs with enable_legacy_overrides, set tempo.legacyOverrides: true "
                       "in the webhook's policy; otherwise ");

@@ -1,4 +1,4 @@
-// Whether Tempo 3 is told to accept flat tenants, where that is not said in their own ConfigMap.
+// Finds out whether Tempo 3 accepts tenants in the flat format, if their ConfigMap does not say it.
 #pragma once
 
 #include <optional>
@@ -8,13 +8,13 @@
 
 namespace tempo_admission::policy {
 
-// By the flags or the tempo.yaml of the setup, or by the neighbour. For a rule about overrides
-// whose versions are chosen.
+// Returns whether that format is enabled by Tempo's known flags and tempo.yaml, or by the separate
+// ConfigMap with tempo.yaml. The rule must be about overrides, and its versions must be chosen.
 [[nodiscard]] bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map);
 
-// The finding with a hint that names the way out; nullopt unless a tempo.yaml in another object
-// could lift it. A neighbour that could not be read then counts as missed.
+// Returns the problem with a hint on how to allow the flat format, or nullopt unless a tempo.yaml
+// in another object could solve it. If that object could not be read, it is marked as missed.
 [[nodiscard]] std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
-                                                     const Diagnostic& what);
+                                                     const Diagnostic& problem);
 
 }  // namespace tempo_admission::policy

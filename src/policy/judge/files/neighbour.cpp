@@ -1,3 +1,5 @@
+// Finds and reads the neighbour of a ConfigMap. If tempo.yaml and the overrides file are in two
+// ConfigMaps, each is the neighbour of the other.
 #include "policy/judge/files/neighbour.hpp"
 
 #include <algorithm>
@@ -16,6 +18,7 @@
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/chart_paths.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -28,35 +31,41 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The neighbour gets this fraction of the steps that the review's own files get.
-constexpr std::uint64_t share_of_neighbour = 4;
+// The neighbour's budget of work is that of the reviewed files, divided by this.
+constexpr std::uint64_t neighbour_budget_divisor = 4;
 
 // The file is looked for under the keys of all rules for its kind, and under the charts' key.
 TextRule rule_for_neighbour(const Review& review, TextFormat format) {
-  TextRule joint;
-  joint.format = format;
+  TextRule joint_rule;
+  joint_rule.format = format;
   for (const TextRule& rule : review.rules)
     if (rule.format == format)
-      joint.keys.insert(joint.keys.end(), rule.keys.begin(), rule.keys.end());
-  joint.keys.emplace_back(format == TextFormat::config ? "tempo.yaml" : "overrides.yaml");
-  return joint;
+      joint_rule.keys.insert(joint_rule.keys.end(), rule.keys.begin(), rule.keys.end());
+  joint_rule.keys.emplace_back(format == TextFormat::config ? "tempo.yaml" : "overrides.yaml");
+  return joint_rule;
 }
 
-// Source of the endings: values.yaml of tempo-distributed.
+// Returns the name of the ConfigMap with the wanted file. The endings "-config" and "-runtime" come
+// from values.yaml of the chart tempo-distributed.
 std::optional<NeighbourName> name_beside(const Review& review, TextFormat wanted) {
-  std::string_view own = review.request.name;
+  std::string_view reviewed_name = review.request.name;
   const bool wants_config = wanted == TextFormat::config;
   for (const auto& [config, overrides] : review.model.tempo.neighbours)
-    if (own == (wants_config ? overrides : config))
-      return NeighbourName{wants_config ? config : overrides, wanted, PairedBy::policy};
-  const auto named = review.request.object.annotations().find("tempo-admission.io/tempo-config");
-  if (wants_config && kube::is_dns_subdomain(named.value_or("")))
-    return NeighbourName{std::string(*named), wanted, PairedBy::annotation};
+    if (reviewed_name == (wants_config ? overrides : config))
+      return NeighbourName{.name = wants_config ? config : overrides,
+                           .format = wanted,
+                           .paired_by = PairedBy::policy};
+  const auto annotated_name =
+      review.request.object.annotations().find("tempo-admission.io/tempo-config");
+  if (wants_config && kube::is_dns_subdomain(annotated_name.value_or("")))
+    return NeighbourName{
+        .name = std::string(*annotated_name), .format = wanted, .paired_by = PairedBy::annotation};
   const std::string_view ending = wants_config ? "-runtime" : "-config";
-  if (!own.ends_with(ending)) return std::nullopt;
-  own.remove_suffix(ending.size());
-  return NeighbourName{std::string(own) + (wants_config ? "-config" : "-runtime"), wanted,
-                       PairedBy::chart_names};
+  if (!reviewed_name.ends_with(ending)) return std::nullopt;
+  reviewed_name.remove_suffix(ending.size());
+  return NeighbourName{.name = std::string(reviewed_name) + (wants_config ? "-config" : "-runtime"),
+                       .format = wanted,
+                       .paired_by = PairedBy::chart_names};
 }
 
 bool holds_selected_file(const Review& review, const kube::Object& object, TextFormat format) {
@@ -96,31 +105,31 @@ bool Neighbour::is_paired_for(const tempo::Setting& path) const {
   return is_of_chart == (paired_by == PairedBy::chart_names);
 }
 
-Neighbour::Neighbour(const Review& review, const NeighbourName& named)
-    : name(named.name),
-      paired_by(named.paired_by),
+Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
+    : name(identity.name),
+      paired_by(identity.paired_by),
       stored(review.fetched, name),
-      rule(rule_for_neighbour(review, named.format)),
-      effort(review.model.text_steps / share_of_neighbour),
+      rule(rule_for_neighbour(review, identity.format)),
+      effort(review.model.text_steps / neighbour_budget_divisor),
       is_guarded(review.model.has_strict_updates) {
-  const auto read = review.fetched.config_maps.find(name);
-  is_absent = read != review.fetched.config_maps.end() && read->second.is_absent;
+  const auto fetched_entry = review.fetched.config_maps.find(name);
+  is_absent = fetched_entry != review.fetched.config_maps.end() && fetched_entry->second.is_absent;
 }
 
 std::optional<Diagnostic> Neighbour::remark() const {
   if (!is_missed) return std::nullopt;
   if (rule.format == TextFormat::config && is_absent)
-    return diagnostic(code::configmap_not_read, {},
+    return diagnostic(code::configmap_not_read, Position(),
                       "tempo.yaml was not compared: it may be in a Secret, or in another ConfigMap "
                       "than " +
                           in_quotes(name),
                       "name such a ConfigMap in tempo.neighbours of the policy");
   const std::string file = rule.format == TextFormat::config ? "tempo.yaml" : "the tenants";
-  const std::string why = !stored.object().present() ? stored.failure()
-                          : effort.is_spent()        ? "it is too large"
-                                                     : "it has no such file that Tempo can read";
-  return diagnostic(code::configmap_not_read, {},
-                    "could not read " + file + " in the ConfigMap '" + name + "': " + why,
+  const std::string reason = !stored.object().present() ? stored.failure()
+                             : effort.is_spent()        ? "it is too large"
+                                                        : "it has no such file that Tempo can read";
+  return diagnostic(code::configmap_not_read, Position(),
+                    "could not read " + file + " in the ConfigMap '" + name + "': " + reason,
                     "run tempo-admission check on both files, or name the right ConfigMap in "
                     "tempo.neighbours of the policy");
 }

@@ -1,4 +1,5 @@
-// The stored ConfigMap with the other one of Tempo's two files.
+// If tempo.yaml and the overrides file are in two ConfigMaps, the neighbour is the stored one that
+// is not under review.
 #pragma once
 
 #include <cstdint>
@@ -21,61 +22,65 @@
 
 namespace tempo_admission::policy {
 
-// What says that the two ConfigMaps belong together.
+// Names the source which says that the two ConfigMaps belong together.
 enum class PairedBy : std::uint8_t { policy, annotation, chart_names };
 
 struct NeighbourName {
   std::string name;
-  TextFormat format = TextFormat::config;  // of the file that it has
+  TextFormat format = TextFormat::config;  // The neighbour holds this kind of file.
   PairedBy paired_by = PairedBy::policy;
 };
 
-// Whether a rule selects a file of this kind in the new object.
+// Returns whether a rule selects a file of this kind in the new object.
 [[nodiscard]] bool has_selected_file(const Review& review, TextFormat format);
 
-// By tempo.neighbours of the policy, else by the annotation of tempo-tenants, else by the names of
-// tempo-distributed. nullopt if none says it, or if the review has no use for it.
+// Returns the neighbour's name from tempo.neighbours of the policy, else from the annotation of the
+// chart tempo-tenants, else by the names that tempo-distributed uses. Returns nullopt if none of
+// them applies, or if the review needs no neighbour.
 [[nodiscard]] std::optional<NeighbourName> neighbour_of(const Review& review);
 
 struct NeighbourFile;
 
-// It has a budget of its own, so that it cannot keep any rule from judging the review's object.
+// Holds the fetched neighbour during one review. It has its own budget of work, `effort`, so that
+// reading it cannot keep any rule from checking the reviewed object.
 struct Neighbour {
-  Neighbour(const Review& review, const NeighbourName& named);
+  Neighbour(const Review& review, const NeighbourName& identity);
 
-  // configmap/not-read, if the review has missed the file.
+  // Returns configmap/not-read if the review needed the neighbour's file and did not get it.
   [[nodiscard]] std::optional<Diagnostic> remark() const;
 
-  // Whether a tempo.yaml with this path of the overrides reads the tenants of this pair, or none.
+  // Returns whether a tempo.yaml with this path of the overrides file reads either the tenants of
+  // this pair of ConfigMaps or none at all.
   [[nodiscard]] bool is_paired_for(const tempo::Setting& path) const;
 
   std::string name;
   PairedBy paired_by;
   FetchedObject stored;
-  TextRule rule;  // has the format and the keys of its file
+  TextRule rule;  // It has only the format and the keys of the neighbour's file.
   Effort effort;
-  // A later write of it, or of a workload that mounts it, is refused if it harms beside this
-  // object.
+  // If this is set, a later write of the neighbour, or of a workload that mounts it, is refused if
+  // it does harm together with the reviewed object.
   bool is_guarded;
-  bool is_absent = false;  // the API server has no such ConfigMap
-  bool is_unread = false;  // it has no file that can be read
-  bool is_missed = false;  // the answer may have been another one with the file
-  Decision warnings;       // about both files; they hold whether or not Tempo expands variables
-  std::map<Variables, std::unique_ptr<NeighbourFile>> files;  // as far as they have been read
+  bool is_absent = false;  // The API server has no such ConfigMap.
+  bool is_unread = false;  // The ConfigMap has no file that can be read.
+  bool is_missed = false;  // With the file, the verdict might have been different.
+  // These are about both files together, and hold whether or not Tempo expands variables.
+  Decision warnings;
+  std::map<Variables, std::unique_ptr<NeighbourFile>> files;  // neighbour_file() fills this.
 };
 
 [[nodiscard]] inline bool has_config_elsewhere(const Review& review) {
   return review.neighbour != nullptr && review.neighbour->rule.format == TextFormat::config;
 }
 
-// The neighbour's file, with or without expanding variables. Borrows the review, which must have a
-// neighbour.
+// Holds the neighbour's file, parsed with or without expanding variables. It borrows the review,
+// which must have a neighbour.
 struct NeighbourFile {
   NeighbourFile(const Review& review, Variables variables);
 
   Readings readings;
-  ChosenVersion version;                // by its own label
-  const ConfigMapText* text = nullptr;  // null if there is none that can be read
+  ChosenVersion version;                // It is chosen by the neighbour's own label.
+  const ConfigMapText* text = nullptr;  // It is null if no file can be read.
 };
 
 // Reads the file once for each way of treating variables. It lives as long as the neighbour.

@@ -1,4 +1,4 @@
-// Why a rule, or every rule, leaves a key of an object alone, in words for people.
+// Explains to people why a rule, or every rule, does not check a key of an object.
 #pragma once
 
 #include <optional>
@@ -12,17 +12,17 @@
 
 namespace tempo_admission::policy {
 
-// The rest of a sentence about a rule, such as "is for other names"; empty if the filter selects
-// the request's object.
+// Returns the rest of a sentence about a rule, such as "is for other names", or "" if the filter
+// selects the request's object.
 [[nodiscard]] std::string missed_condition(const ObjectFilter& filter,
                                            const kube::AdmissionRequest& request);
 
-// A sentence about what keeps the rule from the object; nullopt if nothing does.
+// Returns a sentence on why the rule does not select the object, or nullopt if it does.
 [[nodiscard]] std::optional<std::string> why_not_selected(const Review& review,
                                                           const TextRule& rule);
 
-// The reason of the first rule for this key, or that there is no such rule; nullopt if one judges
-// it.
+// Returns why the first rule for this key does not check it, or that there is no such rule. Returns
+// nullopt if some rule checks the key.
 [[nodiscard]] std::optional<std::string> why_not_judged(const Review& review, std::string_view key);
 
 }  // namespace tempo_admission::policy

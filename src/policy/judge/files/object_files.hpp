@@ -1,4 +1,5 @@
-// Tempo's two files as one side of an update has them, from the readings of its review.
+// Gives access to tempo.yaml and the overrides file as they are before or after an update. They
+// come from the review's readings, which parse an object's files on demand and keep the results.
 #pragma once
 
 #include <algorithm>
@@ -21,20 +22,21 @@
 
 namespace tempo_admission::policy {
 
-// One of Tempo's two files, and how to read it.
+// Points to one of Tempo's two files, and to what is needed to parse it.
 struct ObjectFile {
-  const TextRule* rule = nullptr;  // null: no rule is for it, so nothing is known of it
+  const TextRule* rule = nullptr;  // It is null if no rule is for the file, which is then unknown.
   Readings* readings = nullptr;
   const ChosenVersion* version = nullptr;
-  const ConfigMapText* text = nullptr;  // null: the object has none
+  const ConfigMapText* text = nullptr;  // It is null if the object has no such file.
 };
 
-// The first file of the rule that the object has.
-inline ObjectFile file_under(const ConfigMapUnderRule* judged, Readings& readings,
+// Returns the file under the first of the rule's keys that the object has.
+inline ObjectFile file_under(const ConfigMapUnderRule* config_map, Readings& readings,
                              ChosenVersion ConfigMapUnderRule::* version) {
-  if (judged == nullptr) return {};
-  ObjectFile file{&judged->rule, &readings, &(judged->*version)};
-  for (const std::string& key : judged->rule.keys) {
+  if (config_map == nullptr) return ObjectFile();
+  ObjectFile file{
+      .rule = &config_map->rule, .readings = &readings, .version = &(config_map->*version)};
+  for (const std::string& key : config_map->rule.keys) {
     const auto& forms = readings.texts(key);
     if (forms.empty()) continue;
     file.text = &forms.front();
@@ -43,12 +45,12 @@ inline ObjectFile file_under(const ConfigMapUnderRule* judged, Readings& reading
   return file;
 }
 
-// Tempo's files before or after the update.
+// Pairs tempo.yaml with the overrides file, either before or after the update.
 class ObjectFiles {
  public:
   ObjectFiles(ObjectFile config, ObjectFile tenants) : config_(config), tenants_(tenants) {}
 
-  // The same with a file of another object.
+  // Returns this pair with `other` in the place of the file of the same kind.
   [[nodiscard]] ObjectFiles beside(const ObjectFile& other) const {
     return other.rule->format == TextFormat::config ? ObjectFiles(other, tenants_)
                                                     : ObjectFiles(config_, other);
@@ -66,7 +68,8 @@ class ObjectFiles {
       return a == nullptr || b == nullptr ? a == b : a->is_same(*b);
     };
     return are_same(config_.text, other.config_.text) &&
-           are_same(tenants_.text, other.tenants_.text) && chosen().is_same_release(other.chosen());
+           are_same(tenants_.text, other.tenants_.text) &&
+           chosen_version().is_same_release(other.chosen_version());
   }
 
   [[nodiscard]] bool is_unreadable() const {
@@ -77,26 +80,29 @@ class ObjectFiles {
     return tenants().tempo_accepts == false || (has_config() && is_config_refused());
   }
 
+  // Estimates the CPU instructions for working out and checking the tenants' retentions.
   [[nodiscard]] std::uint64_t instructions(const Model& model) const {
     return instructions_for_retentions(&tenants(), unknown_setup) +
            (tenants().tenants.size() * cost_of(model.suppressions));
   }
 
-  // The version is not known, and this one loads tempo.yaml.
+  // Returns true if Tempo's version is unknown, may be this one, and this one loads tempo.yaml.
   [[nodiscard]] bool may_be_read_by(tempo::Version version) const {
-    return has_config() && std::ranges::count(chosen().others, version) > 0 &&
+    return has_config() && std::ranges::count(chosen_version().others, version) > 0 &&
            config_.readings->config(*config_.text, *config_.version).loaded_by.contains(version);
   }
 
-  // Without a `reader`, for the newest version that tempo.yaml fits.
-  [[nodiscard]] RetentionAndStorage state(std::optional<tempo::Version> reader = {}) const {
-    tempo::ConfigSources files{.version = chosen().version,
+  // Returns how long and where the version `reader` keeps traces with these files. The default is
+  // the newest version that tempo.yaml fits.
+  [[nodiscard]] RetentionAndStorage state(
+      std::optional<tempo::Version> reader = std::nullopt) const {
+    tempo::ConfigSources files{.version = chosen_version().version,
                                .why_no_layers = has_config()
                                                     ? "the stored tempo.yaml cannot be read"
                                                     : "tempo.yaml is in another object"};
-    if (const ReadConfig* read = has_config() ? config() : nullptr) {
-      files.layers = {read->layer()};
-      files.version = reader.value_or(read->contents.version);
+    if (const ReadConfig* parsed = has_config() ? config() : nullptr) {
+      files.layers = {parsed->layer()};
+      files.version = reader.value_or(parsed->contents.version);
     }
     if (tenants_.rule != nullptr && is_readable(tenants())) {
       files.overrides = &tenants();
@@ -110,28 +116,28 @@ class ObjectFiles {
     return file.text != nullptr ? file.text->key : file.rule->keys.front();
   }
 
-  // Null if nothing of it can be read.
+  // Returns the parsed tempo.yaml, or null if nothing of it can be read. Requires has_config().
   [[nodiscard]] const ReadConfig* config() const {
     if (config_.text->fault) return nullptr;
     Readings& readings = *config_.readings;
-    const ReadConfig& read = readings.config_contents(*config_.text, *config_.version);
-    const bool is_empty = read.as_tenant.fields.empty() && read.as_tenant.placeholders.empty();
-    return readings.effort().is_spent() || (is_empty && is_config_refused()) ? nullptr : &read;
+    const ReadConfig& parsed = readings.config_contents(*config_.text, *config_.version);
+    const bool is_empty = parsed.as_tenant.fields.empty() && parsed.as_tenant.placeholders.empty();
+    return readings.effort().is_spent() || (is_empty && is_config_refused()) ? nullptr : &parsed;
   }
 
-  // Without the file, there are none.
+  // Returns the parsed overrides file. A missing file counts as a valid one without tenants.
   [[nodiscard]] const tempo::OverridesJudgement& tenants() const {
-    static const auto none = [] {
+    static const auto no_tenants = [] {
       tempo::OverridesJudgement empty;
       empty.tempo_accepts = true;
       return empty;
     }();
-    if (tenants_.text == nullptr) return none;
+    if (tenants_.text == nullptr) return no_tenants;
     return tenants_.readings->overrides(*tenants_.text, *tenants_.rule, *tenants_.version);
   }
 
  private:
-  [[nodiscard]] const ChosenVersion& chosen() const {
+  [[nodiscard]] const ChosenVersion& chosen_version() const {
     return *(config_.rule != nullptr ? config_ : tenants_).version;
   }
 
@@ -148,15 +154,16 @@ struct FilesOfWrite {
   ObjectFiles after;
 };
 
-// One of the two rules may be null.
-inline FilesOfWrite files_of_write(const ConfigMapUnderRule* of_config,
-                                   const ConfigMapUnderRule* of_tenants, ReviewReadings& readings) {
-  const auto side = [&](Readings& object, auto version) {
-    return ObjectFiles(file_under(of_config, object, version),
-                       file_under(of_tenants, object, version));
+// Returns the files of the stored and of the new object. One of the two pointers may be null.
+inline FilesOfWrite files_of_write(const ConfigMapUnderRule* under_config_rule,
+                                   const ConfigMapUnderRule* under_tenant_rule,
+                                   ReviewReadings& readings) {
+  const auto files_in = [&](Readings& object_readings, auto version) {
+    return ObjectFiles(file_under(under_config_rule, object_readings, version),
+                       file_under(under_tenant_rule, object_readings, version));
   };
-  return {side(readings.before, &ConfigMapUnderRule::stored_version),
-          side(readings.after, &ConfigMapUnderRule::new_version)};
+  return {.before = files_in(readings.before, &ConfigMapUnderRule::stored_version),
+          .after = files_in(readings.after, &ConfigMapUnderRule::new_version)};
 }
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,5 @@
+// Finds the rules with limits for tenants that concern one Tempo. Such a rule selects the object
+// with its tempo.yaml (the holder), or the separate ConfigMap with its overrides (the neighbour).
 #include "policy/judge/files/rules_of_tempo.hpp"
 
 #include <algorithm>
@@ -48,24 +50,26 @@ bool is_for_file_at(std::string_view path, const TextRule& rule) {
 
 std::vector<std::size_t> tenant_rules_of_tempo(const Review& review, const kube::Object& object,
                                                std::string_view overrides_path) {
-  std::vector<std::size_t> places;
-  if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request)) return places;
-  std::vector<std::size_t> of_overrides;
-  if (const auto& holder = review.setup.overrides_object)
-    of_overrides = rules_selecting(review.model, TextFormat::overrides, *holder,
-                                   review.known_namespace().value_or(""));
-  for (std::size_t place = 0; place < review.model.texts.size(); ++place) {
-    const TextRule& rule = review.model.texts[place];
+  std::vector<std::size_t> rule_indexes;
+  if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request))
+    return rule_indexes;
+  std::vector<std::size_t> rules_of_overrides_file;
+  if (const auto& overrides_object = review.setup.overrides_object)
+    rules_of_overrides_file =
+        rules_selecting(review.model, TextFormat::overrides, *overrides_object,
+                        review.known_namespace().value_or(""));
+  for (std::size_t index = 0; index < review.model.texts.size(); ++index) {
+    const TextRule& rule = review.model.texts[index];
     if (rule.format != TextFormat::overrides || rule.mode == Mode::off || rule.limits.empty() ||
         !review.is_covered_by(rule.filter))
       continue;
     const bool selects_an_object =
         selects_holder(rule, review, object) || selects_neighbour(rule, review, object);
-    if (std::ranges::count(of_overrides, place) > 0 ||
+    if (std::ranges::count(rules_of_overrides_file, index) > 0 ||
         (selects_an_object && is_for_file_at(overrides_path, rule)))
-      places.push_back(place);
+      rule_indexes.push_back(index);
   }
-  return places;
+  return rule_indexes;
 }
 
 }  // namespace tempo_admission::policy

@@ -10,7 +10,7 @@
 
 namespace tempo_admission::policy {
 
-// Returns the places in Model::texts of the rules for overrides that select one of this Tempo's
+// Returns the indexes in Model::texts of the rules for overrides that select one of this Tempo's
 // files. `overrides_path` is what its tempo.yaml names, and may be empty.
 [[nodiscard]] std::vector<std::size_t> tenant_rules_of_tempo(const Review& review,
                                                              const kube::Object& object,

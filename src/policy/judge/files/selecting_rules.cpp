@@ -1,3 +1,5 @@
+// Decides whether a rule of the policy applies to a request. An object is "under" a rule if the
+// rule's filter selects it, and it has a file with one of the rule's keys.
 #include "policy/judge/files/selecting_rules.hpp"
 
 #include <algorithm>
@@ -55,17 +57,22 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
   const bool was_selected = was_under(rule, review.request);
   const bool is_selected = is_under(rule, review.request);
   if (!was_selected && !is_selected) return std::nullopt;
-  ConfigMapUnderRule config_map{review, rule, review.request, readings, was_selected, is_selected};
-  for (const TextRule& other : review.rules) {
-    if (!is_selected && upgrade_moves(review, rule, other)) {
+  ConfigMapUnderRule config_map{.review = review,
+                                .rule = rule,
+                                .request = review.request,
+                                .readings = readings,
+                                .was_selected = was_selected,
+                                .is_selected = is_selected};
+  for (const TextRule& other_rule : review.rules) {
+    if (!is_selected && upgrade_moves(review, rule, other_rule)) {
       if (!protects_tenants(rule)) return std::nullopt;
       config_map.is_selected = holds_any_key(rule, review.request.object);
-      config_map.later_rule = &other;
+      config_map.later_rule = &other_rule;
       break;
     }
-    if (config_map.was_selected || !upgrade_moves(review, other, rule)) continue;
+    if (config_map.was_selected || !upgrade_moves(review, other_rule, rule)) continue;
     config_map.was_selected = true;
-    config_map.earlier_rule = &other;
+    config_map.earlier_rule = &other_rule;
   }
   return config_map;
 }

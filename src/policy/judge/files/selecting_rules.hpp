@@ -1,4 +1,4 @@
-// Which rules select the new or the stored object of a review.
+// Decides which rules select the new or the stored object of a review.
 #pragma once
 
 #include <optional>
@@ -10,11 +10,11 @@
 
 namespace tempo_admission::policy {
 
-// Whether the rule is on, and is for this operation and this kind of object.
+// Returns whether the rule is on, and is for this operation and this kind of object.
 [[nodiscard]] bool is_for_request(const TextRule& rule, const Review& review);
 
-// nullopt if the rule selects neither object. In the upgrade of a chart, the rule for the new
-// version takes the place of the one for the old.
+// Returns the ConfigMap as this rule sees it, or nullopt if the rule selects neither object. In the
+// upgrade of a chart, the rule for the new version takes the place of the one for the old.
 [[nodiscard]] std::optional<ConfigMapUnderRule> under_rule(const Review& review,
                                                            const TextRule& rule,
                                                            ReviewReadings& readings);

@@ -1,3 +1,5 @@
+// Tells Tempo's ConfigMaps from those of similar products by their names and contents, if they lack
+// Tempo's name label. The `readings` provide an object's files, and the budget of work for them.
 #include "policy/judge/files/unlabelled.hpp"
 
 #include <algorithm>
@@ -22,20 +24,20 @@ namespace {
 using FileKind = tempo::Recognition::Kind;
 
 bool names_other_product(std::string_view name) {
-  constexpr auto others = std::to_array<std::string_view>(
+  constexpr auto products = std::to_array<std::string_view>(
       {"loki", "mimir", "cortex", "pyroscope", "temporal", "tempo-admission"});
-  return std::ranges::any_of(others,
-                             [&](std::string_view other) { return name.find(other) != name.npos; });
+  return std::ranges::any_of(
+      products, [&](std::string_view product) { return name.find(product) != name.npos; });
 }
 
 // A file that only has the right form may be that of a product in the ConfigMap's name.
 bool has_file(FileKind kind, const std::string& key, std::string_view name, Readings& readings) {
-  constexpr std::size_t steps_for_byte = 8;  // of a file with nothing but short keys
+  constexpr std::size_t steps_per_byte = 8;  // A file with nothing but short keys costs this much.
   return std::ranges::any_of(readings.texts(key), [&](const ConfigMapText& file) {
     const auto bytes = std::min(file.text().size(), tempo::recognized_bytes);
-    if (!readings.effort().spend(bytes * steps_for_byte, "recognizing a file")) return false;
-    const auto found = tempo::recognize(std::string_view(file.text()).substr(0, bytes), kind);
-    return found.kind == kind && (found.is_evident || !names_other_product(name));
+    if (!readings.effort().spend(bytes * steps_per_byte, "recognizing a file")) return false;
+    const auto recognition = tempo::recognize(std::string_view(file.text()).substr(0, bytes), kind);
+    return recognition.kind == kind && (recognition.is_evident || !names_other_product(name));
   });
 }
 
@@ -47,12 +49,12 @@ bool is_of_other_product(const kube::Object& object) {
          names_other_product(labels.find(name_label).value_or(""));
 }
 
-// The webhook does not charge for this, so only the start of the file is read.
-bool is_foreign_file(std::string_view text, std::string_view block) {
+// No budget of work limits this, so only the start of the file is read.
+bool is_foreign_file(std::string_view text, std::string_view top_level_key) {
   text = text.substr(0, 2048);
-  const bool has_block =
-      text.starts_with(block) || text.find('\n' + std::string(block)) != text.npos;
-  return has_block && tempo::recognize(text).kind == FileKind::other;
+  const bool has_key =
+      text.starts_with(top_level_key) || text.find('\n' + std::string(top_level_key)) != text.npos;
+  return has_key && tempo::recognize(text).kind == FileKind::other;
 }
 
 bool holds_data_source(const kube::Object& object, std::string_view key) {
@@ -73,12 +75,12 @@ bool is_unlabelled_under(const Model& model, const TextRule& rule,
     return false;
   const auto name = object.name().empty() ? object.generate_name() : object.name();
   const auto kind = rule.format == TextFormat::config ? FileKind::config : FileKind::overrides;
-  const auto is_tempos = [&](const std::string& key) {
+  const auto is_file_of_tempo = [&](const std::string& key) {
     return has_file(kind, key, name, readings);
   };
-  const bool is_in_its_place =
+  const bool is_config_map_of_tempo =
       name.find("tempo") != name.npos || has_file(FileKind::config, "tempo.yaml", name, readings);
-  return is_in_its_place && std::ranges::any_of(rule.keys, is_tempos);
+  return is_config_map_of_tempo && std::ranges::any_of(rule.keys, is_file_of_tempo);
 }
 
 }  // namespace tempo_admission::policy

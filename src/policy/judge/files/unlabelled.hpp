@@ -1,4 +1,4 @@
-// Whose a ConfigMap is, if its labels do not say that it is Tempo's.
+// Decides which product a ConfigMap belongs to, if its labels do not say that it is Tempo's.
 #pragma once
 
 #include <string_view>
@@ -10,21 +10,22 @@
 
 namespace tempo_admission::policy {
 
-// True for the labels of products with files and Services like Tempo's, of this program, and of
-// the caches in Tempo's charts.
+// Returns true for the labels of products with files and Services like Tempo's, of this program,
+// and of the caches in Tempo's charts.
 [[nodiscard]] bool is_of_other_product(const kube::Object& object);
-// True if the text has this top-level key, and its keys say that it is not Tempo's.
-[[nodiscard]] bool is_foreign_file(std::string_view text, std::string_view block);
-// Grafana's file for the data source Tempo is often called tempo.yaml, too.
+// Returns true if the text has this top-level key, and its keys say that it is not Tempo's.
+[[nodiscard]] bool is_foreign_file(std::string_view text, std::string_view top_level_key);
+// Returns whether the key holds Grafana's data sources, whose file is often called tempo.yaml too.
 [[nodiscard]] bool holds_data_source(const kube::Object& object, std::string_view key);
 
-// True if `recognize.unlabelled` applies to the rule: it judges a file that Tempo reads, and
-// selects objects by Tempo's name label.
+// Returns true if `recognize.unlabelled` applies to the rule: it judges a file that Tempo reads,
+// and selects objects by Tempo's name label.
 [[nodiscard]] bool takes_unlabelled(const Model& model, const TextRule& rule);
 
-// True if the rule would select the new ConfigMap but for that label, and one of its files is
-// evidently Tempo's: the ConfigMap has a tempo.yaml of Tempo or `tempo` in its name, and the file
-// has the keys of its kind. `readings` are those of the new object, and are charged.
+// Returns true if the rule would select the new ConfigMap but for that label, and one of its files
+// is evidently Tempo's: the ConfigMap has a tempo.yaml of Tempo or `tempo` in its name, and the
+// file has the keys of its kind. `readings` has the new object's files, and its budget pays for
+// this.
 [[nodiscard]] bool is_unlabelled_under(const Model& model, const TextRule& rule,
                                        const kube::AdmissionRequest& request, Readings& readings);
 

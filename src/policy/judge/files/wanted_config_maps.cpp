@@ -1,3 +1,5 @@
+// Lists the ConfigMaps to fetch before a request is checked: the original, if the request creates a
+// preflight copy to be checked in its place, and the neighbour, which holds Tempo's other file.
 #include "tempo_admission/policy/wanted_config_maps.hpp"
 
 #include <string>
@@ -24,10 +26,11 @@ std::vector<std::string> wanted_config_maps(const Policy& policy,
   const Review review{{.request = request}, model};
   const bool creates_copy =
       request.operation == kube::Operation::create && !original_of(review, request.object).empty();
-  const auto judged = creates_copy ? for_original(review, kube::Operation::update) : request;
+  const auto effective_request =
+      creates_copy ? for_original(review, kube::Operation::update) : request;
   std::vector<std::string> names;
-  if (creates_copy) names.emplace_back(judged.name);
-  if (auto neighbour = neighbour_of({{.request = judged}, model}))
+  if (creates_copy) names.emplace_back(effective_request.name);
+  if (auto neighbour = neighbour_of({{.request = effective_request}, model}))
     names.push_back(std::move(neighbour->name));
   return names;
 }
