@@ -1,3 +1,5 @@
+// Looks up Tempo's built-in limits on ingestion, which --keep-defaults writes into a tenant's
+// entry.
 #include "policy/judge/rules_for_both/built_in_defaults.hpp"
 
 #include <algorithm>
@@ -18,8 +20,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// With their flat names. Source: RegisterFlagsAndApplyDefaults in modules/overrides/config.go of
-// Tempo.
+// Each pair has a limit's path and its name in the old, flat format. The list comes from
+// RegisterFlagsAndApplyDefaults in modules/overrides/config.go of Tempo.
 constexpr auto ingestion_defaults = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"ingestion.rate_limit_bytes", "ingestion_rate_limit_bytes"},
     {"ingestion.burst_size_bytes", "ingestion_burst_size_bytes"},
@@ -46,28 +48,30 @@ BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const Rea
 // Tempo's own default is known only if all versions that may run have the same.
 tempo::Setting BuiltInDefaults::value_of(std::string_view path) const {
   if (text_ != nullptr && text_->is_secret) return {.missing = "it is in a Secret"};
-  tempo::Setting value = config_.limit(nullptr, path);
-  if (value.origin != tempo::Setting::Origin::builtin) return value;
+  tempo::Setting setting = config_.limit(nullptr, path);
+  if (setting.origin != tempo::Setting::Origin::builtin) return setting;
   const auto differs = [&](tempo::Version version) {
-    const auto other = tempo::config_default(below_defaults(path), version);
-    return other && value.value != other->value.value;
+    const auto default_of_version = tempo::config_default(below_defaults(path), version);
+    return default_of_version && setting.value != default_of_version->value.value;
   };
   const auto& chosen = config_map_.new_version;
   if (differs(chosen.version) || std::ranges::any_of(chosen.others, differs))
-    value.missing = "the version is not known";
-  return value;
+    setting.missing = "the version is not known";
+  return setting;
 }
 
 std::vector<WrittenDefault> BuiltInDefaults::for_entry() const {
-  std::vector<WrittenDefault> all;
-  if (!config_map_.review.terms.keeps_defaults) return all;
+  std::vector<WrittenDefault> defaults;
+  if (!config_map_.review.terms.keeps_defaults) return defaults;
   for (const auto& [path, flat_name] : ingestion_defaults) {
-    const tempo::Setting value = value_of(path);
-    if (value.origin == tempo::Setting::Origin::file) continue;
-    if (!value.is_known()) return {};
-    if (value.number > 0) all.push_back({path, flat_name, std::to_string(value.number)});
+    const tempo::Setting setting = value_of(path);
+    if (setting.origin == tempo::Setting::Origin::file) continue;
+    if (!setting.is_known()) return {};
+    if (setting.number > 0)
+      defaults.push_back(
+          {.path = path, .flat_name = flat_name, .text = std::to_string(setting.number)});
   }
-  return all;
+  return defaults;
 }
 
 }  // namespace tempo_admission::policy

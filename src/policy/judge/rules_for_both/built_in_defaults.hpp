@@ -1,4 +1,4 @@
-// Tempo's own defaults, as --keep-defaults writes them into an entry that has no rate.
+// Provides Tempo's own defaults, which --keep-defaults writes into an entry that has no rate.
 #pragma once
 
 #include <string>
@@ -13,21 +13,22 @@
 
 namespace tempo_admission::policy {
 
-// A limit as --keep-defaults writes it into an entry.
+// Holds a limit as --keep-defaults writes it into an entry.
 struct WrittenDefault {
   std::string_view path;
   std::string_view flat_name;
   std::string text;
 };
 
-// Borrows all that it is given. `text` is null if tempo.yaml is in the reviewed object.
+// Looks up the defaults for one tempo.yaml, and borrows its arguments. `text` is null if that file
+// is in the reviewed object.
 class BuiltInDefaults {
  public:
   BuiltInDefaults(const ConfigMapUnderRule& config_map, const ReadConfig& config,
                   const tempo::Text* text = nullptr);
 
-  // Tempo's own rate, burst and caps, as far as tempo.yaml leaves them alone. Empty without
-  // --keep-defaults, and if one of them is not known.
+  // Returns Tempo's own rate, burst and caps, as far as tempo.yaml does not set them. Returns
+  // nothing without --keep-defaults, or if one of them is not known.
   [[nodiscard]] std::vector<WrittenDefault> for_entry() const;
 
  private:

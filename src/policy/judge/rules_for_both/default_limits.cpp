@@ -1,3 +1,7 @@
+// Applies the policy's limits to what tenants get from outside their entries: the defaults of
+// tempo.yaml, flags, and Tempo's API for overrides. A finding's evidence is the set of facts that
+// decide its severity, for example that the stored object had the same error. An Effort is a budget
+// of work.
 #include "policy/judge/rules_for_both/default_limits.hpp"
 
 #include <algorithm>
@@ -23,6 +27,7 @@
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -56,6 +61,7 @@ bool is_on_in_namespace(const TextRule& rule, const Review& review) {
          (!name || rule.filter.namespaces.empty() || matches_any(rule.filter.namespaces, *name));
 }
 
+// Checks one tempo.yaml, and collects a part of the decision for each rule that has a finding.
 class DefaultsJudge {
  public:
   DefaultsJudge(TempoStates& states, const ReadConfig& config)
@@ -68,52 +74,53 @@ class DefaultsJudge {
   // default.
   void check_tenant_rules() {
     const std::string path = written_.settings().value(tempo::overrides_path_field).text;
-    std::set<std::size_t> places;
+    std::set<std::size_t> rule_indexes;
     for (const auto* object : {&review_.request.object, &review_.request.old_object})
       if (object->present())
-        for (const std::size_t place : tenant_rules_of_tempo(review_, *object, path))
-          places.insert(place);
-    for (const std::size_t place : places) check_defaults(place);
+        for (const std::size_t rule_index : tenant_rules_of_tempo(review_, *object, path))
+          rule_indexes.insert(rule_index);
+    for (const std::size_t rule_index : rule_indexes) check_defaults(rule_index);
   }
 
-  void check_flags_under(const ConfigMapUnderRule& judged) {
+  void check_flags_under(const ConfigMapUnderRule& config_map) {
     if (review_.setup.containers.empty()) return;
-    const std::size_t place = judged.decision.rules.front().rule - review_.model.services.size();
-    for (const Limit& limit : judged.limits_here(judged.rule.limits)) {
-      const Mode mode = under_ceiling(limit.mode, judged.rule.mode);
+    const std::size_t rule_index =
+        config_map.decision.rules.front().rule - review_.model.services.size();
+    for (const Limit& limit : config_map.limits_here(config_map.rule.limits)) {
+      const Mode mode = under_ceiling(limit.mode, config_map.rule.mode);
       if (auto breach = written_.check_flags(limit, effort_for(mode)))
-        add(place, {.mode = mode,
-                    .what = std::move(breach->diagnostic),
-                    .broken_limit = std::move(breach->limit)});
+        add(rule_index, {.mode = mode,
+                         .what = std::move(breach->diagnostic),
+                         .broken_limit = std::move(breach->limit)});
     }
   }
 
   // The API reaches every tenant, so the limits of all rules in the namespace count.
   void check_overrides_api() {
-    const tempo::Setting api = written_.settings().value(overrides_api_switch);
-    if (!api.is_on()) return;
+    const tempo::Setting api_switch = written_.settings().value(overrides_api_switch);
+    if (!api_switch.is_on()) return;
     const bool was_on = stored_ && stored_->settings().value(overrides_api_switch).is_on();
-    for (std::size_t place = 0; place < review_.model.texts.size(); ++place) {
-      const TextRule& rule = review_.model.texts[place];
+    for (std::size_t rule_index = 0; rule_index < review_.model.texts.size(); ++rule_index) {
+      const TextRule& rule = review_.model.texts[rule_index];
       if (rule.format != TextFormat::overrides || !is_on_in_namespace(rule, review_)) continue;
-      for (const Limit& limit : subject_.limits_here(rule.limits))
+      for (const Limit& limit : config_map_.limits_here(rule.limits))
         if (tempo::EffectiveConfig::is_user_configurable(limit.path))
-          return add(place, {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
-                             .what = replaceable_limit(limit, api),
-                             .evidence = evidence_if(was_on, Evidence::old)});
+          return add(rule_index, {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
+                                  .what = replaceable_limit(limit, api_switch),
+                                  .evidence = evidence_if(was_on, Evidence::old)});
     }
   }
 
   [[nodiscard]] std::vector<Decision> take_parts() {
     std::vector<Decision> parts;
-    for (auto& [place, part] : parts_) parts.push_back(std::move(part));
+    for (auto& [rule_index, part] : parts_by_rule_index_) parts.push_back(std::move(part));
     return parts;
   }
 
  private:
-  static Diagnostic replaceable_limit(const Limit& limit, const tempo::Setting& api) {
+  static Diagnostic replaceable_limit(const Limit& limit, const tempo::Setting& api_switch) {
     return diagnostic(
-        code::manifest_user_configurable_limit, api.position,
+        code::manifest_user_configurable_limit, api_switch.position,
         "the policy limits " + limit.path +
             ", but whoever reaches the query frontend can replace it through /api/overrides",
         "copy what that API has stored into the tenants' limits, and turn off "
@@ -121,24 +128,24 @@ class DefaultsJudge {
         limit.path);
   }
 
-  void check_defaults(std::size_t place) {
-    const TextRule& rule = review_.model.texts[place];
+  void check_defaults(std::size_t rule_index) {
+    const TextRule& rule = review_.model.texts[rule_index];
     std::set<std::pair<Mode, std::string>> reported;
-    for (const Limit& limit : strictest_first(subject_.limits_here(rule.limits))) {
+    for (const Limit& limit : strictest_first(config_map_.limits_here(rule.limits))) {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (!binds_defaults(limit) || reported.contains({mode, limit.path})) continue;
       Effort& effort = effort_for(mode);
       auto breach = breach_on(Side::written, limit, effort);
       if (effort.is_spent())
-        return add(place, {.mode = mode,
-                           .what = yaml::too_costly(effort, {}),
-                           .evidence = evidence_if(!is_error_, Evidence::advice)});
+        return add(rule_index, {.mode = mode,
+                                .what = yaml::too_costly(effort, Position()),
+                                .evidence = evidence_if(!is_breach_an_error_, Evidence::advice)});
       if (!breach) continue;
       reported.emplace(mode, limit.path);
       const auto stored = breach_on(Side::stored, limit, spare_effort_);
       const bool is_old =
           stored && stored->diagnostic.offending_value == breach->diagnostic.offending_value;
-      add(place,
+      add(rule_index,
           {.mode = mode,
            .what = std::move(breach->diagnostic),
            .evidence = evidence_if(is_old, rule.ratchet ? Evidence::old : Evidence::kept_by_edit),
@@ -146,12 +153,13 @@ class DefaultsJudge {
     }
   }
 
-  // An error holds whatever the entries and the image are, so that a change of those is safe.
+  // Returns how the default breaks the limit. A mere warning is dropped if the entries or another
+  // possible version make it harmless. An error stays, so that a later change of those is safe.
   std::optional<LimitBreach> breach_on(Side side, const Limit& limit, Effort& effort) {
     if (side == Side::stored && !stored_) return std::nullopt;
     const EffectiveLimits& limits = side == Side::written ? written_ : *stored_;
     auto breach = limits.check_default(limit, effort);
-    if (!breach || is_error_) return breach;
+    if (!breach || is_breach_an_error_) return breach;
     const bool is_harmless = limits.is_replaced_by(states_.entries(side), limit.path) ||
                              is_met_by_other_version(limit, breach->limit.field);
     return is_harmless ? std::nullopt : breach;
@@ -161,63 +169,65 @@ class DefaultsJudge {
   [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
     if (!limit.max || written_.settings().value(field).origin != tempo::Setting::Origin::builtin)
       return false;
-    return std::ranges::any_of(subject_.new_version.others, [&](tempo::Version version) {
+    return std::ranges::any_of(config_map_.new_version.others, [&](tempo::Version version) {
       const auto built_in = tempo::config_default(field, version);
-      return subject_.verdict.loaded_by.contains(version) && built_in &&
+      return config_map_.verdict.loaded_by.contains(version) && built_in &&
              number_in(built_in->value) > 0 && compare(built_in->value, *limit.max) <= 0;
     });
   }
 
-  // What cannot refuse must not use up the effort that the verdict needs.
+  // A check that cannot refuse the write must not use up the budget that the verdict needs.
   Effort& effort_for(Mode mode) {
-    return is_error_ && mode == Mode::enforce ? subject_.readings.after.effort() : spare_effort_;
+    return is_breach_an_error_ && mode == Mode::enforce ? config_map_.readings.after.effort()
+                                                        : spare_effort_;
   }
 
-  void add(std::size_t place, Finding finding) {
-    const TextRule& rule = review_.model.texts[place];
+  void add(std::size_t rule_index, Finding finding) {
+    const TextRule& rule = review_.model.texts[rule_index];
     finding.rule = rule.name;
     finding.key = states_.key();
-    finding.evidence.add(evidence_if(subject_.is_unlabelled, Evidence::unlabelled));
+    finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
     if (!states_.holds_config()) {
       if (finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit))
         return;
       hide_config(finding);
     }
-    Decision& part = parts_[place];
-    part.rules = {{.rule = review_.model.services.size() + place, .mode = rule.mode}};
+    Decision& part = parts_by_rule_index_[rule_index];
+    part.rules = {{.rule = review_.model.services.size() + rule_index, .mode = rule.mode}};
     collector_.add(std::move(finding), part);
   }
 
-  // The finding stands at the tenants then, and has only the policy's words.
+  // Removes the values and positions of a tempo.yaml that is outside the reviewed object. The
+  // finding is then reported at the overrides file, in the policy's words.
   void hide_config(Finding& finding) const {
     Diagnostic& diagnostic = finding.what;
     if (const auto& limit = finding.broken_limit)
       diagnostic.message = "tenants without an entry get too much: " + limit->demand;
-    diagnostic.position = {};
+    diagnostic.position = Position();
     diagnostic.path.clear();
     finding.evidence.add(evidence_if(has_config_elsewhere(review_), Evidence::advice));
   }
 
   TempoStates& states_;
-  const ConfigMapUnderRule& subject_ = states_.subject();
-  const Review& review_ = subject_.review;
+  const ConfigMapUnderRule& config_map_ = states_.subject();
+  const Review& review_ = config_map_.review;
   const FindingCollector collector_ = review_.collector();
-  // No write of the tenants is refused for the defaults of its neighbour.
-  const bool is_error_ =
+  // A write of the tenants is never refused for defaults that are in another ConfigMap.
+  const bool is_breach_an_error_ =
       collector_.is_error(code::configmap_defaults_above_limit) && !has_config_elsewhere(review_);
-  const Variables variables_ = subject_.readings.after.variables();
-  Effort spare_effort_ = subject_.spare_effort();
+  const Variables variables_ = config_map_.readings.after.variables();
+  Effort spare_effort_ = config_map_.spare_effort();
   EffectiveLimits written_;
   std::optional<EffectiveLimits> stored_;
-  std::map<std::size_t, Decision> parts_;  // by the place of the rule
+  std::map<std::size_t, Decision> parts_by_rule_index_;
 };
 
-// The defaults are the concern of tempo.yaml's own review. That of the tenants speaks only if it
-// may uncover them by removing an entry, or if no rule gives tempo.yaml a review.
-bool must_speak_for_config(const ConfigMapUnderRule& of_tenants) {
-  const Review& review = of_tenants.review;
+// The defaults are usually checked when tempo.yaml is written. A write of the tenants checks them
+// only if it may expose them by removing an entry, or if no rule checks tempo.yaml.
+bool must_check_defaults_with_tenants(const ConfigMapUnderRule& under_tenant_rule) {
+  const Review& review = under_tenant_rule.review;
   if (has_config_elsewhere(review))
-    return std::ranges::count(of_tenants.decision.changes, TenantChange::What::removed,
+    return std::ranges::count(under_tenant_rule.decision.changes, TenantChange::What::removed,
                               &TenantChange::what) > 0;
   const auto reviews_config = [&](const TextRule& rule) {
     return rule.format == TextFormat::config && is_on_in_namespace(rule, review);
@@ -227,20 +237,21 @@ bool must_speak_for_config(const ConfigMapUnderRule& of_tenants) {
 }
 
 const ConfigMapUnderRule* first_with_file(TextFormat format,
-                                          std::span<ConfigMapUnderRule* const> judged) {
-  for (const ConfigMapUnderRule* config_map : judged)
+                                          std::span<ConfigMapUnderRule* const> evaluations) {
+  for (const ConfigMapUnderRule* config_map : evaluations)
     if (config_map->rule.format == format && config_map->judges_new()) return config_map;
   return nullptr;
 }
 
 }  // namespace
 
-std::vector<Decision> check_default_limits(std::span<ConfigMapUnderRule* const> judged) {
-  const ConfigMapUnderRule* of_config = first_with_file(TextFormat::config, judged);
-  const ConfigMapUnderRule* of_tenants = first_with_file(TextFormat::overrides, judged);
-  if (of_config == nullptr && (of_tenants == nullptr || !must_speak_for_config(*of_tenants)))
+std::vector<Decision> check_default_limits(std::span<ConfigMapUnderRule* const> evaluations) {
+  const ConfigMapUnderRule* under_config_rule = first_with_file(TextFormat::config, evaluations);
+  const ConfigMapUnderRule* under_tenant_rule = first_with_file(TextFormat::overrides, evaluations);
+  if (under_config_rule == nullptr &&
+      (under_tenant_rule == nullptr || !must_check_defaults_with_tenants(*under_tenant_rule)))
     return {};
-  TempoStates states(of_config, of_tenants);
+  TempoStates states(under_config_rule, under_tenant_rule);
   const auto has_no_limits = [](const TextRule& rule) { return rule.limits.empty(); };
   if (std::ranges::all_of(states.subject().model.texts, has_no_limits)) return {};
   const ReadConfig* config = states.config(Side::written);
@@ -248,7 +259,7 @@ std::vector<Decision> check_default_limits(std::span<ConfigMapUnderRule* const> 
   DefaultsJudge judge(states, *config);
   judge.check_tenant_rules();
   judge.check_overrides_api();
-  for (const ConfigMapUnderRule* config_map : judged)
+  for (const ConfigMapUnderRule* config_map : evaluations)
     if (config_map->rule.format == TextFormat::config) judge.check_flags_under(*config_map);
   return judge.take_parts();
 }

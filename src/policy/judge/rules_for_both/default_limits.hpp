@@ -1,4 +1,4 @@
-// The policy's limits, for what tenants get from elsewhere than their entries: the defaults of
+// Applies the policy's limits to what tenants get from outside their entries: the defaults of
 // tempo.yaml, flags, and Tempo's API for overrides.
 #pragma once
 
@@ -10,9 +10,9 @@
 
 namespace tempo_admission::policy {
 
-// `judged` has the object under each rule that selects it. Returns a part of the decision for each
-// rule whose limit is broken, which need not be among those.
+// `evaluations` has the object once for each rule that selects it. Returns a part of the decision
+// for each rule whose limit is broken, which need not be one of those rules.
 [[nodiscard]] std::vector<Decision> check_default_limits(
-    std::span<ConfigMapUnderRule* const> judged);
+    std::span<ConfigMapUnderRule* const> evaluations);
 
 }  // namespace tempo_admission::policy

@@ -7,8 +7,8 @@
 
 namespace tempo_admission::policy {
 
-// `judged` are the rules that have judged the object, in policy order. It adds only what they have
-// not reported, and never quotes the neighbour.
-void note_inherited_retention(std::span<ConfigMapUnderRule* const> judged);
+// `evaluations` has the object once for each rule that has checked it, in policy order. This adds
+// only what those rules have not reported, and never quotes a file of another ConfigMap.
+void note_inherited_retention(std::span<ConfigMapUnderRule* const> evaluations);
 
 }  // namespace tempo_admission::policy

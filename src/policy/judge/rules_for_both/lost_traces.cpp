@@ -1,3 +1,8 @@
+// Reports the updates of a ConfigMap that lose stored traces, such as a shorter retention or
+// another bucket. It first compares the stored and the new object alone. Where that leaves doubt,
+// it adds the neighbour, which is the ConfigMap with the other one of tempo.yaml and the overrides
+// file. A block is here a tenant's entry in the overrides, an effort is a budget of work, and
+// evidence is the set of facts that decide how severe a finding is.
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 
 #include <algorithm>
@@ -27,6 +32,7 @@
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -42,20 +48,24 @@
 namespace tempo_admission::policy {
 namespace {
 
-ConfigMapUnderRule* first_for(TextFormat format, std::span<ConfigMapUnderRule* const> judged) {
-  const auto found = std::ranges::find_if(judged, [format](const ConfigMapUnderRule* one) {
-    return one->rule.format == format && (one->was_selected || one->is_unlabelled);
-  });
-  return found == judged.end() ? nullptr : *found;
+ConfigMapUnderRule* first_comparable_for(TextFormat format,
+                                         std::span<ConfigMapUnderRule* const> evaluations) {
+  const auto match =
+      std::ranges::find_if(evaluations, [format](const ConfigMapUnderRule* evaluation) {
+        return evaluation->rule.format == format &&
+               (evaluation->was_selected || evaluation->is_unlabelled);
+      });
+  return match == evaluations.end() ? nullptr : *match;
 }
 
-// The name of the chart in "tempo-distributed-3.3.0".
+// Returns the name of the chart from a label such as "tempo-distributed-3.3.0".
 std::string_view chart_name_of(const kube::Object& object) {
   const std::string_view label = object.labels().find(helm_chart_label).value_or("");
   return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
 }
 
-// What keeps traces before and after the update. Causes borrow from it, so it stays where it is.
+// Holds how long and where traces are kept before and after the update. Each LossCause points into
+// it, so it must not move.
 struct ComparedStates {
   ComparedStates(const ObjectFiles& stored, const ObjectFiles& updated)
       : before(stored.state()), after(updated.state()) {}
@@ -76,28 +86,32 @@ LossCause removed_config() {
   return cause;
 }
 
-// Finds the causes of an update, which borrow from it.
+// Finds the ways in which an update loses traces. It must outlive the causes, which point into it.
 class UpdateComparison {
  public:
-  UpdateComparison(const ConfigMapUnderRule& judged, const ObjectFiles& before,
+  UpdateComparison(const ConfigMapUnderRule& config_map, const ObjectFiles& before,
                    const ObjectFiles& after)
-      : review_(judged.review), readings_(judged.readings), before_(before), after_(after) {}
+      : review_(config_map.review),
+        readings_(config_map.readings),
+        before_(before),
+        after_(after) {}
 
   [[nodiscard]] std::vector<LossCause> causes() {
     if (before_.has_config() && !after_.has_config()) return {removed_config()};
     const auto steps = steps_to_compare_sides(before_, after_, review_.model);
     if (!readings_.before.effort().spend(steps, "looking for lost traces"))
       return {too_large_to_compare()};
-    std::vector<LossCause> causes =
-        loss_causes_between(alone_.before, alone_.after, review_.request.namespace_name);
+    std::vector<LossCause> causes = loss_causes_between(object_alone_.before, object_alone_.after,
+                                                        review_.request.namespace_name);
     const bool changes_path = add_changed_path(causes);
     if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
       review_.history->note_that_nothing_is_shortened();
-    if (!changes_path && may_neighbour_decide(causes)) causes = with_neighbour(std::move(causes));
+    if (!changes_path && may_neighbour_decide(causes))
+      causes = refined_by_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
       cause.hidden = fetched_parts_of(cause);
       if (replaces_known_retention(cause)) cause.evidence.add(Evidence::unread_neighbour);
-      if (only_takes_back(cause)) cause.evidence.add(Evidence::undo);
+      if (is_harmless_undo(cause)) cause.evidence.add(Evidence::undo);
     }
     add_losses_until_restart(causes);
     add_loss_if_still_tempo_2(causes);
@@ -111,14 +125,16 @@ class UpdateComparison {
     if (!before_.has_config() || running.is_same(before_) || running.is_same(after_) ||
         running.is_refused())
       return;
-    std::map<LossCause::Subject, std::int64_t> in_the_end;
-    for (const LossCause& cause : causes) in_the_end[cause.subject()] = cause.after->number;
+    std::map<LossCause::Subject, std::int64_t> values_after_restart;
+    for (const LossCause& cause : causes)
+      values_after_restart[cause.subject()] = cause.after->number;
     for (LossCause& cause :
-         loss_causes_between(alone_.before, until_restart_.emplace(running.state()))) {
-      const auto known = in_the_end.find(cause.subject());
-      if (known != in_the_end.end() &&
-          (!cause.is_certain() || known->second <= cause.after->number))
-        continue;
+         loss_causes_between(object_alone_.before, until_restart_.emplace(running.state()))) {
+      const auto after_restart = values_after_restart.find(cause.subject());
+      const bool is_already_covered =
+          after_restart != values_after_restart.end() &&
+          (!cause.is_certain() || after_restart->second <= cause.after->number);
+      if (is_already_covered) continue;
       cause.lasts_until_restart = true;
       cause.evidence.add(Evidence::incomplete);
       if (review_.is_of_copy) cause.hidden = {.before = true, .after = true, .tenant = true};
@@ -129,11 +145,11 @@ class UpdateComparison {
   // Without a version label, a file for Tempo 3 may be read by the Tempo 2 that read the stored
   // one.
   void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
-    const bool moves_retention = alone_.before.of_process.field.starts_with("compactor.") &&
-                                 !alone_.after.of_process.field.starts_with("compactor.");
+    const bool moves_retention = object_alone_.before.of_process.field.starts_with("compactor.") &&
+                                 !object_alone_.after.of_process.field.starts_with("compactor.");
     if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
       return;
-    causes = loss_causes_between(alone_.before,
+    causes = loss_causes_between(object_alone_.before,
                                  for_tempo_2_.emplace(after_.state(tempo::Version::v2_10)),
                                  review_.request.namespace_name);
     for (LossCause& cause : causes) {
@@ -142,10 +158,11 @@ class UpdateComparison {
     }
   }
 
-  // No review shows which file is at the new path, because only the workloads have the mounts.
+  // Adds a cause if tempo.yaml names another overrides file, and returns whether it did. The file
+  // at the new path is unknown, because only the workloads have the mounts.
   bool add_changed_path(std::vector<LossCause>& causes) const {
-    const Setting& before = alone_.before.overrides_path;
-    const Setting& after = alone_.after.overrides_path;
+    const Setting& before = object_alone_.before.overrides_path;
+    const Setting& after = object_alone_.after.overrides_path;
     const bool is_stored_path_known = before.is_known() || before.has_variable;
     if (!after_.has_config() || !is_stored_path_known || before.is_same(after)) return false;
     const auto is_unseen = [](const LossCause& cause) {
@@ -181,49 +198,57 @@ class UpdateComparison {
 
   // An undo is harmless for a tenant whose retention the object decides alone. For any other, the
   // neighbour must not have taken something away since.
-  [[nodiscard]] bool only_takes_back(const LossCause& cause) const {
+  [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
     if (review_.history == nullptr || !review_.history->is_undo()) return false;
-    const bool has_all_files = after_.has_config() && alone_.after.more_blocks.is_known();
+    const bool has_all_files = after_.has_config() && object_alone_.after.more_blocks.is_known();
     const bool is_in_own_block =
         !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
     if (!cause.is_about_retention() || has_all_files || is_in_own_block) return true;
-    const Setting& path = (beside_ ? *beside_ : alone_).after.overrides_path;
+    const Setting& path = (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path;
     return review_.history->is_neighbour_as_before() && review_.neighbour->is_paired_for(path);
   }
 
-  std::vector<LossCause> with_neighbour(std::vector<LossCause> alone) {
+  std::vector<LossCause> refined_by_neighbour(std::vector<LossCause> causes_alone) {
     Neighbour& neighbour = *review_.neighbour;
-    if (after_.has_config() && !neighbour.is_paired_for(alone_.after.overrides_path)) return alone;
-    neighbour.effort.take_rest_of(readings_.before.effort());  // every rule has had its turn
+    if (after_.has_config() && !neighbour.is_paired_for(object_alone_.after.overrides_path))
+      return causes_alone;
+    // All rules have run, so the stored object no longer needs its budget.
+    neighbour.effort.take_rest_of(readings_.before.effort());
     NeighbourFile& file = neighbour_file(review_, readings_.after);
-    const ObjectFile other{&neighbour.rule, &file.readings, &file.version, file.text};
-    const ObjectFiles before = before_.beside(other);
-    const ObjectFiles after = after_.beside(other);
+    const ObjectFile fetched_file{.rule = &neighbour.rule,
+                                  .readings = &file.readings,
+                                  .version = &file.version,
+                                  .text = file.text};
+    const ObjectFiles before = before_.beside(fetched_file);
+    const ObjectFiles after = after_.beside(fetched_file);
     if (file.text == nullptr || after.is_unreadable() ||
         !neighbour.effort.spend(steps_to_compare_sides(before, after, review_.model),
                                 "looking for lost traces")) {
       neighbour.is_missed = true;
-      return alone;
+      return causes_alone;
     }
-    const ComparedStates& both = beside_.emplace(before, after);
-    if (!neighbour.is_paired_for(both.after.overrides_path)) return alone;
+    const ComparedStates& states = with_neighbour_.emplace(before, after);
+    if (!neighbour.is_paired_for(states.after.overrides_path)) return causes_alone;
     return joined_with_neighbour(
-        std::move(alone),
-        loss_causes_between(both.before, both.after, review_.request.namespace_name),
+        std::move(causes_alone),
+        loss_causes_between(states.before, states.after, review_.request.namespace_name),
         neighbour.is_guarded ? NeighbourIs::guarded : NeighbourIs::unguarded);
   }
 
+  // Returns which parts of the cause come from a fetched ConfigMap, and so must not be shown. For a
+  // preflight copy, which is checked in the place of its original, the stored object is fetched
+  // too.
   [[nodiscard]] LossCause::Hidden fetched_parts_of(const LossCause& cause) const {
-    if (!review_.is_of_copy && !cause.rests_on_neighbour()) return {};
+    if (!review_.is_of_copy && !cause.rests_on_neighbour()) return LossCause::Hidden();
     const bool is_in_request =
-        alone_.after.block_of(cause.tenant) != nullptr ||
-        (!review_.is_of_copy && alone_.before.block_of(cause.tenant) != nullptr);
-    const auto is_in_own_file = [&](const Setting* one) {
-      const bool is_of_config = !one->field.empty();  // A tenant's setting has no field.
+        object_alone_.after.block_of(cause.tenant) != nullptr ||
+        (!review_.is_of_copy && object_alone_.before.block_of(cause.tenant) != nullptr);
+    const auto is_in_reviewed_file = [&](const Setting* setting) {
+      const bool is_of_config = !setting->field.empty();  // A tenant's setting has no field.
       return is_of_config == after_.has_config();
     };
-    return {.before = review_.is_of_copy || !is_in_own_file(cause.before),
-            .after = cause.rests_on_neighbour() && !is_in_own_file(cause.after),
+    return {.before = review_.is_of_copy || !is_in_reviewed_file(cause.before),
+            .after = cause.rests_on_neighbour() && !is_in_reviewed_file(cause.after),
             .tenant = !cause.tenant.empty() && !is_in_request};
   }
 
@@ -231,8 +256,8 @@ class UpdateComparison {
   ReviewReadings& readings_;
   const ObjectFiles& before_;
   const ObjectFiles& after_;
-  const ComparedStates alone_{before_, after_};
-  std::optional<ComparedStates> beside_;
+  const ComparedStates object_alone_{before_, after_};
+  std::optional<ComparedStates> with_neighbour_;
   std::optional<RetentionAndStorage> until_restart_;
   std::optional<RetentionAndStorage> for_tempo_2_;
 };
@@ -249,11 +274,11 @@ bool is_about_store(std::string_view path) {
   });
 }
 
-// The errors for which the write is refused whatever is confirmed.
-std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* const> judged) {
+// Returns the errors for which the write is refused even if its losses are confirmed.
+std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* const> evaluations) {
   std::vector<const Diagnostic*> errors;
-  for (const ConfigMapUnderRule* one : judged)
-    for (const Finding& finding : one->decision.findings)
+  for (const ConfigMapUnderRule* evaluation : evaluations)
+    for (const Finding& finding : evaluation->decision.findings)
       if (denies(finding)) errors.push_back(&finding.what);
   return errors;
 }
@@ -262,25 +287,26 @@ std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* con
 // one.
 void drop_refused_values(const std::vector<const Diagnostic*>& errors,
                          std::vector<LossCause>& causes) {
-  const bool names_no_store = std::ranges::any_of(
-      errors, [](const Diagnostic* what) { return is_about_store(what->path); });
-  std::erase_if(causes, [&](const LossCause& one) {
+  const bool has_invalid_store = std::ranges::any_of(
+      errors, [](const Diagnostic* error) { return is_about_store(error->path); });
+  std::erase_if(causes, [&](const LossCause& cause) {
     const bool is_move =
-        one.kind == LossCause::Kind::storage || one.kind == LossCause::Kind::endpoint;
-    return (names_no_store && is_move) ||
-           (!errors.empty() && one.after->missing == tempo::unreadable_value);
+        cause.kind == LossCause::Kind::storage || cause.kind == LossCause::Kind::endpoint;
+    return (has_invalid_store && is_move) ||
+           (!errors.empty() && cause.after->missing == tempo::unreadable_value);
   });
 }
 
-// The policy asks for that removal, and the team that makes it knows nothing of the other tenant. A
-// certain loss still counts, and a rule that is only being tried excuses nothing.
-void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> judged,
+// Drops the uncertain losses from removing an entry that the policy forbids in this namespace: the
+// policy asks for that removal, and the team that makes it knows nothing of the other tenant. A
+// rule in a weaker mode than that for losses excuses nothing.
+void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> evaluations,
                                        std::vector<LossCause>& causes) {
-  for (const ConfigMapUnderRule* one : judged) {
-    if (one->rule.mode < one->model.loss_mode) continue;
+  for (const ConfigMapUnderRule* evaluation : evaluations) {
+    if (evaluation->rule.mode < evaluation->model.loss_mode) continue;
     std::erase_if(causes, [&](const LossCause& cause) {
       return cause.loses_block && !cause.is_certain() &&
-             is_foreign_entry(*one, cause.changed_block);
+             is_foreign_entry(*evaluation, cause.changed_block);
     });
   }
 }
@@ -298,45 +324,49 @@ ChangeContext context_of(const Review& review, const std::vector<const Diagnosti
           .release = release_of(request)};
 }
 
-bool sees_all_entries(const ObjectFiles& files, const ConfigMapUnderRule& judged) {
-  const Neighbour* neighbour = judged.review.neighbour;
+bool sees_all_entries(const ObjectFiles& files, const ConfigMapUnderRule& config_map) {
+  const Neighbour* neighbour = config_map.review.neighbour;
   return files.has_tenants() ||
          (neighbour != nullptr && neighbour->stored.object().present() && !neighbour->is_missed);
 }
 
-void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
+void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& config_map) {
   Finding& finding = loss.finding;
-  finding.rule = judged.rule.name;
+  finding.rule = config_map.rule.name;
   finding.key = key;
-  finding.evidence.add(evidence_if(judged.is_unlabelled, Evidence::unlabelled));
-  judged.findings.collector().add(std::move(finding), judged.decision, loss.handling);
+  finding.evidence.add(evidence_if(config_map.is_unlabelled, Evidence::unlabelled));
+  config_map.findings.collector().add(std::move(finding), config_map.decision, loss.handling);
 }
 
 }  // namespace
 
-void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
-  ConfigMapUnderRule* of_config = first_for(TextFormat::config, judged);
-  ConfigMapUnderRule* of_tenants = first_for(TextFormat::overrides, judged);
-  ConfigMapUnderRule* any = of_config != nullptr ? of_config : of_tenants;
-  if (any == nullptr || any->request.operation != kube::Operation::update ||
-      any->model.loss_mode == Mode::off)
+void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations) {
+  ConfigMapUnderRule* under_config_rule = first_comparable_for(TextFormat::config, evaluations);
+  ConfigMapUnderRule* under_tenant_rule = first_comparable_for(TextFormat::overrides, evaluations);
+  ConfigMapUnderRule* primary =
+      under_config_rule != nullptr ? under_config_rule : under_tenant_rule;
+  if (primary == nullptr || primary->request.operation != kube::Operation::update ||
+      primary->model.loss_mode == Mode::off)
     return;
-  const auto [before, after] = files_of_write(of_config, of_tenants, any->readings);
+  const auto [before, after] =
+      files_of_write(under_config_rule, under_tenant_rule, primary->readings);
   if (!may_lose(before, after)) return;
-  UpdateComparison comparison(*any, before, after);
+  UpdateComparison comparison(*primary, before, after);
   std::vector<LossCause> causes = comparison.causes();
-  const auto errors = other_errors_in(judged);
+  const auto errors = other_errors_in(evaluations);
   drop_refused_values(errors, causes);
-  drop_doubts_about_foreign_entries(judged, causes);
+  drop_doubts_about_foreign_entries(evaluations, causes);
   if (causes.empty()) return;
-  if (after.is_refused()) downgrade_if_losses_only_warn(causes, any->model);
-  ChangeContext context = context_of(any->review, errors);
-  context.sees_all_entries = sees_all_entries(after, *any);
-  for (Loss& loss : losses_of(any->model, context, std::move(causes))) {
-    ConfigMapUnderRule* own = loss.file == TextFormat::config ? of_config : of_tenants;
-    if (own == nullptr) loss.finding.what.position = {};  // it is in the neighbour
-    ConfigMapUnderRule& rule = own != nullptr ? *own : *any;
-    add_loss(std::move(loss), after.key_of(rule.rule.format), rule);
+  if (after.is_refused()) downgrade_if_losses_only_warn(causes, primary->model);
+  ChangeContext context = context_of(primary->review, errors);
+  context.sees_all_entries = sees_all_entries(after, *primary);
+  for (Loss& loss : losses_of(primary->model, context, std::move(causes))) {
+    ConfigMapUnderRule* with_file =
+        loss.file == TextFormat::config ? under_config_rule : under_tenant_rule;
+    // A position in the neighbour's file would mean nothing in this object.
+    if (with_file == nullptr) loss.finding.what.position = Position();
+    ConfigMapUnderRule& reporting = with_file != nullptr ? *with_file : *primary;
+    add_loss(std::move(loss), after.key_of(reporting.rule.format), reporting);
   }
 }
 
@@ -349,18 +379,22 @@ void warn_of_half_upgrade(const Review& review, Decision& decision) {
   const auto version_of = [](const kube::Object& object) {
     return tempo::parse_version(object.labels().find(kube::version_label).value_or(""));
   };
-  const auto old = version_of(request.old_object);
-  const auto now = version_of(request.object);
-  const bool reaches_3 =
-      old && now && old->version < tempo::Version::v3_0 && now->version >= tempo::Version::v3_0;
-  if (!reaches_3) return;
-  Diagnostic what = diagnostic(
-      code::change_not_known, {},
+  const auto old_label = version_of(request.old_object);
+  const auto new_label = version_of(request.object);
+  const bool upgrades_to_tempo_3 = old_label && new_label &&
+                                   old_label->version < tempo::Version::v3_0 &&
+                                   new_label->version >= tempo::Version::v3_0;
+  if (!upgrades_to_tempo_3) return;
+  Diagnostic warning = diagnostic(
+      code::change_not_known, Position(),
       "a 2.x compactor keeps 14 days on the tempo.yaml of this upgrade, once it restarts",
       "roll back or finish the upgrade, or scale that workload to 0");
-  review.collector().add(
-      {refusal->rule, review.model.loss_mode, refusal->key, std::move(what), {Evidence::advice}},
-      decision);
+  review.collector().add({.rule = refusal->rule,
+                          .mode = review.model.loss_mode,
+                          .key = refusal->key,
+                          .what = std::move(warning),
+                          .evidence = {Evidence::advice}},
+                         decision);
 }
 
 }  // namespace tempo_admission::policy

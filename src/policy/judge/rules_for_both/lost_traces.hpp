@@ -1,5 +1,4 @@
-// Lost traces in an update: the stored and the new object are all that is known of Tempo before and
-// after it.
+// Finds the traces that an update loses, by comparing the stored object with the new one.
 #pragma once
 
 #include <span>
@@ -9,10 +8,10 @@
 
 namespace tempo_admission::policy {
 
-// `judged` are the rules that have judged the object, in policy order. Each finding joins the part
-// of the rule for its file. It reuses what the rules have read, and charges the stored object's
-// budget.
-void note_lost_traces(std::span<ConfigMapUnderRule* const> judged);
+// `evaluations` has the object once for each rule that has checked it, in policy order. Each
+// finding is added to the evaluation for its file. This reuses what the rules have parsed, and
+// spends the stored object's budget of work.
+void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations);
 
 // Warns if the decision refuses the tenants of an upgrade to Tempo 3. Helm then still stores the
 // new tempo.yaml, and leaves the old compactor.

@@ -1,5 +1,5 @@
-// What the written file lacks beside the one in its neighbour. That file may be the next to change,
-// so these only warn. They quote nothing of it.
+// Checks the written file together with Tempo's other file, which is in another ConfigMap, the
+// neighbour. That file may be the next to change, so the findings only warn. They quote none of it.
 #pragma once
 
 #include <span>
@@ -8,7 +8,8 @@
 
 namespace tempo_admission::policy {
 
-// Fills the neighbour's `warnings`, with what the comparison for losses has left of its budget.
-void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> judged);
+// Fills the neighbour's `warnings`, within the budget of work that the search for lost traces has
+// left. `evaluations` has the object once for each rule that has checked it.
+void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations);
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,7 @@
+// Applies the policy's limits on retention to each file of a ConfigMap. A retention depends on both
+// tempo.yaml and the overrides file, so the other file is taken from the same object, or else from
+// the setup: the files and flags that Tempo is known to run with. The `readings` parse an object's
+// files, and have its effort, which is a budget of work.
 #include "policy/judge/rules_for_both/retention.hpp"
 
 #include <algorithm>
@@ -19,6 +23,7 @@
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -31,83 +36,85 @@
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/retentions.hpp"
+#include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
-// One file of the new or the stored object, with the other file of its Tempo.
+// Pairs the checked file of the new or the stored object with the other file of its Tempo.
 class RetentionFiles {
  public:
-  RetentionFiles(const ConfigMapUnderRule& judged, Readings& readings, const ChosenVersion& version,
-                 const ConfigMapText& text)
-      : judged_(judged), readings_(readings), version_(version) {
-    read(text, judged.rule);
-    const bool is_config = judged.rule.format == TextFormat::config;
-    read_other(is_config ? TextFormat::overrides : TextFormat::config);
+  RetentionFiles(const ConfigMapUnderRule& config_map, Readings& readings,
+                 const ChosenVersion& version, const ConfigMapText& text)
+      : config_map_(config_map), readings_(readings), version_(version) {
+    read_file(text, config_map.rule);
+    const bool is_config = config_map.rule.format == TextFormat::config;
+    read_other_file(is_config ? TextFormat::overrides : TextFormat::config);
   }
   RetentionFiles(const RetentionFiles&) = delete;
   RetentionFiles& operator=(const RetentionFiles&) = delete;
 
-  // No Tempo runs with it, and its own findings say so.
+  // Returns whether Tempo refuses the checked file, which other findings already report.
   [[nodiscard]] bool is_refused() const { return is_refused_; }
   [[nodiscard]] bool hides_tenants() const {
-    return files_.overrides != nullptr && files_.overrides->hides_tenants;
+    return sources_.overrides != nullptr && sources_.overrides->hides_tenants;
   }
 
-  // nullopt if the effort of the object does not suffice.
+  // Returns nullopt if the object's budget of work does not suffice.
   [[nodiscard]] std::optional<tempo::Retentions> retentions() const {
-    const Setup& setup = judged_.review.setup;
-    if (!readings_.effort().spend(steps_of(instructions_for_retentions(files_.overrides, setup)),
+    const Setup& setup = config_map_.review.setup;
+    if (!readings_.effort().spend(steps_of(instructions_for_retentions(sources_.overrides, setup)),
                                   checking_retention))
       return std::nullopt;
-    tempo::Retentions retentions = effective_config(files_, setup).retentions();
-    if (judged_.rule.format != TextFormat::config) return retentions;
+    tempo::Retentions retentions = effective_config(sources_, setup).retentions();
+    if (config_map_.rule.format != TextFormat::config) return retentions;
     if (!retentions.more_blocks.is_known()) retentions.blocks.clear();
-    if (!setup.files_without_tenants.empty()) retentions.more_blocks = {};
+    // An overrides file that is known to be empty leaves no doubt about further tenants.
+    if (!setup.files_without_tenants.empty()) retentions.more_blocks = tempo::Setting();
     return retentions;
   }
 
  private:
-  void read(const ConfigMapText& text, const TextRule& rule) {
-    const bool is_own = &rule == &judged_.rule;
+  void read_file(const ConfigMapText& text, const TextRule& rule) {
+    const bool is_checked_file = &rule == &config_map_.rule;
     if (rule.format == TextFormat::overrides) {
-      const auto& read = readings_.overrides(text, rule, version_);
-      if (is_own) is_refused_ = read.tempo_accepts == false;
+      const auto& parsed = readings_.overrides(text, rule, version_);
+      if (is_checked_file) is_refused_ = parsed.tempo_accepts == false;
       // The rule's own tenants are judged whether or not tempo.yaml names their file.
-      take_overrides(read, is_own ? std::string_view() : text.key);
+      take_overrides(parsed, is_checked_file ? std::string_view() : text.key);
       return;
     }
     const bool is_refused = accepted_by_tempo(readings_.config(text, version_)) == false;
-    if (is_own) is_refused_ = is_refused;
+    if (is_checked_file) is_refused_ = is_refused;
     if (text.fault || is_refused) return;
-    const ReadConfig& read = readings_.config_contents(text, version_);
-    files_.layers = {read.layer()};
-    files_.version = read.contents.version;
+    const ReadConfig& parsed = readings_.config_contents(text, version_);
+    sources_.layers = {parsed.layer()};
+    sources_.version = parsed.contents.version;
   }
 
   void take_overrides(const tempo::OverridesJudgement& file, std::string_view name) {
     if (!is_readable(file)) return;
-    files_.overrides = &file;
-    files_.overrides_name = name;
+    sources_.overrides = &file;
+    sources_.overrides_name = name;
   }
 
-  void read_other(TextFormat format) {
+  void read_other_file(TextFormat format) {
     std::string_view usual_key;
-    for (const TextRule& rule : judged_.review.rules) {
+    for (const TextRule& rule : config_map_.review.rules) {
       if (rule.format != format) continue;
       if (usual_key.empty()) usual_key = rule.keys.front();
       for (const std::string& key : rule.keys)
         if (const auto& texts = readings_.texts(key); !texts.empty())
-          return read(texts.front(), rule);
+          return read_file(texts.front(), rule);
     }
-    if (const Text* text = judged_.review.setup.text(format)) read_from_setup(*text, usual_key);
+    if (const Text* text = config_map_.review.setup.text(format)) read_from_setup(*text, usual_key);
   }
 
   void read_from_setup(const Text& text, std::string_view key) {
     const tempo::TempoProcess process =
-        judged_.review.terms.work.given_to(lenient_process(version_, judged_.model));
+        config_map_.review.terms.work.given_to(lenient_process(version_, config_map_.model));
     if (text.format == TextFormat::overrides) {
       other_tenants_ = tempo::read_tenants_of(text.bytes, process, version_.others);
       take_overrides(*other_tenants_, key);
@@ -115,34 +122,34 @@ class RetentionFiles {
     }
     other_config_ = tempo::config_contents(text.bytes, {process}, version_.others);
     if (other_config_.fields.empty()) return;
-    files_.layers = {layer_of(other_config_, &text)};
-    files_.version = other_config_.version;
+    sources_.layers = {layer_of(other_config_, &text)};
+    sources_.version = other_config_.version;
   }
 
-  const ConfigMapUnderRule& judged_;
+  const ConfigMapUnderRule& config_map_;
   Readings& readings_;
   const ChosenVersion& version_;
-  tempo::ConfigSources files_{.version = version_.version,
-                              .why_no_layers = "tempo.yaml is not in this object"};
+  tempo::ConfigSources sources_{.version = version_.version,
+                                .why_no_layers = "tempo.yaml is not in this object"};
   tempo::ConfigContents other_config_;
   tempo::SharedJudgement other_tenants_;
   bool is_refused_ = false;
 };
 
-// The findings of one limit in one file. They have the limit's mode, whatever that of the rule is.
+// Reports where one file breaks one limit. The findings have the limit's mode, not the rule's.
 class RetentionJudge {
  public:
-  RetentionJudge(ConfigMapUnderRule& judged, const Limit& limit, const std::string& key)
-      : judged_(judged), limit_(limit), key_(key) {}
+  RetentionJudge(ConfigMapUnderRule& config_map, const Limit& limit, const std::string& key)
+      : config_map_(config_map), limit_(limit), key_(key) {}
 
   void judge(const ConfigMapText& text, const RetentionFiles& files,
              const std::optional<tempo::Retentions>& retentions, const tempo::Retentions* stored,
              bool is_unchanged) {
-    Effort& effort = judged_.readings.after.effort();
-    if (!retentions || !pay_for_limit(limit_, *retentions, judged_.model, effort))
-      note({yaml::too_costly(effort, {}), {}, is_unchanged});
+    Effort& effort = config_map_.readings.after.effort();
+    if (!retentions || !pay_for_limit(limit_, *retentions, config_map_.model, effort))
+      add_finding({.diagnostic = yaml::too_costly(effort, Position()), .is_old = is_unchanged});
     else if (text.fault)
-      note({*text.fault, {}, is_unchanged});
+      add_finding({.diagnostic = *text.fault, .is_old = is_unchanged});
     else
       check(files, *retentions, stored, is_unchanged);
   }
@@ -150,80 +157,87 @@ class RetentionJudge {
  private:
   void check(const RetentionFiles& files, const tempo::Retentions& retentions,
              const tempo::Retentions* stored, bool is_unchanged) {
-    const TextFormat format = judged_.rule.format;
+    const TextFormat format = config_map_.rule.format;
     if (format == TextFormat::overrides && files.hides_tenants() && !limit_.placeholders_allowed)
-      note({tenant_fault(code::tenants_placeholder,
-                         "the tenants depend on the environment (${...}), so their retention "
-                         "cannot be checked",
-                         "overrides", {}),
-            {},
-            is_unchanged});
-    check_retention(limit_, format, retentions, stored, [this](RetentionFinding found) {
-      return (found.is_advice && is_other_file_fetched()) || note(std::move(found));
+      add_finding({.diagnostic = tenant_fault(
+                       code::tenants_placeholder,
+                       "the tenants depend on the environment (${...}), so their retention "
+                       "cannot be checked",
+                       "overrides", Position()),
+                   .is_old = is_unchanged});
+    check_retention(limit_, format, retentions, stored, [this](RetentionFinding violation) {
+      return (violation.is_advice && is_other_file_fetched()) || add_finding(std::move(violation));
     });
   }
 
-  // Then note_inherited_retention() knows what the advice only suspects.
+  // With the other file fetched, note_inherited_retention() knows what advice could only suspect.
   [[nodiscard]] bool is_other_file_fetched() const {
-    const Neighbour* neighbour = judged_.review.neighbour;
+    const Neighbour* neighbour = config_map_.review.neighbour;
     return neighbour != nullptr && neighbour->stored.object().present();
   }
 
-  // Warnings must not crowd out an error, so only errors end the search.
-  bool note(RetentionFinding found) {
-    Diagnostic& what = found.what;
-    what.tenant_name = found.tenant;
+  // Returns whether more findings are wanted. Warnings must not crowd out an error, so only errors
+  // end the search.
+  bool add_finding(RetentionFinding violation) {
+    violation.diagnostic.tenant_name = violation.tenant;
     EvidenceSet evidence{Evidence::retention_limit};
-    evidence.add(evidence_if(found.is_old && judged_.has_ratchet_in(limit_.mode), Evidence::old));
-    evidence.add(evidence_if(found.is_advice, Evidence::advice));
-    Decision& decision = judged_.decision;
-    Finding finding = judged_.findings.finding(limit_.mode, key_, std::move(what), evidence);
-    if (!found.field.empty())
-      finding.broken_limit = broken_limit(limit_, "the retention", found.field);
-    if (!judged_.findings.collector().add(std::move(finding), decision, {.path = retention_path}))
+    evidence.add(
+        evidence_if(violation.is_old && config_map_.has_ratchet_in(limit_.mode), Evidence::old));
+    evidence.add(evidence_if(violation.is_advice, Evidence::advice));
+    Decision& decision = config_map_.decision;
+    Finding finding =
+        config_map_.findings.finding(limit_.mode, key_, std::move(violation.diagnostic), evidence);
+    if (!violation.field.empty())
+      finding.broken_limit = broken_limit(limit_, "the retention", violation.field);
+    if (!config_map_.findings.collector().add(std::move(finding), decision,
+                                              {.path = retention_path}))
       return true;
     const bool is_error = decision.findings.back().what.severity == Severity::error;
-    if ((is_error ? errors_ : warnings_)++ >= cap_) decision.findings.pop_back();
-    return errors_ < cap_;
+    if ((is_error ? error_count_ : warning_count_)++ >= max_per_severity_)
+      decision.findings.pop_back();
+    return error_count_ < max_per_severity_;
   }
 
-  ConfigMapUnderRule& judged_;
+  ConfigMapUnderRule& config_map_;
   const Limit& limit_;
   const std::string& key_;
-  std::size_t cap_ = std::max(max_findings, judged_.review.terms.max_findings);
-  std::size_t errors_ = 0;
-  std::size_t warnings_ = 0;
+  std::size_t max_per_severity_ = std::max(max_findings, config_map_.review.terms.max_findings);
+  std::size_t error_count_ = 0;
+  std::size_t warning_count_ = 0;
 };
 
-// `old` is the stored file that `text` replaces, if there is one.
-void note_retention_in(ConfigMapUnderRule& judged, const ConfigMapText& text,
-                       const ConfigMapText* old) {
-  const RetentionFiles files(judged, judged.readings.after, judged.new_version, text);
+// `stored_text` is the stored file that `text` replaces, if there is one.
+void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text,
+                       const ConfigMapText* stored_text) {
+  const RetentionFiles files(config_map, config_map.readings.after, config_map.new_version, text);
   if (files.is_refused()) return;
   std::optional<RetentionFiles> stored;
-  std::optional<tempo::Retentions> kept;
-  if (old != nullptr)
-    kept = stored.emplace(judged, judged.readings.before, judged.stored_version, *old).retentions();
+  std::optional<tempo::Retentions> stored_retentions;
+  if (stored_text != nullptr) {
+    stored.emplace(config_map, config_map.readings.before, config_map.stored_version, *stored_text);
+    stored_retentions = stored->retentions();
+  }
   const auto retentions = files.retentions();
-  for (const Limit& limit : with_a_possible_default(judged.limits_here(judged.model.retention)))
-    RetentionJudge(judged, limit, text.key)
-        .judge(text, files, retentions, kept ? &*kept : nullptr,
-               old != nullptr && old->is_same(text));
+  for (const Limit& limit :
+       with_a_possible_default(config_map.limits_here(config_map.model.retention)))
+    RetentionJudge(config_map, limit, text.key)
+        .judge(text, files, retentions, stored_retentions ? &*stored_retentions : nullptr,
+               stored_text != nullptr && stored_text->is_same(text));
 }
 
 }  // namespace
 
 void note_retention(ConfigMapUnderRule& config_map) {
   const TextRule& rule = config_map.rule;
-  // A rule behind those of the policy stands in for a file that the policy leaves out.
-  const auto number = static_cast<std::size_t>(&rule - config_map.review.rules.data());
+  // A rule with an index past the policy's rules was added for a file that none of them selects.
+  const auto rule_index = static_cast<std::size_t>(&rule - config_map.review.rules.data());
   if (config_map.model.retention.empty() || rule.format == TextFormat::declared_tenants ||
-      number >= config_map.model.texts.size())
+      rule_index >= config_map.model.texts.size())
     return;
   for (const std::string& key : rule.keys)
     for (const ConfigMapText& text : config_map.new_texts(key)) {
-      const ConfigMapText* old = read_as(text.key, config_map.stored_texts(key));
-      note_retention_in(config_map, text, old);
+      const ConfigMapText* stored_text = read_as(text.key, config_map.stored_texts(key));
+      note_retention_in(config_map, text, stored_text);
     }
 }
 

@@ -1,3 +1,7 @@
+// Checks how long each tenant's traces are kept against one limit of the policy, and words the
+// findings. A block is here a tenant's entry in the overrides file. A tenant without one gets the
+// fallback: the block "*", or else what tempo.yaml says. The retention "of the process" is that of
+// the compactor or its successor, and applies where the overrides set none.
 #include "policy/judge/rules_for_both/retention_limits.hpp"
 
 #include <algorithm>
@@ -43,16 +47,16 @@ std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
                                              units_for_people));
 }
 
-// Empty for a duration in the tenant's own block.
+// Returns the clause that says where the retention is set, or "" if that is the tenant's block.
 std::string source_of(const Setting& retention) {
   if (!retention.flag.empty()) return ", by the flag -" + std::string(retention.flag);
   if (retention.number == for_ever) return ", because compaction is disabled";
-  if (retention.field.empty()) return {};
+  if (retention.field.empty()) return std::string();
   return (retention.position.known() ? ", by " : ", by the default of ") +
          std::string(retention.field);
 }
 
-// The user has written a value, and it is still not known.
+// Returns whether the user has written a value that is still not known, as with a ${VARIABLE}.
 bool is_from_variable(const Setting& retention) {
   return !retention.is_known() && retention.layer == nullptr &&
          (retention.position.known() || !retention.flag.empty());
@@ -60,37 +64,40 @@ bool is_from_variable(const Setting& retention) {
 
 enum class Shown : bool { value, nothing };
 
-// `subject` starts the message: "tenant 'a' keeps". Other unknown values are not reported,
-// because they are in a file that is judged on its own, or behind a gap that is reported anyway.
-std::optional<Diagnostic> fault_of(const Limit& limit, const Setting& retention,
-                                   const std::string& subject, Shown shown = Shown::value) {
-  const auto fault = [&](const FindingInfo& info, const std::string& rest) {
-    Diagnostic what = tenant_fault(info, subject + " traces " + rest, std::string(retention.field),
-                                   retention.position, limit.reason);
-    what.offending_value = std::to_string(retention.number);
-    return what;
+// Returns how the retention breaks the limit. `subject` starts the message, as in "tenant 'a'
+// keeps". An unknown retention is reported only if it comes from a variable. Any other is in a file
+// that is checked on its own, or whose absence is reported anyway.
+std::optional<Diagnostic> retention_violation(const Limit& limit, const Setting& retention,
+                                              const std::string& subject,
+                                              Shown shown = Shown::value) {
+  const auto make_violation = [&](const FindingInfo& info, const std::string& message_end) {
+    Diagnostic violation =
+        tenant_fault(info, subject + " traces " + message_end, std::string(retention.field),
+                     retention.position, limit.reason);
+    violation.offending_value = std::to_string(retention.number);
+    return violation;
   };
   if (is_from_variable(retention) && !limit.placeholders_allowed)
-    return fault(code::tenants_placeholder,
-                 "for a time that cannot be checked" +
-                     (shown == Shown::value ? ": " + retention.missing : ""));
+    return make_violation(code::tenants_placeholder,
+                          "for a time that cannot be checked" +
+                              (shown == Shown::value ? ": " + retention.missing : ""));
   if (!retention.is_known()) return std::nullopt;
-  const auto kept = [&](const tempo::FieldValue& bound) {
+  const auto duration_words = [&](const tempo::FieldValue& bound) {
     return shown == Shown::value ? how_long(retention, bound) + source_of(retention)
                                  : "as long as tempo.yaml says";
   };
   if (limit.max && retention.number > nanoseconds_of(*limit.max))
-    return fault(
+    return make_violation(
         retention.number == for_ever ? code::tenants_unlimited : code::tenants_above_maximum,
-        kept(*limit.max) + "; at most " + limit.max->text + " is allowed");
+        duration_words(*limit.max) + "; at most " + limit.max->text + " is allowed");
   if (limit.min && retention.number < nanoseconds_of(*limit.min))
-    return fault(code::tenants_below_minimum,
-                 kept(*limit.min) + "; at least " + limit.min->text + " is required");
+    return make_violation(code::tenants_below_minimum, duration_words(*limit.min) + "; at least " +
+                                                           limit.min->text + " is required");
   return std::nullopt;
 }
 
-void add_advice(Diagnostic& what, const std::string& advice) {
-  what.hint += (what.hint.empty() ? "" : "; ") + advice;
+void add_advice(Diagnostic& violation, const std::string& advice) {
+  violation.hint += (violation.hint.empty() ? "" : "; ") + advice;
 }
 
 bool is_pattern(const std::string& glob) {
@@ -101,28 +108,31 @@ bool is_for_all(const Limit& limit) {
   return limit.tenants.empty() || is_one_of(all_unlisted, limit.tenants);
 }
 
-// A tenant that is named in full does not count, because it can be given an entry.
+// Returns whether the limit applies to the retention of tenants without an entry. A tenant that the
+// limit names in full does not count, because it can be given an entry.
 bool binds_default(const Limit& limit) {
   return !matches_any(limit.except, all_unlisted) && !limit.is_for_listed_tenants &&
          (limit.tenants.empty() || std::ranges::any_of(limit.tenants, is_pattern));
 }
 
-bool is_above(const Limit& one, const Limit& other) {
-  return one.min && other.max && nanoseconds_of(*one.min) > nanoseconds_of(*other.max);
+bool has_min_above_max_of(const Limit& limit, const Limit& other) {
+  return limit.min && other.max && nanoseconds_of(*limit.min) > nanoseconds_of(*other.max);
 }
 
-// A limit that is only tried must not relax an enforced one.
-void give_way_to(const std::vector<Limit>& others, std::vector<Limit>& limits) {
+// Narrows a limit for some tenants to those with an entry, if no retention could meet both it and
+// one of `others`. A limit in a weaker mode is only being tried, and so narrows no stricter one.
+void narrow_conflicting_limits(const std::vector<Limit>& others, std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
     const auto rules_it_out = [&](const Limit& other) {
-      return other.mode >= limit.mode && (is_above(limit, other) || is_above(other, limit));
+      return other.mode >= limit.mode &&
+             (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
     };
     if (!is_for_all(limit) && std::ranges::any_of(others, rules_it_out))
       limit.is_for_listed_tenants = true;
   }
 }
 
-// The tenants that the limit names in full, and that have no entry.
+// Returns the tenants that the limit names in full, and that have no entry.
 std::vector<std::string_view> named_without_entry(const Limit& limit,
                                                   const tempo::Retentions& retentions) {
   std::vector<std::string_view> names;
@@ -133,9 +143,10 @@ std::vector<std::string_view> named_without_entry(const Limit& limit,
   return names;
 }
 
-// A first entry can bring a tenant under a limit, although its retention stays as it is.
-bool broke_it_before(const Limit& limit, std::string_view tenant, const Setting& retention,
-                     const tempo::Retentions* stored) {
+// Returns whether the stored files broke the limit in the same way. A first entry can bring a
+// tenant under a limit, although its retention stays as it is.
+bool was_violated_before(const Limit& limit, std::string_view tenant, const Setting& retention,
+                         const tempo::Retentions* stored) {
   if (stored == nullptr || !stored->retention_of(tenant).is_same(retention)) return false;
   return !limit.is_for_listed_tenants || stored->block_of(tenant) != nullptr ||
          is_one_of(tenant, limit.tenants);
@@ -147,22 +158,24 @@ std::string who_keeps(std::string_view tenant, const tempo::Retentions& retentio
          (retentions.block_of(tenant) == nullptr ? " has no entry, and keeps" : " keeps");
 }
 
-// For a retention that the tenant inherits. A policy is for the whole cluster, so a tenant that it
-// names may belong to another Tempo.
+// Returns the advice for a tenant that inherits its retention. A policy is for the whole cluster,
+// so a tenant that it names may belong to another Tempo.
 std::string how_to_set(std::string_view tenant, const tempo::Retentions& retentions) {
   std::string advice = "set " + std::string(retention_field) + " for " + in_quotes(tenant);
   if (tenant == all_unlisted || retentions.block_of(tenant) != nullptr) return advice;
   return advice + ", or give the limit 'namespaces' if this Tempo has no such tenant";
 }
 
-// The result borrows both arguments.
+// Wraps `report` so that each finding also gets the limit's scope. The result borrows both
+// arguments.
 RetentionReport with_scope_of(const Limit& limit, const RetentionReport& report) {
-  return [&](RetentionFinding found) {
-    add_scope_of_bound(limit, found.tenant, found.what);
-    return report(std::move(found));
+  return [&](RetentionFinding finding) {
+    add_scope_of_bound(limit, finding.tenant, finding.diagnostic);
+    return report(std::move(finding));
   };
 }
 
+// Checks either tempo.yaml or the overrides file against one limit.
 class RetentionCheck {
  public:
   RetentionCheck(const Limit& limit, const tempo::Retentions& retentions,
@@ -172,18 +185,20 @@ class RetentionCheck {
         stored_(stored),
         report_(with_scope_of(limit, report)) {}
 
-  // If the overrides are not at hand, their block "*" may hide this retention. It is refused all
-  // the same: no other review would see it, and then a value within the limit harms nobody.
+  // Checks the fallback, if tempo.yaml decides it. Overrides that are not at hand may replace it
+  // with their block "*". It is refused all the same, because no other review would see it, and a
+  // value within the limit then harms nobody.
   void check_config() const {
     const bool are_blocks_known = retentions_.more_blocks.is_known();
     if (fallback_.field.empty()) return;
-    if (!limit_.tenants.empty() && !(are_blocks_known && retentions_.blocks.empty())) return;
+    const bool may_have_blocks = !are_blocks_known || !retentions_.blocks.empty();
+    if (!limit_.tenants.empty() && may_have_blocks) return;
     if (!binds_default(limit_)) return check_named_tenants(TextFormat::config);
-    if (auto what = fault_of(limit_, fallback_, who_keeps_fallback())) {
+    if (auto violation = retention_violation(limit_, fallback_, who_keeps_fallback())) {
       if (!are_blocks_known)
-        add_advice(*what,
+        add_advice(*violation,
                    "change it here, even if the overrides give every tenant another retention");
-      report_({.what = *std::move(what),
+      report_({.diagnostic = *std::move(violation),
                .tenant = all_unlisted,
                .is_old = is_old(fallback_, all_unlisted),
                .field = fallback_.field});
@@ -194,9 +209,9 @@ class RetentionCheck {
   void check_overrides() const {
     for (const TenantBlock& block : retentions_.blocks) {
       const bool is_wildcard = block.tenant == all_unlisted;
-      if ((is_wildcard ? binds_default(limit_) : is_under_limit(block.tenant, limit_)) &&
-          !check_block(block))
-        return;
+      const bool is_limited =
+          is_wildcard ? binds_default(limit_) : is_under_limit(block.tenant, limit_);
+      if (is_limited && !check_block(block)) return;
     }
     if (!binds_default(limit_)) return check_named_tenants(TextFormat::overrides);
     if (retentions_.block_of(all_unlisted) == nullptr && !limit_.tenants.empty())
@@ -204,6 +219,9 @@ class RetentionCheck {
   }
 
  private:
+  // Returns whether this very setting, and not just an equal one, decides for unlisted tenants.
+  [[nodiscard]] bool is_fallback(const Setting& setting) const { return &setting == &fallback_; }
+
   void check_named_tenants(TextFormat file) const {
     const TenantBlock* wildcard = retentions_.block_of(all_unlisted);
     Position position = wildcard != nullptr ? wildcard->position : Position();
@@ -212,21 +230,23 @@ class RetentionCheck {
       if (!check_block({.tenant = name, .position = position})) return;
   }
 
-  // It names no tenant, because the overrides may be in a Secret or another ConfigMap.
+  // The words name no tenant, because the overrides may be in a Secret or another ConfigMap.
   [[nodiscard]] std::string who_keeps_fallback() const {
-    if (&fallback_ == &retentions_.is_stopped) return "all tenants keep";
-    return &fallback_ == &retentions_.of_process ? "tenants without a retention of their own keep"
-                                                 : "tenants without overrides keep";
+    const bool is_compaction_disabled = is_fallback(retentions_.is_stopped);
+    if (is_compaction_disabled) return "all tenants keep";
+    return is_fallback(retentions_.of_process) ? "tenants without a retention of their own keep"
+                                               : "tenants without overrides keep";
   }
 
-  // The defaults hide it, but not from a block in the overrides, which are not at hand.
+  // Warns of the retention of the process. The defaults of tempo.yaml replace it, but not for a
+  // tenant that has a block in the overrides, which are not at hand.
   void warn_of_process() const {
     const Setting& of_process = retentions_.of_process;
-    if (&of_process == &fallback_ || retentions_.is_stopped.is_on()) return;
-    if (auto what =
-            fault_of(limit_, of_process, "a tenant whose overrides set no retention would keep")) {
-      what->severity = Severity::warning;
-      report_({.what = *std::move(what),
+    if (is_fallback(of_process) || retentions_.is_stopped.is_on()) return;
+    if (auto violation = retention_violation(
+            limit_, of_process, "a tenant whose overrides set no retention would keep")) {
+      violation->severity = Severity::warning;
+      report_({.diagnostic = *std::move(violation),
                .tenant = all_unlisted,
                .is_old = stored_ != nullptr && stored_->of_process.is_same(of_process),
                .is_advice = true,
@@ -235,7 +255,7 @@ class RetentionCheck {
   }
 
   [[nodiscard]] bool is_old(const Setting& retention, std::string_view tenant) const {
-    return broke_it_before(limit_, tenant, retention, stored_);
+    return was_violated_before(limit_, tenant, retention, stored_);
   }
 
   // An exception without a minimum is there to allow more, so the general limit covers it.
@@ -246,25 +266,27 @@ class RetentionCheck {
   // Returns false if no more findings are wanted.
   bool check_block(const TenantBlock& block) const {  // NOLINT(modernize-use-nodiscard)
     const Setting& retention = retentions_.retention_of(block.tenant);
-    const bool is_own = block.retention && &retention == &*block.retention;
+    const bool is_set_in_block = block.retention && &retention == &*block.retention;
     // tempo.yaml has the finding about what all these tenants inherit.
-    if (!is_own && &retention == &fallback_ && limit_.tenants.empty()) return true;
+    if (!is_set_in_block && is_fallback(retention) && limit_.tenants.empty()) return true;
     const std::string subject = who_keeps(block.tenant, retentions_);
-    auto what = fault_of(limit_, retention, subject);
-    const bool is_advice = !what && !is_own && !retention.is_known() && needs_more_than_default();
+    auto violation = retention_violation(limit_, retention, subject);
+    const bool is_advice =
+        !violation && !is_set_in_block && !retention.is_known() && needs_more_than_default();
     if (is_advice) {
-      what = tenant_fault(code::tenants_required_field,
-                          subject + " traces for a time that is not known: " + retention.missing,
-                          {}, {}, limit_.reason);
-      what->severity = Severity::warning;
+      violation =
+          tenant_fault(code::tenants_required_field,
+                       subject + " traces for a time that is not known: " + retention.missing,
+                       /*path=*/std::string(), Position(), limit_.reason);
+      violation->severity = Severity::warning;
     }
-    if (!what) return true;
-    what->path = std::string(block.tenant);
-    if (!is_own) {
-      what->position = block.position;
-      add_advice(*what, how_to_set(block.tenant, retentions_));
+    if (!violation) return true;
+    violation->path = std::string(block.tenant);
+    if (!is_set_in_block) {
+      violation->position = block.position;
+      add_advice(*violation, how_to_set(block.tenant, retentions_));
     }
-    return report_({.what = *std::move(what),
+    return report_({.diagnostic = *std::move(violation),
                     .tenant = block.tenant,
                     .is_old = is_old(retention, block.tenant),
                     .is_advice = is_advice,
@@ -278,88 +300,92 @@ class RetentionCheck {
   const Setting& fallback_ = retentions_.retention_with(nullptr);
 };
 
+// Checks the retentions that tenants inherit after a write, when both files are known.
 class InheritanceCheck {
  public:
   InheritanceCheck(const Limit& limit, const RetentionChange& change, const RetentionReport& report)
       : limit_(limit), change_(change), report_(with_scope_of(limit, report)) {}
 
   void run() const {
-    if (check_heirs_of_config() && change_.before != nullptr)
+    if (check_tenants_inheriting_from_config() && change_.before != nullptr)
       check_removed_entries(*change_.before);
   }
 
  private:
   // This and report() return false if no more findings are wanted.
-  [[nodiscard]] bool check_heirs_of_config() const {
+  [[nodiscard]] bool check_tenants_inheriting_from_config() const {
     std::vector<std::string_view> tenants = named_without_entry(limit_, after_);
     if (binds_default(limit_)) tenants.push_back(all_unlisted);
     for (const TenantBlock& block : after_.blocks)
       if (block.tenant != all_unlisted && is_under_limit(block.tenant, limit_))
         tenants.push_back(block.tenant);
     return std::ranges::all_of(tenants, [&](std::string_view tenant) {
-      return after_.retention_of(tenant).field.empty() || report(tenant, fault_for(tenant));
+      return after_.retention_of(tenant).field.empty() || report(tenant, violation_for(tenant));
     });
   }
 
-  // Such a tenant may be gone for good, so no maximum keeps its entry. Its stored traces are still
-  // under the minimum.
+  // A tenant whose entry is removed may be gone for good, so no maximum forces it to keep the
+  // entry. The minimum still protects its stored traces.
   void check_removed_entries(const tempo::Retentions& before) const {
     for (const TenantBlock& block : before.blocks) {
       if (block.tenant == all_unlisted || after_.block_of(block.tenant) != nullptr ||
           !is_under_limit(block.tenant, limit_))
         continue;
-      auto what = fault_for(block.tenant);
-      if (what && what->code == code::tenants_below_minimum.code &&
-          !report(block.tenant, std::move(what)))
+      auto violation = violation_for(block.tenant);
+      if (violation && violation->code == code::tenants_below_minimum.code &&
+          !report(block.tenant, std::move(violation)))
         return;
     }
   }
 
   // A new default that breaks a limit for all tenants is one error of tempo.yaml.
   [[nodiscard]] bool is_left_to_config(const Setting& retention) const {
-    const auto default_of = [](const tempo::Retentions& all) -> const Setting& {
-      return all.retention_with(&all.defaults);
+    const auto default_of = [](const tempo::Retentions& retentions) -> const Setting& {
+      return retentions.retention_with(&retentions.defaults);
     };
-    return limit_.tenants.empty() && &retention == &default_of(after_) &&
+    const auto is_the_default = [&] { return &retention == &default_of(after_); };
+    return limit_.tenants.empty() && is_the_default() &&
            (change_.before == nullptr || !default_of(*change_.before).is_same(retention));
   }
 
-  [[nodiscard]] std::optional<Diagnostic> fault_for(std::string_view tenant) const {
+  [[nodiscard]] std::optional<Diagnostic> violation_for(std::string_view tenant) const {
     const Setting& retention = after_.retention_of(tenant);
     if (is_left_to_config(retention)) return std::nullopt;
-    if (change_.fetched == TextFormat::overrides) return fault_of_config(tenant, retention);
+    if (change_.fetched == TextFormat::overrides) return violation_in_config(tenant, retention);
     const bool is_hidden = change_.fetched == TextFormat::config && !retention.field.empty();
-    auto what = fault_of(limit_, retention, who_keeps(tenant, after_),
-                         is_hidden ? Shown::nothing : Shown::value);
-    if (!what) return what;
+    auto violation = retention_violation(limit_, retention, who_keeps(tenant, after_),
+                                         is_hidden ? Shown::nothing : Shown::value);
+    if (!violation) return violation;
     const TenantBlock* block = after_.block_of(tenant);
     const bool had_entry = change_.before != nullptr && change_.before->block_of(tenant) != nullptr;
-    what->path = tenant;
-    what->position = block != nullptr ? block->position : Position();
-    add_advice(*what, block == nullptr && had_entry ? "keep the entry with its retention"
-                                                    : how_to_set(tenant, after_));
-    return what;
+    violation->path = tenant;
+    violation->position = block != nullptr ? block->position : Position();
+    add_advice(*violation, block == nullptr && had_entry ? "keep the entry with its retention"
+                                                         : how_to_set(tenant, after_));
+    return violation;
   }
 
   // The tenants are in the other ConfigMap, so only those that the policy names are named.
-  [[nodiscard]] std::optional<Diagnostic> fault_of_config(std::string_view tenant,
-                                                          const Setting& retention) const {
+  [[nodiscard]] std::optional<Diagnostic> violation_in_config(std::string_view tenant,
+                                                              const Setting& retention) const {
     const bool is_named = is_one_of(tenant, limit_.tenants);
-    auto what = fault_of(limit_, retention,
-                         is_named ? "tenant " + in_quotes(tenant) + " keeps"
-                                  : "tenants without a retention of their own keep");
-    if (!what) return what;
-    add_advice(*what, "change it here, or first set " + std::string(retention_field) +
-                          " in the overrides");
-    if (is_named) add_advice(*what, "give the limit 'namespaces' if this Tempo has no such tenant");
-    return what;
+    auto violation =
+        retention_violation(limit_, retention,
+                            is_named ? "tenant " + in_quotes(tenant) + " keeps"
+                                     : "tenants without a retention of their own keep");
+    if (!violation) return violation;
+    add_advice(*violation, "change it here, or first set " + std::string(retention_field) +
+                               " in the overrides");
+    if (is_named)
+      add_advice(*violation, "give the limit 'namespaces' if this Tempo has no such tenant");
+    return violation;
   }
 
-  [[nodiscard]] bool report(std::string_view tenant, std::optional<Diagnostic> what) const {
-    if (!what) return true;
+  [[nodiscard]] bool report(std::string_view tenant, std::optional<Diagnostic> violation) const {
+    if (!violation) return true;
     const bool is_old =
-        broke_it_before(limit_, tenant, after_.retention_of(tenant), change_.before);
-    return report_({*std::move(what), tenant, is_old});
+        was_violated_before(limit_, tenant, after_.retention_of(tenant), change_.before);
+    return report_({.diagnostic = *std::move(violation), .tenant = tenant, .is_old = is_old});
   }
 
   const Limit& limit_;
@@ -370,13 +396,14 @@ class InheritanceCheck {
 
 }  // namespace
 
-// The globs give way first to the limits for all tenants, and those that remain to each other.
+// Limits for globs are first narrowed where they conflict with a limit for all tenants, and the
+// remaining ones where they conflict with each other.
 std::vector<Limit> with_a_possible_default(std::vector<Limit> limits) {
   for (const bool is_for_everybody : {true, false}) {
     std::vector<Limit> others;
     for (const Limit& limit : limits)
       if (binds_default(limit) && is_for_all(limit) == is_for_everybody) others.push_back(limit);
-    give_way_to(others, limits);
+    narrow_conflicting_limits(others, limits);
   }
   return limits;
 }
@@ -397,19 +424,20 @@ void check_inherited_retention(const Limit& limit, const RetentionChange& change
 
 bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions, const Model& model,
                    Effort& effort) {
-  constexpr std::uint64_t for_limit = 30'000;  // instructions, rounded up
-  constexpr std::uint64_t for_name = 100;
-  const GlobCost names = cost_of_names(limit);
-  const std::uint64_t for_report = (2 * for_finding) + cost_of(model.suppressions);
+  constexpr std::uint64_t instructions_per_limit = 30'000;  // This is rounded up.
+  constexpr std::uint64_t instructions_per_name = 100;
+  const GlobCost glob_cost = cost_of_names(limit);
+  const std::uint64_t instructions_per_report = (2 * for_finding) + cost_of(model.suppressions);
   const auto pays_for = [&](const TenantBlock& block) {
-    const std::uint64_t for_match =
-        for_name + names.for_text + ((names.for_byte + 1) * block.tenant.size());
-    if (!effort.spend(steps_of(2 * for_match), checking_retention)) return false;
+    const std::uint64_t instructions_per_match = instructions_per_name + glob_cost.for_text +
+                                                 ((glob_cost.for_byte + 1) * block.tenant.size());
+    if (!effort.spend(steps_of(2 * instructions_per_match), checking_retention)) return false;
     return !is_under_limit(block.tenant, limit) ||
-           effort.spend(steps_of(for_report), checking_retention);
+           effort.spend(steps_of(instructions_per_report), checking_retention);
   };
-  return effort.spend(steps_of(for_limit + (limit.tenants.size() * for_report)),
-                      checking_retention) &&
+  return effort.spend(
+             steps_of(instructions_per_limit + (limit.tenants.size() * instructions_per_report)),
+             checking_retention) &&
          std::ranges::all_of(retentions.blocks, pays_for);
 }
 

@@ -1,4 +1,5 @@
-// Holds the retention that takes effect against a limit of the policy. Knows nothing of objects.
+// Checks the retention that takes effect against a limit of the policy, and knows nothing of
+// Kubernetes objects. A block is here a tenant's entry in the overrides file.
 #pragma once
 
 #include <functional>
@@ -15,11 +16,12 @@
 namespace tempo_admission::policy {
 
 struct RetentionFinding {
-  Diagnostic what;
-  std::string_view tenant;      // "*" for all that have no block of their own
-  bool is_old = false;          // the stored object gives them the same retention
-  bool is_advice = false;       // nothing shows that a tenant gets such a retention
-  std::string_view field = {};  // of tempo.yaml, if the retention is from there or from its flag
+  Diagnostic diagnostic;
+  std::string_view tenant = {};  // "*" stands for all tenants without a block of their own.
+  bool is_old = false;           // The stored object gives the tenant the same retention.
+  bool is_advice = false;        // Nothing shows that a tenant really gets such a retention.
+  // This is the path in tempo.yaml, if the retention comes from that field or from its flag.
+  std::string_view field = {};
 };
 
 // Takes one finding; returns false if no more are wanted.
@@ -30,16 +32,16 @@ using RetentionReport = std::function<bool(RetentionFinding)>;
 // sets its `is_for_listed_tenants`.
 [[nodiscard]] std::vector<Limit> with_a_possible_default(std::vector<Limit> limits);
 
-// Reports what belongs to `file`: to tempo.yaml the retention of tenants without a block, and to
-// the overrides all others. `stored` is null if nothing is old.
+// Reports the violations for which `file` is responsible: tempo.yaml for tenants without a block,
+// and the overrides for all others. `stored` has the retentions before the write, or is null.
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
                      const tempo::Retentions* stored, const RetentionReport& report);
 
-// The two files of one Tempo, before and after a write.
+// Holds the retentions of one Tempo before and after a write.
 struct RetentionChange {
-  const tempo::Retentions* before;  // null for a creation
+  const tempo::Retentions* before;  // It is null for a creation.
   const tempo::Retentions& after;
-  std::optional<TextFormat> fetched;  // the file of the other ConfigMap, which must not be quoted
+  std::optional<TextFormat> fetched;  // This file is in another ConfigMap, and must not be quoted.
 };
 
 // Reports the tenants that take their retention from tempo.yaml, and those that lose their entry.
@@ -49,7 +51,8 @@ void check_inherited_retention(const Limit& limit, const RetentionChange& change
 
 inline constexpr std::string_view checking_retention = "checking the retention";
 
-// Pays for matching each name twice, and for a finding about each tenant that the limit is for.
+// Spends from `effort`, the budget of work, what it costs to match each name twice and to report
+// each tenant that the limit is for. Returns false if the budget does not suffice.
 [[nodiscard]] bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions,
                                  const Model& model, Effort& effort);
 

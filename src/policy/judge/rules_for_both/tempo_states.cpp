@@ -1,3 +1,6 @@
+// Finds one Tempo's tempo.yaml and tenants before and after a write. Each file comes from the
+// reviewed object, else from its neighbour (the ConfigMap with Tempo's other file), else from the
+// setup (the files and flags that Tempo is known to run with).
 #include "policy/judge/rules_for_both/tempo_states.hpp"
 
 #include <string>
@@ -20,16 +23,16 @@
 namespace tempo_admission::policy {
 namespace {
 
-ObjectFile file_on(Side side, const ConfigMapUnderRule& judged) {
+ObjectFile file_on(Side side, const ConfigMapUnderRule& config_map) {
   if (side == Side::written)
-    return file_under(&judged, judged.readings.after, &ConfigMapUnderRule::new_version);
-  if (!judged.was_selected) return {};
-  return file_under(&judged, judged.readings.before, &ConfigMapUnderRule::stored_version);
+    return file_under(&config_map, config_map.readings.after, &ConfigMapUnderRule::new_version);
+  if (!config_map.was_selected) return ObjectFile();
+  return file_under(&config_map, config_map.readings.before, &ConfigMapUnderRule::stored_version);
 }
 
-ObjectFile file_of_neighbour(const ConfigMapUnderRule& judged) {
-  NeighbourFile& file = neighbour_file(judged.review, judged.readings.after);
-  return {.rule = &judged.review.neighbour->rule,
+ObjectFile file_of_neighbour(const ConfigMapUnderRule& config_map) {
+  NeighbourFile& file = neighbour_file(config_map.review, config_map.readings.after);
+  return {.rule = &config_map.review.neighbour->rule,
           .readings = &file.readings,
           .version = &file.version,
           .text = file.text};
@@ -44,8 +47,9 @@ const std::vector<tempo::Tenant>& entries_in(const ObjectFile& file) {
   return ObjectFiles(ObjectFile(), file).tenants().tenants;
 }
 
-tempo::TempoProcess process_for_setup(const ConfigMapUnderRule& judged) {
-  return judged.review.terms.work.given_to(lenient_process(judged.new_version, judged.model));
+tempo::TempoProcess process_for_setup(const ConfigMapUnderRule& config_map) {
+  return config_map.review.terms.work.given_to(
+      lenient_process(config_map.new_version, config_map.model));
 }
 
 bool is_paired_with(const Neighbour& neighbour, const ReadConfig* config) {
@@ -56,31 +60,32 @@ bool is_paired_with(const Neighbour& neighbour, const ReadConfig* config) {
 }  // namespace
 
 const ReadConfig* TempoStates::config(Side side) {
-  if (of_config_ != nullptr) return config_in(file_on(side, *of_config_));
-  if (side == Side::stored && !of_tenants_->was_selected) return nullptr;
-  if (!has_config_elsewhere(of_tenants_->review)) return config_of_setup();
-  const ReadConfig* beside = config_in(file_of_neighbour(*of_tenants_));
-  return is_paired_with(*of_tenants_->review.neighbour, beside) ? beside : nullptr;
+  if (under_config_rule_ != nullptr) return config_in(file_on(side, *under_config_rule_));
+  if (side == Side::stored && !under_tenant_rule_->was_selected) return nullptr;
+  if (!has_config_elsewhere(under_tenant_rule_->review)) return config_of_setup();
+  const ReadConfig* neighbour_config = config_in(file_of_neighbour(*under_tenant_rule_));
+  return is_paired_with(*under_tenant_rule_->review.neighbour, neighbour_config) ? neighbour_config
+                                                                                 : nullptr;
 }
 
 const ReadConfig* TempoStates::config_of_setup() {
   const Text* text = subject().review.setup.text(TextFormat::config);
   if (text == nullptr || text->is_secret || !text->is_whole) return nullptr;
   if (!config_of_setup_) {
-    ReadConfig& read = config_of_setup_.emplace();
-    read.contents = tempo::config_contents(text->bytes, {process_for_setup(subject())},
-                                           subject().new_version.others);
-    read.as_tenant.fields = std::move(read.contents.fields);
-    read.as_tenant.placeholders = std::move(read.contents.placeholders);
+    ReadConfig& parsed = config_of_setup_.emplace();
+    parsed.contents = tempo::config_contents(text->bytes, {process_for_setup(subject())},
+                                             subject().new_version.others);
+    parsed.as_tenant.fields = std::move(parsed.contents.fields);
+    parsed.as_tenant.placeholders = std::move(parsed.contents.placeholders);
   }
   return config_of_setup_->contents.is_decoded ? &*config_of_setup_ : nullptr;
 }
 
 const std::vector<tempo::Tenant>& TempoStates::entries(Side side) {
-  if (of_tenants_ != nullptr) return entries_in(file_on(side, *of_tenants_));
-  const Review& review = of_config_->review;
+  if (under_tenant_rule_ != nullptr) return entries_in(file_on(side, *under_tenant_rule_));
+  const Review& review = under_config_rule_->review;
   if (review.neighbour != nullptr && is_paired_with(*review.neighbour, config(side)))
-    return entries_in(file_of_neighbour(*of_config_));
+    return entries_in(file_of_neighbour(*under_config_rule_));
   const Text* text = review.setup.text(TextFormat::overrides);
   if (text == nullptr) return entries_in(ObjectFile());
   if (!entries_of_setup_)

@@ -1,4 +1,4 @@
-// One Tempo before and after a write, as far as its defaults and its entries are known.
+// Provides the defaults and the tenants' entries of one Tempo, before and after a write.
 #pragma once
 
 #include <optional>
@@ -14,30 +14,33 @@ namespace tempo_admission::policy {
 
 enum class Side : bool { stored, written };
 
-// Each file comes from the object, else from its neighbour, else from the setup, and is read only
-// on demand. Borrows the rules' views of the object, of which one may be null.
+// Reads each file on demand: from the reviewed object, else from the ConfigMap with Tempo's other
+// file, else from the setup, which has the files that the caller has supplied. It borrows the two
+// rules' views of the object, of which one may be null.
 class TempoStates {
  public:
-  TempoStates(const ConfigMapUnderRule* of_config, const ConfigMapUnderRule* of_tenants)
-      : of_config_(of_config), of_tenants_(of_tenants) {}
+  TempoStates(const ConfigMapUnderRule* under_config_rule,
+              const ConfigMapUnderRule* under_tenant_rule)
+      : under_config_rule_(under_config_rule), under_tenant_rule_(under_tenant_rule) {}
 
-  // Returns null unless the file is known, and Tempo may load it.
+  // Returns tempo.yaml, or null if that is not known or Tempo refuses it.
   [[nodiscard]] const ReadConfig* config(Side side);
-  // Returns none if they are not known.
+  // Returns the tenants' entries, or none if they are not known.
   [[nodiscard]] const std::vector<tempo::Tenant>& entries(Side side);
 
-  // The key of the file at which findings are reported.
+  // Returns the key of the file at which findings are reported.
   [[nodiscard]] std::string key() const;
-  [[nodiscard]] bool holds_config() const { return of_config_ != nullptr; }
+  [[nodiscard]] bool holds_config() const { return under_config_rule_ != nullptr; }
+  // Returns the view of the object for which findings are reported.
   [[nodiscard]] const ConfigMapUnderRule& subject() const {
-    return holds_config() ? *of_config_ : *of_tenants_;
+    return holds_config() ? *under_config_rule_ : *under_tenant_rule_;
   }
 
  private:
   [[nodiscard]] const ReadConfig* config_of_setup();
 
-  const ConfigMapUnderRule* of_config_;
-  const ConfigMapUnderRule* of_tenants_;
+  const ConfigMapUnderRule* under_config_rule_;
+  const ConfigMapUnderRule* under_tenant_rule_;
   std::optional<ReadConfig> config_of_setup_;
   tempo::SharedJudgement entries_of_setup_;
 };
