@@ -1,3 +1,5 @@
+// Collects the limits that bind one field of a tenant, because a rule's restrictions on changes
+// give way to them. The work is paid from the effort, which is the new object's budget.
 #include "policy/judge/tenant_rules/binding_limits.hpp"
 
 #include <algorithm>
@@ -29,24 +31,28 @@ std::string_view field_in_entry(const Limit& limit) {
 
 }  // namespace
 
-std::vector<Limit> BindingLimits::of_all_tenants() const {
-  const TextRule& own = config_map_.rule;
-  const auto is_own_key = [&](const std::string& key) { return is_one_of(key, own.keys); };
-  std::vector<Limit> all;
+std::vector<Limit> BindingLimits::collect_limits_of_file() const {
+  const TextRule& current_rule = config_map_.rule;
+  const auto is_key_of_current_rule = [&](const std::string& key) {
+    return is_one_of(key, current_rule.keys);
+  };
+  std::vector<Limit> collected;
   for (const TextRule& rule : config_map_.review.rules) {
-    const bool checks_file = rule.format == own.format &&
-                             std::ranges::any_of(rule.keys, is_own_key) &&
+    const bool checks_file = rule.format == current_rule.format &&
+                             std::ranges::any_of(rule.keys, is_key_of_current_rule) &&
                              is_for_request(rule, config_map_.review) &&
                              selects(rule.filter, config_map_.request.object, config_map_.request);
-    if (checks_file && rule.mode >= own.mode)
-      std::ranges::move(config_map_.limits_here(rule.limits), std::back_inserter(all));
+    if (checks_file && rule.mode >= current_rule.mode)
+      std::ranges::move(config_map_.limits_here(rule.limits), std::back_inserter(collected));
   }
-  std::ranges::move(config_map_.limits_here(config_map_.model.retention), std::back_inserter(all));
-  std::erase_if(all, [&](const Limit& limit) { return limit.mode < own.mode; });
-  config_map_.readings.after.effort().spend(steps_of(all.size() * for_tenant), comparing);
-  return all;
+  std::ranges::move(config_map_.limits_here(config_map_.model.retention),
+                    std::back_inserter(collected));
+  std::erase_if(collected, [&](const Limit& limit) { return limit.mode < current_rule.mode; });
+  config_map_.readings.after.effort().spend(steps_of(collected.size() * for_tenant), comparing);
+  return collected;
 }
 
+// Removes the demands whose breach is no error for this tenant, by a suppression or a severity.
 Limit BindingLimits::without_waived_demands(Limit limit, std::string_view tenant,
                                             std::string_view path) const {
   const FindingCollector& collector = config_map_.findings.collector();
@@ -63,28 +69,30 @@ Limit BindingLimits::without_waived_demands(Limit limit, std::string_view tenant
 }
 
 FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
-  constexpr std::uint64_t for_pair_of_values = 60;  // instructions
-  if (!all_) all_ = of_all_tenants();
+  constexpr std::uint64_t instructions_per_value_pair = 60;
+  if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
   Effort& effort = config_map_.readings.after.effort();
-  if (!effort.spend(steps_for_limits(*all_, {&tenant, 1}) + steps_of(for_finding), comparing))
-    return {};
-  const std::uint64_t for_waivers =
+  if (!effort.spend(steps_for_limits(*limits_of_file_, {&tenant, 1}) + steps_of(for_finding),
+                    comparing))
+    return FieldLimits();
+  const std::uint64_t waiver_instructions =
       for_finding + (limit_demands.size() * config_map_.findings.collector().instructions());
   FieldLimits limits;
-  std::uint64_t values = 0;
-  refusing_.clear();
-  for (const Limit& limit : *all_) {
+  std::uint64_t value_count = 0;
+  refusing_limits_.clear();
+  for (const Limit& limit : *limits_of_file_) {
     const std::string_view field = field_in_entry(limit);
     const bool is_about_path =
         forbids(limit, path) || is_at_or_below(path, field) || is_at_or_below(field, path);
     if (!is_about_path || !is_for(limit, tenant)) continue;
-    if (!effort.spend(steps_of(for_waivers), comparing)) return {};
+    if (!effort.spend(steps_of(waiver_instructions), comparing)) return FieldLimits();
     limits.written.push_back(&limit);
     limits.refusing.push_back(
-        &refusing_.emplace_back(without_waived_demands(limit, tenant.name, path)));
-    values += limit.allowed.size() + 2;
+        &refusing_limits_.emplace_back(without_waived_demands(limit, tenant.name, path)));
+    value_count += limit.allowed.size() + 2;
   }
-  if (!effort.spend(steps_of(values * values * for_pair_of_values), comparing)) return {};
+  if (!effort.spend(steps_of(value_count * value_count * instructions_per_value_pair), comparing))
+    return FieldLimits();
   return limits;
 }
 

@@ -1,5 +1,5 @@
-// The limits to which the `changes` of a rule give way: those of all rules that check the same
-// file, and those under `retention`. A limit in a lower mode is only being tried, and relaxes
+// A rule's restrictions under `changes` give way to the limits of all rules that check the same
+// file, and to those under `retention`. A limit in a weaker mode is only being tried, and relaxes
 // nothing.
 #pragma once
 
@@ -15,22 +15,23 @@
 
 namespace tempo_admission::policy {
 
-// Borrows the ConfigMap, and charges the effort for its new files.
+// Looks up those limits. It borrows the ConfigMap, and spends the budget of work for its new files.
 class BindingLimits {
  public:
   explicit BindingLimits(const ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
-  // Those of the tenant at, above or below the path. They live until the next call.
+  // Returns the tenant's limits at, above or below the path. They are valid until the next call.
   [[nodiscard]] FieldLimits of(const tempo::Tenant& tenant, std::string_view path);
 
  private:
-  [[nodiscard]] std::vector<Limit> of_all_tenants() const;
+  [[nodiscard]] std::vector<Limit> collect_limits_of_file() const;
   [[nodiscard]] Limit without_waived_demands(Limit limit, std::string_view tenant,
                                              std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
-  std::optional<std::vector<Limit>> all_;  // Few writes need them.
-  std::list<Limit> refusing_;
+  // These are collected on first use, because few writes need them.
+  std::optional<std::vector<Limit>> limits_of_file_;
+  std::list<Limit> refusing_limits_;
 };
 
 }  // namespace tempo_admission::policy

@@ -1,3 +1,5 @@
+// Serves the rules that keep each namespace to its own tenants, by {{ namespace }} in the allowed
+// names. An entry is foreign if such a rule refuses its tenant in this namespace.
 #include "policy/judge/tenant_rules/own_tenants.hpp"
 
 #include <optional>
@@ -12,6 +14,7 @@
 #include "policy/tenants/tenant_names.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
@@ -28,7 +31,7 @@ void warn_of_unknown_owner(ConfigMapUnderRule& config_map) {
     return;
   config_map.findings.note(
       config_map.rule.keys.front(),
-      diagnostic(code::tenants_name_not_allowed, {},
+      diagnostic(code::tenants_name_not_allowed, Position(),
                  "the tenants' names were not checked, because the namespace is not known",
                  "pass --namespace"),
       {Evidence::advice});
@@ -40,8 +43,9 @@ bool is_foreign_entry(const ConfigMapUnderRule& config_map, std::string_view ten
     return false;
   const auto owner = owning_namespace(config_map.review);
   const FindingCollector& collector = config_map.findings.collector();
-  const auto steps = steps_for_names(rule, owner, {{tenant, {}}}) +
-                     steps_of(for_finding + collector.instructions());
+  const auto steps =
+      steps_for_names(rule, owner, {TenantName{.name = tenant, .position = Position()}}) +
+      steps_of(for_finding + collector.instructions());
   if (!config_map.readings.after.effort().spend(steps, comparing)) return false;
   const bool is_wildcard = tenant == "*";
   const bool is_allowed = is_wildcard ? rule.names.wildcard != WildcardTenant::forbidden

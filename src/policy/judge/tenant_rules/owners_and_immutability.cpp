@@ -1,3 +1,5 @@
+// Checks two updates that could get around a rule's protection of tenants without touching a file:
+// a new ownerReference, and `immutable: true`.
 #include "policy/judge/tenant_rules/owners_and_immutability.hpp"
 
 #include <algorithm>
@@ -17,13 +19,14 @@
 namespace tempo_admission::policy {
 namespace {
 
-// What the update itself is refused for is not repeated.
+// Adds the findings with `consequence` before their messages, unless the decision already has one
+// of the same rule and code.
 void add_unless_known(TenantFindings& findings, std::string_view consequence, Decision& decision) {
   for (auto& finding : findings.take()) {
-    const bool is_known = std::ranges::any_of(decision.findings, [&](const Finding& known) {
-      return known.rule == finding.rule && known.what.code == finding.what.code;
+    const bool is_reported = std::ranges::any_of(decision.findings, [&](const Finding& reported) {
+      return reported.rule == finding.rule && reported.what.code == finding.what.code;
     });
-    if (is_known) continue;
+    if (is_reported) continue;
     finding.what.message.insert(0, consequence);
     decision.findings.push_back(std::move(finding));
   }
@@ -43,8 +46,11 @@ bool becomes_immutable(const kube::AdmissionRequest& request) {
 void check_new_owner(ConfigMapUnderRule& config_map) {
   auto request = config_map.request;
   request.operation = kube::Operation::remove;
-  request.object = {};
-  ConfigMapUnderRule deleted{config_map.review, config_map.rule, request, config_map.readings};
+  request.object = kube::Object();
+  ConfigMapUnderRule deleted{.review = config_map.review,
+                             .rule = config_map.rule,
+                             .request = request,
+                             .readings = config_map.readings};
   deleted.was_selected = true;
   kind_of(deleted.rule.format).check(deleted);
   add_unless_known(deleted.findings, "a new ownerReference lets Kubernetes delete this ConfigMap: ",

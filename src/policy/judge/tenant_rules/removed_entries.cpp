@@ -1,3 +1,5 @@
+// A tenant whose entry is removed from the overrides file inherits the entry "*", or else the
+// defaults of tempo.yaml. This file warns if those values break the policy's limits for the tenant.
 #include "policy/judge/tenant_rules/removed_entries.hpp"
 
 #include <algorithm>
@@ -16,6 +18,7 @@
 #include "policy/tenants/tenant_changes.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -26,22 +29,24 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The defaults of tempo.yaml as an entry, with Tempo's own for the fields that the limits ask for.
+// Returns the defaults of tempo.yaml as an entry. Tempo's built-in defaults fill in the limited
+// fields that the file does not set.
 tempo::Tenant defaults_as_entry(const ReadConfig& config, const std::vector<Limit>& limits) {
   constexpr std::string_view section = "overrides.defaults.";
   tempo::Tenant entry;
   for (const tempo::Field& field : config.as_tenant.fields)
     if (field.path.starts_with(section))
-      entry.fields.push_back({field.path.substr(section.size()), field.value});
+      entry.fields.push_back({.path = field.path.substr(section.size()), .value = field.value});
   for (const Limit& limit : limits) {
     if (limit.forbidden || entry.field(limit.path) != nullptr) continue;
     if (auto field =
             tempo::config_default(std::string(section) + limit.path, config.contents.version))
-      entry.fields.push_back({limit.path, std::move(field->value)});
+      entry.fields.push_back({.path = limit.path, .value = std::move(field->value)});
   }
   return entry;
 }
 
+// Holds the values that a tenant without an entry gets, and the words for where they come from.
 struct Inheritance {
   tempo::Tenant entry;
   const char* source;
@@ -50,14 +55,16 @@ struct Inheritance {
 std::optional<Inheritance> inheritance_in(const ConfigMapUnderRule& config_map,
                                           const FileDiff& diff, const std::vector<Limit>& limits) {
   for (const auto& [before, after] : diff.pairs)
-    if (after != nullptr && after->name == "*") return Inheritance{*after, "the entry \"*\""};
+    if (after != nullptr && after->name == "*")
+      return Inheritance{.entry = *after, .source = "the entry \"*\""};
   const ReadConfig* config = config_beside(config_map);
   if (config == nullptr) return std::nullopt;
-  return Inheritance{defaults_as_entry(*config, limits), "the defaults of tempo.yaml"};
+  return Inheritance{.entry = defaults_as_entry(*config, limits),
+                     .source = "the defaults of tempo.yaml"};
 }
 
-// `allowedFields`, and a limit for all tenants that demands a field, say how to write an entry, and
-// this tenant has none.
+// Drops the demands on how an entry is written, because the tenant no longer has one. These are
+// `allowedFields`, and `required` in a limit for all tenants.
 std::vector<Limit> limits_on_values(std::vector<Limit> limits) {
   for (Limit& limit : limits) limit.required = limit.required && !limit.tenants.empty();
   std::erase_if(limits, [](const Limit& limit) {
@@ -76,13 +83,14 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
   if (!inherited) return;
   tempo::Tenant& entry = inherited->entry;
   const auto steps = steps_for_limits(limits, {&entry, 1}) + steps_of(for_tenant);
-  const LimitReport warn = [&](Diagnostic what) {
-    what.message = "without its entry, tenant " + in_quotes(entry.name) + " gets " +
-                   inherited->source + ", in which " + what.message;
-    what.hint = "keep the entry, unless the tenant sends no more spans";
-    what.position = {};
-    what.tenant_name = entry.name;
-    return config_map.findings.note_in_mode(mode, diff.key, std::move(what), {Evidence::advice}) &&
+  const LimitReport warn = [&](Diagnostic breach) {
+    breach.message = "without its entry, tenant " + in_quotes(entry.name) + " gets " +
+                     inherited->source + ", in which " + breach.message;
+    breach.hint = "keep the entry, unless the tenant sends no more spans";
+    breach.position = Position();
+    breach.tenant_name = entry.name;
+    return config_map.findings.note_in_mode(mode, diff.key, std::move(breach),
+                                            {Evidence::advice}) &&
            effort.spend(steps_of(for_finding), comparing);
   };
   for (const TenantPair& pair : diff.pairs) {
@@ -94,7 +102,7 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
 
 }  // namespace
 
-// Warnings must not use up the effort that the verdict needs.
+// The warnings get a separate budget of work, so that they cannot use up that of the verdict.
 void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& diff) {
   if (!config_map.is_selected || config_map.checks_only_changes() ||
       config_map.rule.limits.empty() || diff.hides_tenants ||

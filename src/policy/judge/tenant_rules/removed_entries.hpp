@@ -1,4 +1,4 @@
-// Holds what a tenant inherits, once its entry is removed, against that tenant's limits.
+// Checks what a tenant inherits, once its entry is removed, against that tenant's limits.
 #pragma once
 
 #include "policy/judge/config_map_under_rule.hpp"
@@ -6,7 +6,7 @@
 
 namespace tempo_admission::policy {
 
-// It only warns, because the tenant may be gone for good. The tenant inherits the entry "*", or
+// This only warns, because the tenant may be gone for good. The tenant inherits the entry "*", or
 // else the defaults of tempo.yaml, which are known only if that file is in the same object.
 void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& diff);
 

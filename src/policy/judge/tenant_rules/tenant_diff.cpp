@@ -1,3 +1,7 @@
+// Works out which tenants a request adds, keeps, moves and removes in the overrides files of a
+// ConfigMap. A file has up to two forms: the plain one under its key, and a gzip variant. An
+// OverridesJudgement is a parsed file. The stored and the new object each have an effort, which is
+// the budget of work that pays for the comparison.
 #include "policy/judge/tenant_rules/tenant_diff.hpp"
 
 #include <algorithm>
@@ -24,13 +28,13 @@ namespace {
 
 using tempo::OverridesJudgement;
 
-// Instructions per field that a change rule may have to look at; measured, rounded up.
-constexpr std::uint64_t for_ruled_field = 100;
+// A rule for changes costs this for each field that it may look at. It is measured and rounded up.
+constexpr std::uint64_t instructions_per_ruled_field = 100;
 
-// The same for comparing by a rule for changes.
-constexpr std::uint64_t for_change_rule = 500;
+// A rule for changes also costs this for each tenant.
+constexpr std::uint64_t instructions_per_change_rule = 500;
 
-// In lists of tenants: those that only the environment knows.
+// In a list of names, this stands for the tenants that only Tempo's environment knows.
 constexpr std::string_view hidden_tenants = "${...}";
 
 // Pairs each added tenant with the one of its name in `elsewhere`, if there is one.
@@ -39,21 +43,24 @@ void add_moved(const std::vector<TenantPair>& pairs, const TenantsByName& elsewh
   for (const auto& [before, after] : pairs) {
     if (before) continue;
     if (const auto stored = elsewhere.find(after->name); stored != elsewhere.end())
-      moved.push_back({stored->second, after});
+      moved.push_back({.before = stored->second, .after = after});
   }
 }
 
-// `part` has the tenants that the file got from another key.
-void add_first_entries(const FileDiff& file, FileDiff& part) {
+// Adds the tenants that had no entry anywhere, and the stored entry "*" that applied to them.
+// `additions` must already have the tenants that the file got from another key.
+void add_first_entries(const FileDiff& file, FileDiff& additions) {
   std::set<const tempo::Tenant*> moved;
   for (const TenantPair& pair : file.moved) moved.insert(pair.after);
-  for (const TenantPair& pair : part.moved) moved.insert(pair.after);
+  for (const TenantPair& pair : additions.moved) moved.insert(pair.after);
   for (const auto& [before, after] : file.pairs) {
-    if (before && before->name == "*") part.stored_wildcard = before;
-    if (!before && !moved.contains(after)) part.first_entries.push_back(after);
+    if (before && before->name == "*") additions.stored_wildcard = before;
+    if (!before && !moved.contains(after)) additions.first_entries.push_back(after);
   }
 }
 
+// Compares the stored and the new forms of the file under one key. A ConfigMap "is left" if the
+// update takes it out of the rule, for example by removing a label.
 class KeyComparison {
  public:
   KeyComparison(const ConfigMapUnderRule& config_map, const std::string& key)
@@ -65,7 +72,7 @@ class KeyComparison {
   TenantDiff run() {
     if (!new_texts_.empty()) compare_forms();
     if (config_map_.is_removed() || new_texts_.empty())
-      for (const auto& old : stored_texts_) add_removal(old);
+      for (const auto& stored_text : stored_texts_) add_removal(stored_text);
     if (config_map_.is_left())
       diff_.leaves_by_labels = !new_texts_.empty() && concerns_tenants();
     else
@@ -74,56 +81,56 @@ class KeyComparison {
   }
 
  private:
-  [[nodiscard]] Readings& after() const { return config_map_.readings.after; }
-  [[nodiscard]] Readings& before() const { return config_map_.readings.before; }
+  [[nodiscard]] Readings& new_readings() const { return config_map_.readings.after; }
+  [[nodiscard]] Readings& stored_readings() const { return config_map_.readings.before; }
   [[nodiscard]] std::uint64_t steps_for(const OverridesJudgement& judgement) const {
     return steps_to_compare(judgement, config_map_.rule.changes);
   }
 
-  // False if the file has no tenants in either form, neither stored nor new.
+  // Returns false if the file has no tenants in either form, neither stored nor new.
   [[nodiscard]] bool concerns_tenants() const {
     for (const auto& text : new_texts_)
       if (may_hold_tenants(config_map_.read_new(text))) return true;
-    return std::ranges::any_of(stored_texts_, [&](const ConfigMapText& old) {
-      return may_hold_tenants(config_map_.read_stored(old));
+    return std::ranges::any_of(stored_texts_, [&](const ConfigMapText& stored_text) {
+      return may_hold_tenants(config_map_.read_stored(stored_text));
     });
   }
 
   // Each form is compared with what a Tempo that reads this form got before, so that no tenant is
   // lost or changed on a way through the other form.
   void compare_forms() {
-    std::set<std::pair<const ConfigMapText*, const ConfigMapText*>> seen;
+    std::set<std::pair<const ConfigMapText*, const ConfigMapText*>> compared_forms;
     for (const auto& form : with_twins({key_})) {
-      const auto* old = read_as(form, stored_texts_);
+      const auto* stored_text = read_as(form, stored_texts_);
       const auto* text = read_as(form, new_texts_);
-      if (seen.emplace(old, text).second) add_write(old, *text);
+      if (compared_forms.emplace(stored_text, text).second) add_write(stored_text, *text);
     }
   }
 
-  void add_write(const ConfigMapText* old, const ConfigMapText& text) {
-    const bool is_same_text = old && old->is_same(text);
-    if (is_same_text && old->key == text.key) return;
+  void add_write(const ConfigMapText* stored_text, const ConfigMapText& text) {
+    const bool is_same_text = stored_text && stored_text->is_same(text);
+    if (is_same_text && stored_text->key == text.key) return;
     const auto& updated = config_map_.read_new(text);
     // A broken file that may stay as it is keeps nothing of the form that is removed.
-    if (!config_map_.is_left() && old && !is_same_text && !is_readable(updated) &&
+    if (!config_map_.is_left() && stored_text && !is_same_text && !is_readable(updated) &&
         read_as(text.key, stored_texts_)->is_same(text))
-      return add_removal(*old);
+      return add_removal(*stored_text);
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = text.key});
     file.needs_changer = !config_map_.is_left() && concerns_tenants();
     if (is_same_text) return;
     diff_.has_new_content = true;
-    compare(old ? &config_map_.read_stored(*old) : nullptr, updated, file);
+    compare(stored_text ? &config_map_.read_stored(*stored_text) : nullptr, updated, file);
   }
 
   void compare(const OverridesJudgement* stored, const OverridesJudgement& updated,
                FileDiff& file) {
-    if (after().effort().is_spent()) return;  // the request is refused
+    if (new_readings().effort().is_spent()) return;  // The request is refused anyway.
     const bool is_comparable = !stored || can_compare(*stored, updated);
     if (is_comparable && is_readable(updated) && (!stored || is_readable(*stored)))
       pair_up(stored, updated, file);
     else if (stored)
-      lose_all(*stored);
-    if (after().effort().is_spent()) diff_.too_costly = file.key;
+      mark_all_lost(*stored);
+    if (new_readings().effort().is_spent()) diff_.too_costly = file.key;
     if (!is_comparable) mark_unread(updated, file);
   }
 
@@ -135,30 +142,31 @@ class KeyComparison {
       file.unread = FileDiff::Unread::removed;
   }
 
-  // A comparison that is too costly leaves as much unknown as a file that is.
+  // Pays for the comparison. Returns false if that is too costly, or if the stored file was not
+  // read to its end.
   bool can_compare(const OverridesJudgement& stored, const OverridesJudgement& updated) {
     if (!stored.is_complete) return false;
-    const auto for_stored = steps_for(stored);
-    const auto for_updated = steps_for(updated);
+    const auto stored_steps = steps_for(stored);
+    const auto updated_steps = steps_for(updated);
     if (!protects_tenants(config_map_.rule))
-      return before().effort().spend(for_stored + for_updated, comparing);
-    // Both have paid for one comparison. For any more, with the other form, the new object pays: it
-    // is refused if it cannot.
+      return stored_readings().effort().spend(stored_steps + updated_steps, comparing);
+    // Each object pays for the first comparison of its file. The new object pays for any further
+    // one, with the other form, and is refused if it cannot.
     const bool is_first = compared_.insert(&stored).second;
-    const auto more =
-        (is_first ? 0 : for_stored) + (compared_.insert(&updated).second ? 0 : for_updated);
-    if (!after().effort().spend(more, comparing)) return false;
-    return !is_first || before().effort().spend(for_stored, comparing);
+    const auto extra_steps =
+        (is_first ? 0 : stored_steps) + (compared_.insert(&updated).second ? 0 : updated_steps);
+    if (!new_readings().effort().spend(extra_steps, comparing)) return false;
+    return !is_first || stored_readings().effort().spend(stored_steps, comparing);
   }
 
   void pair_up(const OverridesJudgement* stored, const OverridesJudgement& updated,
                FileDiff& file) {
-    static const std::vector<tempo::Tenant> none;
-    file.pairs = pair_tenants(stored ? stored->tenants : none, updated.tenants);
+    static const std::vector<tempo::Tenant> no_tenants;
+    file.pairs = pair_tenants(stored ? stored->tenants : no_tenants, updated.tenants);
     file.hides_tenants = updated.hides_tenants;
-    record(stored, &updated, file);
+    record_changes_once(stored, &updated, file);
     find_in_other_form(stored, file);
-    if (!stored || config_map_.is_left()) return;  // add_removal() finds what is lost
+    if (!stored || config_map_.is_left()) return;  // add_removal() finds what is lost.
     if (stored->hides_tenants && !updated.hides_tenants && updated.tenants.empty())
       file.removed.emplace_back(hidden_tenants);
     file.removes_all = true;
@@ -175,23 +183,26 @@ class KeyComparison {
     if (stored_texts_.size() < 2 || new_texts_.size() < 2 || !protects_fields(config_map_.rule) ||
         std::ranges::all_of(file.pairs, &TenantPair::before))
       return;
-    const auto& first = config_map_.read_stored(stored_texts_.front());
-    const auto& other = &first == stored ? config_map_.read_stored(stored_texts_.back()) : first;
-    if (after().effort().spend(steps_for(other), comparing))
-      add_moved(file.pairs, by_name(other.tenants), file.moved);
+    const auto& first_form = config_map_.read_stored(stored_texts_.front());
+    const bool is_comparing_first_form = &first_form == stored;
+    const auto& other_form =
+        is_comparing_first_form ? config_map_.read_stored(stored_texts_.back()) : first_form;
+    if (new_readings().effort().spend(steps_for(other_form), comparing))
+      add_moved(file.pairs, by_name(other_form.tenants), file.moved);
   }
 
-  // The key, the label or the whole object is removed.
-  void add_removal(const ConfigMapText& old) {
-    const auto& stored = config_map_.read_stored(old);
-    FileDiff& file = diff_.files.emplace_back(FileDiff{.key = old.key, .removes_all = true});
+  // Records that a stored file goes, because its key, the label or the whole object is removed.
+  void add_removal(const ConfigMapText& stored_text) {
+    const auto& stored = config_map_.read_stored(stored_text);
+    FileDiff& file =
+        diff_.files.emplace_back(FileDiff{.key = stored_text.key, .removes_all = true});
     file.needs_changer = concerns_tenants();
-    if (!stored.is_complete || !before().effort().spend(steps_for(stored), comparing)) {
+    if (!stored.is_complete || !stored_readings().effort().spend(steps_for(stored), comparing)) {
       file.unread = FileDiff::Unread::removed;
       diff_.are_lost_known = false;
       return;
     }
-    lose_all(stored);
+    mark_all_lost(stored);
     for (const auto& tenant : stored.tenants) file.removed.push_back(tenant.name);
     if (stored.hides_tenants) {
       file.removed.emplace_back(hidden_tenants);
@@ -200,10 +211,10 @@ class KeyComparison {
     }
     if (!new_texts_.empty()) return;
     file.pairs = pair_tenants(stored.tenants, {});
-    record(&stored, nullptr, file);
+    record_changes_once(&stored, nullptr, file);
   }
 
-  void lose_all(const OverridesJudgement& stored) {
+  void mark_all_lost(const OverridesJudgement& stored) {
     diff_.are_lost_known = diff_.are_lost_known && is_readable(stored);
     for (const auto& tenant : stored.tenants) diff_.lost.push_back(tenant.name);
   }
@@ -217,7 +228,8 @@ class KeyComparison {
     }
   }
 
-  void record(const OverridesJudgement* stored, const OverridesJudgement* updated, FileDiff& file) {
+  void record_changes_once(const OverridesJudgement* stored, const OverridesJudgement* updated,
+                           FileDiff& file) {
     if (config_map_.readings.recorded.emplace(stored, updated).second)
       file.changes = changes_between(file.pairs);
   }
@@ -237,17 +249,17 @@ TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string&
 }
 
 std::vector<FileDiff> added_tenants(const std::vector<TenantDiff>& diffs) {
-  TenantsByName gone;
+  TenantsByName removed_tenants;
   for (const auto& diff : diffs)
     for (const auto& file : diff.files)
       for (const auto& [before, after] : file.pairs)
-        if (!after) gone.emplace(before->name, before);
+        if (!after) removed_tenants.emplace(before->name, before);
   std::vector<FileDiff> added;
   for (const auto& diff : diffs)
     for (const auto& file : diff.files) {
-      FileDiff& part = added.emplace_back(FileDiff{.key = file.key});
-      if (diffs.size() > 1) add_moved(file.pairs, gone, part.moved);
-      add_first_entries(file, part);
+      FileDiff& additions = added.emplace_back(FileDiff{.key = file.key});
+      if (diffs.size() > 1) add_moved(file.pairs, removed_tenants, additions.moved);
+      add_first_entries(file, additions);
     }
   std::ranges::stable_sort(added, {}, &FileDiff::key);
   return added;
@@ -263,19 +275,20 @@ std::uint64_t steps_to_compare(const tempo::OverridesJudgement& judgement,
                                const ChangeRules& rules) {
   const std::uint64_t checks = rules.immutable.size() + rules.maximum.size();
   GlobCost globs;
-  for (const auto& most : rules.maximum) {
-    globs.for_text += cost_of(most.tenants).for_text;
-    globs.for_byte += cost_of(most.tenants).for_byte;
+  for (const auto& max_change : rules.maximum) {
+    globs.for_text += cost_of(max_change.tenants).for_text;
+    globs.for_byte += cost_of(max_change.tenants).for_byte;
   }
-  std::uint64_t fields = 0;
+  std::uint64_t field_count = 0;
   for (const auto& tenant : judgement.tenants)
-    fields += tenant.fields.size() + tenant.placeholders.size();
-  std::uint64_t bytes = 0;
+    field_count += tenant.fields.size() + tenant.placeholders.size();
+  std::uint64_t name_bytes = 0;
   if (globs.for_byte > 0)
-    for (const auto& tenant : judgement.tenants) bytes += tenant.name.size();
+    for (const auto& tenant : judgement.tenants) name_bytes += tenant.name.size();
   return steps_of(judgement.tenants.size() *
-                      (for_tenant + checks * for_change_rule + globs.for_text) +
-                  fields * (for_field + checks * for_ruled_field) + bytes * globs.for_byte);
+                      (for_tenant + checks * instructions_per_change_rule + globs.for_text) +
+                  field_count * (for_field + checks * instructions_per_ruled_field) +
+                  name_bytes * globs.for_byte);
 }
 
 }  // namespace tempo_admission::policy
