@@ -3,6 +3,8 @@
 import json
 
 import pytest
+from chart_releases import found_in
+from repositories import OLD
 from support import objects
 from support.objects import (
     with_metadata,
@@ -56,3 +58,9 @@ def test_the_schema_is_that_of_3_0_unless_another_is_named():
     assert default == old
     assert (b'"master_name"' in old, b'"single_node"' in old) == (True, False)
     assert (b'"master_name"' in new, b'"single_node"' in new) == (False, True)
+
+
+@pytest.mark.parametrize("older", ["", "querier: {search: {prefer_self: 2, external_hedge_requests_up_to: 2}}\n"])
+@pytest.mark.parametrize("mistake", [OLD.replace("48h", "2d"), OLD + "server: {http_port: 1}\n"])
+def test_a_file_is_read_as_the_version_that_fits_it_best(tmp_path, older, mistake):
+    assert [one["severity"] for one in found_in(tmp_path, {"tempo.yaml": mistake + older})] == ["error"]

@@ -5,7 +5,9 @@ import textwrap
 
 import pytest
 import yaml
+from policy_cases import both_files
 from support.program import run
+from support.writes import rate
 
 LOST = "configmap/defaults-lost"
 DEFAULTS = """\
@@ -219,3 +221,19 @@ def test_a_null_in_values_is_not_written_twice(tree):
 
 def test_the_flag_needs_fix(tree):
     assert run("check", "--keep-defaults", ".", cwd=tree.folder).returncode == 2
+
+
+def test_tempos_own_defaults_go_only_into_an_entry_that_refuses_every_span_by_omission(tmp_path):
+    entries = {"bare": {"compaction": {"block_retention": "48h"}}, "working": rate(1), "blocked": {"ingestion": {"rate_limit_bytes": 0}}}
+    (file := tmp_path / "tempo.yaml").write_text(both_files(entries))
+    run("check", "--fix", "--keep-defaults", file)
+    entries["bare"] |= {"ingestion": {"rate_limit_bytes": 15_000_000, "burst_size_bytes": 20_000_000, "max_traces_per_user": 10_000},
+                        "global": {"max_bytes_per_trace": 5_000_000}}
+    assert yaml.safe_load(yaml.safe_load(file.read_text())["data"]["overrides.yaml"])["overrides"] == entries
+
+
+def test_a_default_that_is_not_known_is_not_guessed(tmp_path):
+    text = both_files({"bare": {"compaction": {"block_retention": "48h"}}}, version="3.9.0")
+    (file := tmp_path / "tempo.yaml").write_text(text)
+    done = run("check", "--fix", "--keep-defaults", file)
+    assert file.read_text() == text and b"not known" in done.stdout + done.stderr

@@ -3,8 +3,9 @@
 import json
 
 import pytest
+from chart_releases import BURST, LIMIT, RETENTION, limits_of
 from generated_values import findings_in, with_key
-from repositories import OLD, an_object, text, write
+from repositories import OLD, Report, an_object, text, write
 from reviews import overrides, review
 from support.program import check_json, run
 
@@ -116,3 +117,23 @@ def test_the_operators_config_map_gets_no_advice_on_its_form(writer):
     written["metadata"]["labels"] = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/managed-by": writer}
     response = json.loads(run("review", "--phase=validate", stdin=review(written)).stdout)["response"]
     assert ("warnings" in response) == (writer == "Helm")
+
+
+def stack(retention, **spec):
+    spec |= {"storage": {"secret": {"name": "s", "type": "gcs"}}, "retention": retention}
+    return {"s.yaml": an_object("tempo.grafana.com/v1alpha1", "TempoStack", spec=spec)}
+
+
+@pytest.mark.parametrize(
+    "retention, errors",
+    [({"global": {"traces": "2w"}}, 1), ({"global": {"traces": "90m"}}, 0), ({"perTenant": {"a": {"traces": "3d"}}}, 1)],
+)
+def test_the_operator_knows_no_days(tmp_path, retention, errors):
+    assert Report(tmp_path, stack(retention)).errors.count("s.yaml config/wrong-type") == errors
+
+
+def test_a_stack_shows_the_limits_that_it_sets(tmp_path):
+    extra = {"tempo": {"overrides": {"max_traces_per_user": 9}}}
+    written = {"global": {"ingestion": {"ingestionRateLimitBytes": 7000, "maxTracesPerUser": 5}}}
+    known = limits_of(tmp_path, stack({"global": {"traces": "100h"}}, limits=written, extraConfig=extra))
+    assert [known.get(field) for field in (RETENTION, LIMIT, BURST, "ingestion.max_traces_per_user")] == ["100h0m0s", 7000, 20000000, 9]

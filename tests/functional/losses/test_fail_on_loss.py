@@ -2,6 +2,7 @@
 
 import pytest
 from changed_installations import REFUSE_LOSSES, PullRequest, Tempo, compose_project, s3
+from chart_releases import PARTS_2, SINGLE_2, by_flux, fails_gate
 from repositories import write
 from support.program import run
 
@@ -52,3 +53,11 @@ def test_without_two_sides_it_is_a_usage_error(tmp_path, arguments, words, value
     write(tmp_path, BEFORE)
     done = run(*arguments, "--fail-on", value, cwd=tmp_path, env={"PATH": str(tmp_path), "KUBERNETES_SERVICE_HOST": ""})
     assert (done.returncode, done.stdout) == (2, b"") and words in done.stderr.decode()
+
+
+@pytest.mark.parametrize(("chart", "version", "changes", "fails"), [
+    (SINGLE_2, "2.2.40", {}, False), (PARTS_2, "2.26.40", {}, False), (("tempo", "3.40.0"), "3.40.1", {}, False),
+    (SINGLE_2, "2.40.0", {}, True), (SINGLE_2, "2.2.40", {"tempo.retention": "2h"}, True),
+    (SINGLE_2, "2.2.4", {"persistence.storageClassName": "fast"}, True), (SINGLE_2, "2.2.4", {"persistence.size": "90Gi"}, False)])
+def test_the_gate_stops_only_what_may_lose_traces(tmp_path, chart, version, changes, fails):
+    assert fails_gate(tmp_path, by_flux(chart), by_flux((chart[0], version), changes)) == fails

@@ -7,9 +7,11 @@ import pytest
 import yaml
 from changed_installations import Tempo, config_map_of, helm_release, kept, manifests, report_of, update
 from fake_api_server import FakeApiServer
+from policy_cases import with_config
 from repositories import text, write
 from reviews import review
 from support.program import run
+from support.writes import Policy, rate, tenants
 
 ABOVE, BELOW, UNLIMITED = "tenants/above-maximum", "tenants/below-minimum", "tenants/unlimited"
 RANGE = "extends: default\nretention: [{min: 20d, max: 40d}]\n"
@@ -141,3 +143,14 @@ def test_an_exception_that_only_allows_more_does_not_ask_what_its_tenant_inherit
     excepted = policy(RANGE.replace("}]", f"}}, {{{bound}, tenants: [books], exception: true}}]"))
     response = created(config_map_of(Tempo(GOOD, {"maps": kept(GOOD)}), "overrides.yaml"), excepted)
     assert response["allowed"] and any("not known" in warning for warning in response.get("warnings", [])) is is_said
+
+
+def test_a_glob_binds_the_default_retention_unless_no_default_could_meet_it(tmp_path):
+    def refusals(least, days):
+        policy = Policy(tmp_path, f"retention: [{{max: 30d, except: ['audit-*']}}, {{min: {least}d, tenants: ['audit-*']}}]")
+        config = (f"multitenancy_enabled: true\ncompactor: {{compaction: {{block_retention: {days * 24}h}}}}\n"
+                  "overrides: {per_tenant_override_config: /conf/overrides.yaml}")
+        return policy.refusals(tenants({"audit-a": rate(5, compaction={"block_retention": "400d"})}, with_config(config)))
+
+    assert [refusals(21, 14), refusals(21, 21)] == [{"tenants/below-minimum"}, set()]
+    assert [refusals(365, 14), refusals(365, 31)] == [set(), {"tenants/above-maximum"}]

@@ -3,9 +3,11 @@
 import json
 
 import pytest
+import yaml
 from fake_api_server import FakeApiServer
-from support.objects import TEMPO, modified, service, with_annotations, with_metadata, with_spec
-from support.program import run
+from support.objects import TEMPO, in_namespace, modified, service, with_annotations, with_metadata, with_spec
+from support.program import check_json, run
+from support.recordings import CHARTS, lines
 from support.writes import Policy
 
 DESK = "example.com/desk"
@@ -46,3 +48,27 @@ def test_a_deprecated_key_of_a_rule_is_reported_with_the_policy_alone(tmp_path):
     policy = rules(tmp_path, {"cloud.google.com/load-balancer-type": "Internal"})
     assert len(policy.warnings()) == 1
     assert policy.result(service(with_spec(type="LoadBalancer")))["findings"] == []
+
+
+@pytest.mark.parametrize(("text", "written", "reason"), [
+    ("", service(with_spec(ports=[{"name": "web", "port": 3200}])), "rule 'component-metrics' needs a TCP port named http-metrics"),
+    ("", service(in_namespace("kube-system")), "the policy exempts this namespace or user"),
+    ("services: [{name: component-metrics, mode: 'off'}]", service(), "rule 'component-metrics' is off"),
+    ("services: [{name: component-metrics, namespaces: [prod]}]", service(), "rule 'component-metrics' is for other namespaces"),
+    ("services: [{name: component-metrics, types: [LoadBalancer]}]", service(),
+     "rule 'component-metrics' is only for Services that are of the type LoadBalancer"),
+    ("services: [{name: component-metrics, skipWhenLabel: {app.kubernetes.io/component: querier}}]", service(),
+     "rule 'component-metrics' skips it because of one of its labels (skipWhenLabel)")])
+def test_check_names_the_condition_that_the_nearest_rule_missed(text, written, reason, tmp_path):
+    flags = ("--policy", Policy(tmp_path, text).file, "--fail-on", "warning,not-judged", "-")
+    code, report = check_json(*flags, stdin=json.dumps(written))
+    assert (code, [one["reason"] for one in report["unselectedServices"]]) == (0, [reason])
+    done = run("check", *flags, stdin=json.dumps(written))
+    assert reason in done.stdout.decode() and done.stderr == b""
+
+
+def test_no_service_of_a_chart_needs_an_explanation():
+    services = [one for chart in lines(CHARTS) for one in yaml.load_all(chart["yaml"], yaml.CSafeLoader)
+                if one and one["kind"] == "Service"]
+    _, report = check_json("-", stdin="\n---\n".join(map(json.dumps, services)))
+    assert len(services) > report["summary"]["selected"] > 0 and report["unselectedServices"] == []

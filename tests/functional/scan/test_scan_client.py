@@ -7,7 +7,7 @@ import subprocess
 import time
 
 import pytest
-from fake_api_server import TOKEN, FakeApiServer, Scanner, status
+from fake_api_server import TOKEN, FakeApiServer, Handler, Scanner, status
 from support.program import BINARY, clean_environment, make_certificates, run
 
 BODY = "marker-of-a-body"
@@ -233,3 +233,14 @@ def test_outside_a_pod_and_without_kubectl_it_asks_for_the_url(monkeypatch, tmp_
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
     said = failure(run("scan", env={"PATH": str(tmp_path)}))
     assert "cannot run kubectl" in said and "give --kube-url" in said
+
+
+@pytest.mark.parametrize("command", ["scan", "scan --policy installed", "tenants --cluster"])
+@pytest.mark.parametrize(("status", "advice"), [(401, b"log in"), (403, b" -n")])
+def test_a_refused_list_names_the_way_on(certs, tmp_path, command, status, advice):
+    class Refusing(Handler):
+        def do_GET(self):
+            self.answer(status, {})
+
+    with FakeApiServer(certs, tmp_path, handler=Refusing) as api:
+        assert run(*command.split(), *api.flags).stderr.count(advice) == 1

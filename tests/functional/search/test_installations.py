@@ -320,3 +320,13 @@ COLUMNS = {"storage": {"trace": {"block": {"dedicated_columns": [{"name": "team"
 def test_a_file_with_only_storage_among_values_is_not_a_tempo_yaml(tmp_path, files):
     assert run(tmp_path, files, "--fix", ".").returncode == 0
     assert (tmp_path / "ci/more.yaml").read_text() == text(COLUMNS)
+
+
+@pytest.mark.parametrize(
+    "file, declared, errors",
+    [("terraform.tfvars", "", 1), ("a.auto.tfvars", "", 1), ("prod.tfvars", "", 0), ("terraform.tfvars", "sensitive = true", 0)],
+)
+def test_terraform_loads_some_variables_by_itself(tmp_path, file, declared, errors):
+    body = 'set {\n name = "compactor.config.compaction.block_retention"\n value = var.keep\n}'
+    report = Report(tmp_path, {"main.tf": f'variable "keep" {{\n{declared}\n}}\n' + terraform(body), file: 'keep = "2w"\n'})
+    assert (len(report.errors), report.complete) == (errors, [errors == 1])

@@ -1,6 +1,7 @@
 """How an installation fits its clients, its Services, Kafka and other rings."""
 
 import pytest
+from chart_releases import PARTS_2, SINGLE_2, by_flux, found_in
 from repositories import (
     CONFIG,
     FLAG,
@@ -336,3 +337,12 @@ def test_partitions_fit_alike_in_values_and_workloads(tmp_path, kafka, stores, b
     ]
     config = config_map({"main.yaml": CONFIG + text(ingest | {"block_builder": {"partitions_per_instance": each}})})
     assert codes(tmp_path / "pods", {"t.yaml": text(config, *pods)}) == [KAFKA] * count
+
+
+@pytest.mark.parametrize(("chart", "host", "count"), [
+    (SINGLE_2, "tempo-query-frontend.tracing", 1), (PARTS_2, "tempo.tracing.svc", 1), (SINGLE_2, "tempo.tracing", 0),
+    (SINGLE_2, "tempo-query-frontend.elsewhere.svc", 0), (SINGLE_2, "tempo-gateway.tracing", 0)])
+def test_a_client_that_names_a_service_of_the_other_chart(tmp_path, chart, host, count):
+    source = {"apiVersion": 1, "datasources": [{"name": "a", "type": "tempo", "url": f"http://{host}:3200"}]}
+    own = an_object("v1", "Service", "tempo-gateway", "tracing", spec={"ports": [{"port": 3200}]})
+    assert len(found_in(tmp_path, {"a.yaml": by_flux(chart), "b.yaml": source, "c.yaml": own})) == count

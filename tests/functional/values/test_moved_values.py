@@ -5,7 +5,9 @@ import textwrap
 
 import pytest
 import yaml
+from chart_releases import PARTS_2, by_flux
 from generated_values import findings_in
+from repositories import write
 from support.program import check_json, run
 
 NEW, OLD = "tempo-distributed@3.3.0", "tempo-distributed@2.26.2"
@@ -193,3 +195,13 @@ def test_defaults_and_tenants_move_in_both_charts(tmp_path, old, new, flow):
     assert yaml.safe_load(fixed(tmp_path, written(start | old))[0]) == start | new
     single = {"multitenancyEnabled": True}
     assert yaml.safe_load(fixed(tmp_path, written({"tempo": single | old}), "tempo@2.2.4")[0]) == {"tempo": single | new}
+
+
+def test_flat_tenants_in_values_are_converted_with_the_same_limits(tmp_path):
+    flat = {"ingestion_rate_limit_bytes": 7_000_000, "ingestion_burst_size_bytes": 8_000_000}
+    written = by_flux(PARTS_2, {"multitenancyEnabled": True, "per_tenant_overrides": {"b": flat, "a": flat | {"block_retention": "99h"}}})
+    write(tmp_path, {"a/a.yaml": written, "b/a.yaml": written})
+    run("check", tmp_path / "b", "--fix")
+    tenants = yaml.safe_load((tmp_path / "b/a.yaml").read_text())["spec"]["values"]["per_tenant_overrides"]
+    assert {name: sorted(block) for name, block in tenants.items()} == {"a": ["compaction", "ingestion"], "b": ["ingestion"]}
+    assert json.loads(run("tenants", ".", "--base", "../a", "--format=json", cwd=tmp_path / "b").stdout)["changes"] == []

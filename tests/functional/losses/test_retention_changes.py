@@ -1,8 +1,18 @@
-"""Losses that the settings of the two states do not show by themselves."""
+"""Which retentions are compared: those of running modules, also in templates and hidden files, and no unreadable ones."""
 
 import pytest
 from changed_installations import LOSS, NOT_KNOWN, PullRequest, Tempo, codes, compose_project, kept, s3
-from repositories import flux, helmfile
+from guarded_cluster import edited
+from pier_release import PIER
+from pier_release import pier as pier
+from repositories import CONFIG, compose, helmfile, run, service, write
+
+
+def test_an_unreadable_retention_is_no_loss_and_zero_is_named(pier):
+    answer = pier.write(edited(PIER, "720h", "9w"))
+    assert not answer.is_allowed and "change/" not in str(answer)
+    pier.stored.clear()
+    assert "deletes every trace" in str(pier.write(edited(PIER, "720h", "0s")).warnings)
 
 
 def templated_values(retention, replicas):
@@ -21,15 +31,6 @@ def test_a_retention_in_a_template_of_an_installation_is_compared(tmp_path, file
     assert PullRequest(tmp_path / "harmless", files("960h", 1), files("960h", 2)).said() == []
 
 
-@pytest.mark.parametrize(("before", "after", "expected"), [
-    ("default", "observe", [NOT_KNOWN]), ("observe", "default", [NOT_KNOWN]), ("default", "default", []), ("", "observe", [])])
-def test_a_claim_stays_behind_in_the_namespace_default_too(tmp_path, before, after, expected):
-    def release(namespace):
-        return {"release.yaml": flux("2.2.4", chart="tempo", namespace=namespace, values={"persistence": {"enabled": True}})}
-
-    assert codes(PullRequest(tmp_path, release(before), release(after)).said()) == expected
-
-
 @pytest.mark.parametrize(("target", "before", "after", "expected"), [
     ("all", {"compactor": "960h"}, {"backend_worker": "960h"}, [LOSS]),
     ("all", {"compactor": "960h"}, {"compactor": "960h", "backend_worker": "24h"}, []),
@@ -43,3 +44,14 @@ def test_only_a_module_that_runs_decides_the_retention(tmp_path, target, before,
         return {"tempo.yaml": {"target": target, "storage": {"trace": s3()}} | modules}
 
     assert codes(PullRequest(tmp_path, files(before), files(after)).said(".", "--tempo-version", "2.10")) == expected
+
+
+def test_a_hidden_env_file_counts_for_losses(tmp_path):
+    expanding = service(command=["-config.file=/conf/main.yaml", "-config.expand-env=true"], env_file=".env.prod")
+    files = {"compose.yaml": compose(a=expanding), "main.yaml": CONFIG + "compactor: {compaction: {block_retention: '${KEEP}'}}\n"}
+    write(tmp_path / "old", files | {".env.prod": "KEEP=100h\n"})
+    codes = [
+        run(tmp_path / "new", files | {".env.prod": f"KEEP={keep}\n"}, ".", "--base", "../old", "--fail-on", "loss").returncode
+        for keep in ("100h", "1h")
+    ]
+    assert codes == [0, 1]
