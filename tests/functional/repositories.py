@@ -6,7 +6,8 @@ from pathlib import Path
 from typing import Any
 
 from program import BINARY, clean_environment
-from support import fast_yaml
+from support import fast_yaml, objects
+from support.objects import with_metadata, with_spec
 
 Tree = dict[str, Any]
 
@@ -41,7 +42,7 @@ def an_object(api: str, kind: str, name: str = "traces", namespace: str = "", **
 
 
 def config_map(data: Tree, name: str = "traces", namespace: str = "") -> Tree:
-    return an_object("v1", "ConfigMap", name, namespace, data=data)
+    return objects.config_map(data, with_metadata(name=name, namespace=namespace or None, labels=None))
 
 
 def flux_patch(name: str = "traces", namespace: str = "", **spec: object) -> Tree:
@@ -105,7 +106,8 @@ def pod(*containers: Tree, source: str = "traces") -> Tree:
 
 
 def deployment(*containers: Tree, name: str = "traces", namespace: str = "", source: str = "traces") -> Tree:
-    return an_object("apps/v1", "Deployment", name, namespace, spec={"template": {"spec": pod(*containers, source=source)}})
+    return objects.workload(with_metadata(name=name, namespace=namespace or None, labels=None),
+                            with_spec(selector=None, template={"spec": pod(*containers, source=source)}))
 
 
 def service(image: str = "grafana/tempo:2.9.0", **keys: object) -> Tree:

@@ -2,6 +2,9 @@
 
 import json
 
+from support import objects
+from support.objects import of_kind, selecting, with_container, with_metadata, with_pod, with_spec
+
 TEMPO = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/instance": "t"}
 GOOD = "overrides:\n  team-a:\n    ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}\n"
 MISSPELT = GOOD + "    global: {max_bytes_per_trase: 1}\n"
@@ -20,10 +23,10 @@ def querier(name="querier", labels=TEMPO):
 
 
 def workload(volume, kind="StatefulSet", image="grafana/tempo:2.9.0", labels=TEMPO):
-    container = {"name": "main", "image": image, "args": ["-config.file=/conf/tempo.yaml"],
-                 "volumeMounts": [{"name": "config", "mountPath": "/conf"}]}
-    pod = {"containers": [container], "volumes": [{"name": "config", **volume}]}
-    return manifest(kind, "ingester", labels, "apps/v1", spec={"template": {"spec": pod}})
+    return objects.workload(
+        of_kind(kind), with_metadata(name="ingester", labels=labels), selecting({}), with_spec(selector=None),
+        with_container(name="main", image=image, volumeMounts=[{"name": "config", "mountPath": "/conf"}]),
+        with_pod(volumes=[{"name": "config", **volume}]))
 
 
 def monitor(name, selector, **more):

@@ -2,7 +2,8 @@
 
 import random
 
-from support import fast_yaml
+from support import fast_yaml, objects
+from support.objects import mounting, selecting, with_container, with_metadata
 
 SCRAPE, PORT, SCHEME = (f"prometheus.io/{name}" for name in ("scrape", "port", "scheme"))
 TEMPO = {"app.kubernetes.io/name": "tempo"}
@@ -18,12 +19,11 @@ def service(name, labels, port, target):
 
 
 def workload(name, labels, port, annotations):
-    container = {"name": "tempo", "image": "grafana/tempo:2.10.8", "args": ["-config.file=/conf/tempo.yaml"],
-                 "ports": [{"name": "web", "containerPort": port}, {"name": "grpc", "containerPort": 9095}],
-                 "volumeMounts": [{"name": "conf", "mountPath": "/conf"}]}
-    pod = {"metadata": {"labels": labels | {"workload": name}, "annotations": annotations},
-           "spec": {"containers": [container], "volumes": [{"name": "conf", "configMap": {"name": "conf"}}]}}
-    return made("apps/v1", "Deployment", name, labels, spec={"selector": {"matchLabels": {"workload": name}}, "template": pod})
+    one = objects.workload(
+        with_metadata(name=name, labels=labels), selecting({"workload": name}), mounting({"conf": "conf"}),
+        with_container(ports=[{"name": "web", "containerPort": port}, {"name": "grpc", "containerPort": 9095}]))
+    one["spec"]["template"]["metadata"] = {"labels": labels | {"workload": name}, "annotations": annotations}
+    return one
 
 
 def drawn(seed):

@@ -19,9 +19,11 @@ from changed_installations import (
     s3,
 )
 from fake_api_server import FakeApiServer, Getter, status
-from repositories import an_object, text, write
+from repositories import text, write
 from reviews import review
 from stored_objects import codes
+from support import objects
+from support.objects import mounting, tempo_version, with_container, with_metadata
 from support.program import ROOT, run
 
 MARK = "tempo-admission.io/copy-of"
@@ -236,16 +238,11 @@ def test_a_mark_that_never_made_a_copy_may_stay_or_go(ask):
 
 
 def deployment(*flags, tenants="lake-runtime"):
-    container = {
-        "name": "tempo",
-        "image": "grafana/tempo:3.0.3",
-        "args": ["-config.file=/etc/tempo/tempo.yaml", *flags],
-        "volumeMounts": [{"name": "config", "mountPath": "/etc/tempo"}, {"name": "tenants", "mountPath": "/conf"}],
-    }
-    volumes = [{"name": "config", "configMap": {"name": "lake-config"}}, {"name": "tenants", "configMap": {"name": tenants}}]
-    return an_object(
-        "apps/v1", "Deployment", namespace="observe", spec={"template": {"spec": {"containers": [container], "volumes": volumes}}}
-    )
+    mounts = [{"name": "config", "mountPath": "/etc/tempo"}, {"name": "tenants", "mountPath": "/conf"}]
+    return objects.workload(
+        with_metadata(name="traces", namespace="observe", labels=None), tempo_version("3.0.3"),
+        mounting({"config": "lake-config", "tenants": tenants}),
+        with_container(args=["-config.file=/etc/tempo/tempo.yaml", *flags], volumeMounts=mounts))
 
 
 @pytest.fixture(params=["check", "scan"])

@@ -4,6 +4,9 @@ import json
 import subprocess
 
 import pytest
+import yaml
+from support import objects
+from support.objects import selecting, with_container, with_metadata, with_pod
 from support.program import BINARY, check_json, clean_environment
 
 TYPO = "per_tenant_overrides:\n  a:\n    ingestion: {rate_limit_byte: 1, burst_size_bytes: 2}\n"
@@ -44,10 +47,12 @@ def argo(helm, chart="chart: tempo-distributed, targetRevision: 1.61.3"):
     return an_object("Application", f"spec:\n  sources:\n  - {{repoURL: 'https://example.com', {chart}, helm: {helm}}}")
 
 
-def deployment(image="grafana/tempo:2.10.1", volume="{name: traces}", mount="mountPath: /conf"):
-    container = f"{{name: main, image: '{image}', args: [-config.file=/conf/main.yaml], volumeMounts: [{{name: v, {mount}}}]}}"
-    return an_object("Deployment", f"spec: {{template: {{spec: {{containers: [{container}], "
-                                   f"volumes: [{{name: v, configMap: {volume}}}]}}}}}}", group="apps")
+def deployment(image="grafana/tempo:2.10.1", volume=(), mount=()):
+    return yaml.safe_dump(objects.workload(
+        with_metadata(name="traces", namespace=None, labels=None), selecting({"app": "traces"}),
+        with_container(name="main", image=image, args=["-config.file=/conf/main.yaml"],
+                       volumeMounts=[{"name": "v", "mountPath": "/conf"} | dict(mount)]),
+        with_pod(volumes=[{"name": "v", "configMap": {"name": "traces"} | dict(volume)}])))
 
 
 def compose(*volumes, image="grafana/tempo:2.10.1"):
@@ -136,9 +141,10 @@ def test_a_release_is_followed_to_its_chart_and_values(repository, tool, place, 
 GENERATOR = "configMapGenerator: [{name: traces, files: [main.yaml=c.yaml]}]\n"
 CONTAINERS = {
     "mounted": ("c.yaml:11", {"d.yaml": deployment(), "c.yaml": config_map("main.yaml", CONFIG)}),
-    "items": ("c.yaml:11", {"d.yaml": deployment(volume="{name: traces, items: [{key: k, path: main.yaml}]}"),
+    "items": ("c.yaml:11", {"d.yaml": deployment(volume={"items": [{"key": "k", "path": "main.yaml"}]}),
                             "c.yaml": config_map("k", CONFIG)}),
-    "subPath": ("c.yaml:11", {"d.yaml": deployment(mount="mountPath: /conf/main.yaml, subPath: k"), "c.yaml": config_map("k", CONFIG)}),
+    "subPath": ("c.yaml:11", {"d.yaml": deployment(mount={"mountPath": "/conf/main.yaml", "subPath": "k"}),
+                              "c.yaml": config_map("k", CONFIG)}),
     "generated": ("c.yaml:6", {"d.yaml": deployment("grafana/tempo"), "c.yaml": CONFIG,
                                "kustomization.yaml": GENERATOR + "resources: [d.yaml]\nimages: [{name: grafana/tempo, newTag: 2.10.1}]\n"}),
     "Compose file": ("c.yaml:6", {"a/compose.yaml": compose("../c.yaml:/conf/main.yaml:ro"), "c.yaml": CONFIG}),

@@ -3,7 +3,8 @@
 import hashlib
 from dataclasses import dataclass, field, replace
 
-from support import fast_yaml
+from support import fast_yaml, objects
+from support.objects import with_metadata
 
 TAGS = {2: "2.10.8", 3: "3.0.3"}
 CHARTS = {"tempo": "2.2.4", "tempo-distributed": "2.26.2"}
@@ -45,7 +46,7 @@ def metadata(name, values):
 def config_map(name, key, tree, values):
     text = fast_yaml.dump(tree)
     name += f"-{digest(text)}" if values.is_hashed else ""
-    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata(name, values), "data": {key: text}}
+    return objects.config_map({key: text}, with_metadata(namespace=None, **metadata(name, values)))
 
 
 def runtime_of(values):
