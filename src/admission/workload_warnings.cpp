@@ -31,6 +31,7 @@
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -99,13 +100,14 @@ bool is_just_created(const kube::Object& config_map, const policy::Question& que
 
 // Returns the codes of the findings that the writer got when this ConfigMap was created.
 std::set<std::string, std::less<>> codes_of_config_map_review(const Rollout& rollout,
-                                                              const kube::Object& config_map) {
+                                                              const kube::Object& config_map,
+                                                              const policy::Fetched& fetched) {
   const kube::AdmissionRequest request =
       kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, config_map);
   std::set<std::string, std::less<>> codes;
   const policy::Terms terms{.asker = policy::Asker::rollout};
   for (const policy::Finding& finding :
-       decide(rollout.policy, {.request = request, .terms = terms}).findings)
+       decide(rollout.policy, {.request = request, .terms = terms, .fetched = fetched}).findings)
     if (!finding.what.is_of_some_versions) codes.insert(finding.what.code);
   return codes;
 }
@@ -158,10 +160,23 @@ class ReleaseWarnings {
     return config && is_just_created(*config, rollout_.question);
   }
 
+  // A limit's rule may select only the ConfigMap with the tenants. The review of tempo.yaml has
+  // read that one too, unless a first install had not stored it yet.
+  [[nodiscard]] bool was_reported_beside_tenants(const MountedFinding& finding) {
+    policy::Fetched fetched = rollout_.question.fetched;
+    if (!rollout_.request.old_object.present())
+      for (auto& [name, config_map] : fetched.config_maps)
+        config_map = {.failure = "it does not exist", .is_absent = true};
+    const auto config = files_.read(finding.config_map);
+    return config && codes_of_config_map_review(rollout_, *config, fetched).contains(finding.code);
+  }
+
   [[nodiscard]] bool was_reported_for_config_map(const MountedFinding& finding) {
+    if (finding.code == code::configmap_defaults_above_limit.code)
+      return was_reported_beside_tenants(finding);
     const auto [codes, is_first] = codes_by_config_map_.try_emplace(finding.config_map);
     if (const auto object = files_.read(finding.config_map); object && is_first)
-      codes->second = codes_of_config_map_review(rollout_, *object);
+      codes->second = codes_of_config_map_review(rollout_, *object, policy::nothing_fetched);
     return codes->second.contains(finding.code);
   }
 

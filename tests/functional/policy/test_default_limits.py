@@ -88,7 +88,10 @@ def test_a_rule_must_select_one_of_the_files(tmp_path, cluster_with, selection, 
     tenants = runtime({"mill": rate(1)}, with_labels({"tier": "a"}))
     assert len(breaches(tmp_path, rules, config(), tenants, component("distributor"))) == count
     with cluster_with(rules) as cluster:
-        assert len(heard(cluster, tenants, config(), component("distributor"))) == count
+        assert len(heard(cluster, config(), tenants, component("distributor"))) == count
+    with cluster_with(rules) as cluster:
+        assert heard(cluster, config(version="2.10.8"), tenants, component("distributor", "2.10.8")) == []
+        assert len(heard(cluster, config(), component("distributor"))) == count
 
 
 def test_a_policy_without_a_rule_for_the_config_still_warns(tmp_path):
