@@ -1,12 +1,15 @@
-# The real program from outside: pytest against the binary, one ctest test for each file.
+# The real program from outside: pytest against the binary, one ctest test for each folder. Starting pytest takes
+# longer than many a file's tests.
 file(GLOB_RECURSE functional_tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/test_*.py)
-foreach(file ${functional_tests})
-  get_filename_component(name ${file} NAME_WE)
-  string(REGEX REPLACE "^test_" "" name ${name})
+list(TRANSFORM functional_tests REPLACE "/[^/]*$" "" OUTPUT_VARIABLE folders)
+list(REMOVE_DUPLICATES folders)
+foreach(folder ${folders})
+  get_filename_component(name ${folder} NAME)
   add_test(NAME functional.${name}
            COMMAND ${Python3_EXECUTABLE} -m pytest -q -p no:cacheprovider
-                   --junitxml=${CMAKE_CURRENT_BINARY_DIR}/${name}-results.xml ${file})
-  set_tests_properties(functional.${name} PROPERTIES LABELS functional TIMEOUT 900
+                   --junitxml=${CMAKE_CURRENT_BINARY_DIR}/${name}-results.xml ${folder})
+  # The cost lets these start first, and the timeout leaves room for the sanitizers.
+  set_tests_properties(functional.${name} PROPERTIES LABELS functional TIMEOUT 7200 COST 100
     ENVIRONMENT "TEMPO_ADMISSION_BINARY=$<TARGET_FILE:tempo-admission>;PYTHONDONTWRITEBYTECODE=1")
 endforeach()
 
