@@ -34,7 +34,7 @@ jobs:
     needs: version
     uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
     with:
-      stages: '["test", "full-lint", "e2e", "chart", "package"]'
+      stages: '["full-test", "full-lint", "e2e", "chart", "package"]'
 
   # Image, tarball and .deb, each built on a machine of its architecture, with SBOM and provenance.
   build:

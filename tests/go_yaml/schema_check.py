@@ -5,6 +5,7 @@ Usage: go_yaml -of json | schema_check.py path/to/tempo-admission
 
 import collections
 import json
+import os
 import subprocess
 import sys
 
@@ -21,9 +22,10 @@ def schema(program, of, version):
 def main():
     sys.setrecursionlimit(100_000)  # some recorded files are nested deeply
     validators, counts, differences = {}, collections.Counter(), 0
-    for line in sys.stdin:
+    step = 1 if os.environ.get("DRAWS") == "all" else 4  # Each file is then tried with every fourth version.
+    for number, line in enumerate(sys.stdin):
         recorded = json.loads(line)
-        for version, verdict in recorded["tempo"].items():
+        for version, verdict in list(recorded["tempo"].items())[number % step::step]:
             key = recorded["of"], version
             if key not in validators:
                 validators[key] = schema(sys.argv[1], *key)

@@ -7,6 +7,7 @@
 #include <string>
 #include <tuple>
 
+#include "draws.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
@@ -35,7 +36,12 @@ TEST_P(RecordedVerdicts, AreOurs) {
   settings.version = version;
   std::size_t differences = 0;
   std::size_t asked = 0;
+  Sample sample(static_cast<std::size_t>(version));
   for (const auto& recorded : recorded_lines(file)) {
+    // The deeply nested files take most of the time.
+    if (recorded.at("name").get<std::string>().starts_with("bomb--") && sample.skips_next())
+      continue;
+
     // A version may have been asked about only some of the generated files.
     if (file == generated && !recorded.at("tempo").contains(to_string(version))) continue;
     ++asked;

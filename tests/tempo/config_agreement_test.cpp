@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <string>
 
+#include "draws.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/config.hpp"
 
@@ -30,7 +31,10 @@ TEST_P(ConfigVerdicts, AreTempos) {
   settings.version = GetParam();
   std::size_t differences = 0;
   const auto& cases = recorded_lines("config_cases.jsonl.gz");
+  Sample sample(static_cast<std::size_t>(GetParam()));
   for (const auto& recorded : cases) {
+    if (sample.skips_next()) continue;
+
     const std::string verdict = verdict_of(recorded, GetParam());
     const auto text = file_of(recorded);
     const auto judgement = judge_config(text, settings);

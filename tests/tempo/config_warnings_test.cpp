@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "draws.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/config.hpp"
 
@@ -85,7 +86,10 @@ TEST_P(ConfigWarnings, AreTempos) {
   settings.version = GetParam();
   const std::string version(to_string(GetParam()));
   std::size_t warned = 0;
+  Sample sample(static_cast<std::size_t>(GetParam()));
   for (const auto& recorded : recorded_lines("config_cases.jsonl.gz")) {
+    if (sample.skips_next()) continue;
+
     if (recorded.at("tempo").at(version) != "accept") continue;
     const auto expected = tempos(recorded, version);
     warned += expected.empty() ? 0 : 1;

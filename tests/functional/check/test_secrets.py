@@ -14,6 +14,7 @@ import recordings
 import yaml
 from program import ROOT, run, wait_until
 from reviews import TEMPO, overrides, review, service
+from support.draws import draws
 
 VERSIONS = list(recordings.lines(recordings.OVERRIDES)[0]["tempo"])
 FORMATS = ["text", "json", "sarif", "junit"]
@@ -97,8 +98,8 @@ def sample(cases, marker, count):
 def texts(marker):
     """{key of a ConfigMap: marked texts}: valid ones, refused ones, and some that are no YAML."""
     configs = recordings.lines(recordings.OVERRIDES.with_name("config_cases.jsonl.gz"))
-    found = {"tempo.yaml": sample(configs, marker, 400),
-             "overrides.yaml": sample(recordings.overrides("committed"), marker, 400)}
+    found = {"tempo.yaml": sample(configs, marker, draws(100, 400)),
+             "overrides.yaml": sample(recordings.overrides("committed"), marker, draws(100, 400))}
     for some in found.values():
         some += [text + tail for text in some[:20] for tail in ("\n\t- a: [b", "\n a: 'b")]
     return found
@@ -200,12 +201,13 @@ def in_helm_values(text):
                          ids=["config", "manifest", "values"])
 def test_neither_a_diff_nor_a_report_shows_a_credential(marker, flags, wrap, tmp_path):
     files = {}
-    for i, text in enumerate(changed_configs(marker)):
+    configs = list(changed_configs(marker))
+    for i, text in enumerate(CHOICE.sample(configs, draws(150, len(configs)))):
         files[tmp_path / f"{i}.yaml"] = wrap(text)
     for file, text in files.items():
         file.write_text(text)
     # Values are merged, so each file is one run.
-    some = [[file] for file in CHOICE.sample(list(files), 40)] if "--values" in flags else [list(files)]
+    some = [[file] for file in CHOICE.sample(list(files), draws(10, 40))] if "--values" in flags else [list(files)]
     diffs = 0
     for names, form in itertools.product(some, FORMATS):
         done = run("check", *flags, "--tempo-version", "3.0", "--format", form, *names)

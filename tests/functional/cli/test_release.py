@@ -68,7 +68,8 @@ def test_the_schemas_are_among_the_checksums(checkout):
 
 def test_only_a_tag_publishes_and_only_after_the_gate():
     jobs = jobs_of("release.yml")
-    assert jobs["gate"]["with"]["stages"] == jobs_of("ci.yml")["gate"]["with"]["stages"].replace('"lint"', '"full-lint"')
+    of_pull_request = jobs_of("ci.yml")["gate"]["with"]["stages"]
+    assert jobs["gate"]["with"]["stages"] == of_pull_request.replace('"test"', '"full-test"').replace('"lint"', '"full-lint"')
 
     def waits_for_the_gate(job):
         needs = job.get("needs", [])

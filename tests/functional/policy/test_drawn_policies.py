@@ -13,11 +13,12 @@ from fake_api_server import FakeApiServer
 from guarded_cluster import GuardedCluster
 from reviews import review, service
 from rollouts import resource
+from support.draws import draws
 from support.program import ROOT, run
 from support.sequences.releases import START, objects_of
 
 SCHEMA = json.loads((ROOT / "src/policy/policy.schema.json").read_text())
-SEEDS = range(int(os.environ.get("POLICIES", "30")))
+SEEDS = range(int(os.environ.get("POLICIES", draws(8, 30))))
 NAME, CHART = "app.kubernetes.io/name", "helm.sh/chart"
 RULES = {"services": ["component-metrics", "gateway"], "tenants": ["overrides", "overrides", "declared-tenants"], "configs": ["config"]}
 SELECTING = ["selector", "namespaces", "names", "chart", "skipWhenLabel", "operations", "key", "keys", "mode"]

@@ -14,10 +14,11 @@ import pytest
 import yaml
 from guarded_cluster import GuardedCluster
 from support import policy_model as model
+from support.draws import draws
 from support.objects import TEMPO, config_map, modified, named, tempo_stack, with_args, with_container, with_labels, with_spec, workload
 from support.policy_model import CONFIG_MAP, TEMPO_STACK, WORKLOAD
 
-POLICIES = int(os.environ.get("POLICIES", "30"))
+POLICIES = int(os.environ.get("POLICIES", draws(12, 30)))
 RATE = "ingestion.rate_limit_bytes"
 VERSION = with_labels({"app.kubernetes.io/version": "2.10.8"})
 STORAGE = {"storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "spans"}}}}

@@ -9,6 +9,7 @@ from dataclasses import replace
 import pytest
 from guarded_cluster import edited
 from reviews import review
+from support.draws import draws
 from support.program import run
 from support.sequences.releases import START, objects_of
 
@@ -47,7 +48,7 @@ def promised_by(file):
             if name in effect and "in tempo.yaml" not in effect and fnmatch.fnmatch(namespace, globs.replace("all", "*"))}
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", range(draws(3, 12)))
 def test_another_limit_admits_nothing_and_the_rows_are_the_verdicts(policy, seed):
     draw = random.Random(seed)
     tenants = {"name": "overrides", "limits": [], **(scope(draw) if seed % 2 else {})}

@@ -16,9 +16,10 @@ import pytest
 import yaml
 from reviews import patch_of, review
 from support import policy_model as model
+from support.draws import draws
 from support.objects import TEMPO, config_map, in_namespace, modified, service, with_annotations, with_labels, with_metadata, with_spec
 
-POLICIES = int(os.environ.get("POLICIES", "60"))
+POLICIES = int(os.environ.get("POLICIES", draws(20, 60)))
 SERIES, WRITES = 8, 6
 KEYS = ["example.com/scheme", "example.com/owner"]
 RATE, SHARDS = "ingestion.rate_limit_bytes", "ingestion.tenant_shard_size"

@@ -7,6 +7,7 @@ import pytest
 import yaml
 
 from program import ROOT, run, wait_until
+from support import fast_yaml
 
 MANIFESTS = ROOT / "manifests"
 PROTECTED = ("mode: enforce\ntenants:\n- name: limits\n  format: overrides\n  key: limits.yaml\n"
@@ -17,7 +18,7 @@ def printed(*arguments):
     """The two configurations, mutating first."""
     done = run("policy", "webhooks", *arguments)
     assert done.returncode == 0, done.stderr.decode()
-    return list(yaml.safe_load_all(done.stdout))
+    return fast_yaml.load_all(done.stdout.decode())
 
 
 def shipped():
@@ -120,7 +121,7 @@ def test_no_condition_is_about_annotations_or_users_and_only_warnings_depend_on_
 
 
 def write(path, configurations):
-    path.write_text(yaml.safe_dump_all(configurations))
+    path.write_text(fast_yaml.dump(*configurations))
     return path
 
 

@@ -15,9 +15,10 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from program import ROOT, is_sanitized, wait_until
 from reviews import gzipped_overrides, overrides, review, service
+from support.draws import draws
 
 MIB = 1 << 20
-DIALS = 10_000
+DIALS = draws(2_400, 10_000)  # Both exceed the 2,048 connections that the server holds.
 DIALLERS = 4
 HEAD = b"POST /validate HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
 HEADERS = "overrides:\n t:\n  metrics_generator:\n   remote_write_headers:\n" + "".join(f"    h{i:023}: a\n" for i in range(124_990))

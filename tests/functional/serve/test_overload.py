@@ -15,6 +15,7 @@ from reviews import padded, review, service
 
 sys.path.append(str(ROOT / "tests" / "budgets"))
 import instruction_shapes  # noqa: E402
+from support.draws import draws
 
 KIB, MIB = 1 << 10, 1 << 20
 SAMPLES = 150
@@ -143,7 +144,7 @@ def test_case_062_as_many_connections_as_the_descriptors_allow(serve):
         connection.close()
 
 
-SIEGE_SECONDS = 10
+SIEGE_SECONDS = draws(6, 10)
 CALLERS = 50
 
 

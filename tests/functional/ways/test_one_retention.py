@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 from changed_installations import PullRequest, Tempo, bare_files, compose_project, helm_release, kept, manifests, report_of
+from support.draws import draws
 from support.program import run
 
 TENANT = "search"
@@ -20,7 +21,7 @@ def drawn_tempo(rng, form):
 
 
 @pytest.mark.parametrize("form", [bare_files, compose_project, manifests, helm_release])
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", range(draws(5, 20)))
 def test_all_three_agree(tmp_path, policy, form, seed):
     tempo = drawn_tempo(random.Random(f"{form.__name__} {seed}"), form)
     change = PullRequest(tmp_path, form(tempo), form(replace(tempo, tenants=tempo.tenants | {TENANT: kept("1h")})))

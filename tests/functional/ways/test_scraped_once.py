@@ -12,6 +12,7 @@ from repositories import text, write
 from reviews import review
 from stored_objects import monitor, querier
 from support import objects as built
+from support.draws import draws
 from support.program import Serve, run
 from support.scrapes import SCRAPE, TEMPO, drawn, targets, workload
 
@@ -60,7 +61,7 @@ def test_the_installations_vary(admitted):
     assert 5 <= sum(is_right(admitted(objects), served) for objects, served in map(drawn, SEEDS)) <= 20
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", SEEDS[:draws(10, 40)])
 def test_a_finding_lasts_as_long_as_the_state_and_its_hint_ends_it(admitted, policy, seed):
     objects, served = drawn(seed)
     stored = admitted(objects)
@@ -80,7 +81,7 @@ def assert_no_worse(before, after, served):
         assert own in (targets(before)[name], [served]) or served not in targets(before)[name] and own.count(served) == 1
 
 
-@pytest.mark.parametrize("seed", SEEDS[:16])
+@pytest.mark.parametrize("seed", SEEDS[:draws(6, 16)])
 def test_neither_fix_nor_a_printed_command_causes_it(admitted, tmp_path, seed):
     objects, served = drawn(seed)
     write(tmp_path, {f"tempo/{i:02}.yaml": text(one) for i, one in enumerate(objects)})

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "apply_edits.hpp"
+#include "draws.hpp"
 #include "tempo/findings/foreign_fields.hpp"
 #include "tempo/judged.hpp"
 
@@ -205,6 +206,7 @@ bool is_item_field(const FieldSpec& spec) {
 TEST(MeantField, IsTheOneThatWasMisspelled) {
   std::size_t suggestions = 0;
   std::size_t names = 0;
+  Sample sample;
   for (const auto* row : Schema::compiled_in().rows()) {
     if (is_item_field(*row)) continue;
     std::set<std::string> mutated;
@@ -216,6 +218,7 @@ TEST(MeantField, IsTheOneThatWasMisspelled) {
     }
     for (const auto& place : places_of(*row))
       for (const auto& name : mutated) {
+        if (sample.skips_next()) continue;
         ++names;
         const auto paths = suggested_paths(place, name, value_of(*row));
         suggestions += paths.empty() ? 0 : 1;
