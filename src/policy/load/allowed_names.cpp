@@ -26,6 +26,7 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Reads one glob of the list. The only variable that it may use is {{ namespace }}.
 ValueTemplate read_name_template(const Location& item) {
   using enum ValueTemplate::Piece::Kind;
   const auto written = read_string(item);
@@ -108,6 +109,7 @@ void warn_of_shared_tenants(const Location& allow, std::span<const ValueTemplate
 
 void read_allowed_names(const Section& tenant_ids, TenantNameRules& names) {
   const Location* allow = tenant_ids.find("allow");
+  // A list without a template is read as plain globs, which hold in every namespace.
   const auto has_template = [](const Location& item) {
     return item.node.text().find("{{") != std::string::npos;
   };
@@ -119,6 +121,7 @@ void read_allowed_names(const Section& tenant_ids, TenantNameRules& names) {
     names.allow_by_namespace.push_back(read_name_template(item));
     names.allow.push_back(with_namespace(names.allow_by_namespace.back(), "*"));
   }
+  // The entry "*" applies to the tenants of all namespaces, so no namespace may write it.
   names.wildcard = WildcardTenant::forbidden;
   warn_of_shared_tenants(*allow, names.allow_by_namespace);
 }

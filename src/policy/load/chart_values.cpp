@@ -38,13 +38,15 @@ const PolicyTree& chart_constant(std::string_view key) {
   return *tree.find(key);
 }
 
-// Returns the value as Helm reads it: with merge keys applied, and with words such as yes and off
-// as booleans. For a mode, the chart turns false back into "off".
+// Returns the value as Helm reads it: with YAML's merge keys (<<) applied, and with words such as
+// yes and off as booleans. For a mode, the chart turns false back into "off". `from` says whether
+// errors may point at the value's own position (`file`) or not (`preset`).
 PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
   PolicyTree tree{.key = key, .value = value.source, .from = from, .children = {}};
   if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
     const bool is_mode_key = tree.name() == "mode" || tree.name().ends_with("Mode");
     const char* word_for_false = is_mode_key ? "off" : "false";
+    // The replacement is not in the user's file, so `rewritten_at` keeps the position for errors.
     tree.value = chart_constant(*is_true ? "true" : word_for_false).value;
     if (from == PolicyTree::From::file) tree.rewritten_at = (key ? key : value.source).written_at();
     tree.from = PolicyTree::From::preset;
@@ -56,8 +58,8 @@ PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, Policy
   return tree;
 }
 
-// Returns whether the value is set, and neither empty nor false. `strictUpdates: false` counts too,
-// because the preset may say otherwise.
+// Returns whether the value adds something to the policy. An absent, empty or false value adds
+// nothing. The exception is `strictUpdates: false`, which overrides a preset that turns it on.
 bool has_content(const PolicyTree* value) {
   if (value == nullptr) return false;
   if (value->name() == "strictUpdates") return !is_left_empty(value->value);
@@ -80,8 +82,8 @@ const yaml::Value* values_in(const yaml::Value& root) {
   return nullptr;
 }
 
-// Returns a warning for each key of a policy that is beside `policy` instead of below it. `mode`
-// gets none, because the chart has a value of that name.
+// Returns a warning for each key, such as `tenants`, that belongs below `policy` but is written at
+// the top of the values. `mode` is valid there, because the chart has a value of that name.
 Diagnostics keys_beside_policy(const yaml::Value& values) {
   Diagnostics warnings;
   for (const yaml::Member& member : values.members) {
@@ -94,7 +96,8 @@ Diagnostics keys_beside_policy(const yaml::Value& values) {
   return warnings;
 }
 
-// Helm reads an unquoted `off` as false, which the chart takes for that mode.
+// Reads the `mode` at the top of the values. Helm turns an unquoted `off` into false, so false
+// means off.
 void read_chart_mode(const yaml::Value& values, PolicyOfValues& rendered) {
   const yaml::Value* written = find_member(values, "mode");
   if (written == nullptr) return;
@@ -117,6 +120,7 @@ std::optional<bool> written_read_config_maps(const yaml::Value& values) {
   return is_enabled == nullptr ? std::nullopt : std::optional(*is_enabled);
 }
 
+// Returns the names of the webhook's selectors for which the values set a requirement.
 std::vector<std::string> written_selectors(const yaml::Value& values) {
   const auto has_requirements = [](const yaml::Member& member) {
     return !member.value.members.empty() || !member.value.items.empty();
@@ -147,6 +151,8 @@ bool add_settings(const PolicyTree& settings, PolicyTree& policy) {
   return true;
 }
 
+// Copies one value into the policy. If `policy.inline` has the same key, the two must be equal.
+// Only `ownersConfirm` may differ, and then the inline text wins.
 Result<void, Diagnostic> add_value(const PolicyTree& value, PolicyTree& policy) {
   if (value.name() == "existingConfigMap")
     return bad_chart_value(value, "has the policy; give its policy.yaml instead");
@@ -160,6 +166,8 @@ Result<void, Diagnostic> add_value(const PolicyTree& value, PolicyTree& policy) 
   return {};
 }
 
+// Copies the values below `policy` into the policy. Four of them instruct the chart and are not
+// copied. Among those, `refuseLosses` is short for the two settings in chart_constant().
 Result<void, Diagnostic> add_values(const PolicyTree& values, PolicyTree& policy) {
   for (const PolicyTree& value : values.children) {
     if (!has_content(&value) ||

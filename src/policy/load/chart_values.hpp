@@ -15,6 +15,7 @@
 namespace tempo_admission::policy {
 
 struct PolicyOfValues {
+  // This is the policy as one YAML text, with a map from its positions to those of the user's text.
   FlatPolicy flat;
   // The values have this many lines before the text of `policy.inline`.
   std::uint32_t lines_before = 0;

@@ -1,7 +1,10 @@
 // Summarizes all that a policy can refuse or patch, in rows such as "tenants/overrides: enforce in
-// all: refuses a bad overrides.yaml". The modes rise from off over audit and warn to enforce. A
-// "ceiling" is the strictest mode that some setting permits. A "weakening" is the ceiling that a
-// suppression, a severity or a rule's `operations` sets, with the words that explain it.
+// all: refuses a bad overrides.yaml".
+//
+// The modes, from the weakest, are off, audit, warn and enforce. A "ceiling" caps a mode, and
+// under_ceiling() returns the weaker of the two. A policy can weaken its own rule, for example by
+// suppressing its findings. A Weakening has the resulting ceiling, and the words that explain it. A
+// "text rule" (in `model.texts`) checks a file in a ConfigMap.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -69,14 +72,14 @@ struct FileCoverage {
   friend bool operator==(const FileCoverage&, const FileCoverage&) = default;
 };
 
-// Returns whether the filter may skip some updates within its namespaces. One requirement of the
-// selector is taken to be Tempo's label, so only further ones count.
+// Returns whether the filter may skip some updates within its namespaces. A selector usually has
+// one requirement, for Tempo's label, so it counts as narrower only if it has more.
 bool leaves_updates_out(const ObjectFilter& filter) {
   return !filter.names.empty() || filter.chart || !filter.skip_when_label.empty() ||
          filter.selector.requirements.size() > 1 || !covers(filter, kube::Operation::update);
 }
 
-// Returns nullopt if no rule checks files of this format.
+// Returns the namespaces in which some rule checks files of this format, or nullopt if none does.
 std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
   Globs checked;
   Globs partly_checked;
@@ -94,8 +97,9 @@ std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
       .words = partly_checked.empty() ? "" : ", only where a rule selects the file"};
 }
 
-// Returns globs for the names that match both lists, or nullopt if there are none. If two globs
-// only overlap, the inner one stands for what they share.
+// Returns globs for the names that match both lists, or nullopt if there are none. An empty list
+// matches every name. If two globs overlap only in part, as "a*" and "*b" do, the one from `inner`
+// is used as an approximation.
 std::optional<Globs> common_globs(const Globs& outer, const Globs& inner) {
   if (outer.empty() || inner.empty()) return outer.empty() ? inner : outer;
   Globs common;
@@ -110,6 +114,7 @@ std::optional<Globs> common_globs(const Globs& outer, const Globs& inner) {
 class EffectList {
  public:
   EffectList(const Model& model, std::chrono::sys_seconds now) : model_(model), now_(now) {
+    // The first match in `namespaceModes` decides, so a glob that earlier ones cover is dropped.
     Globs earlier_globs;
     for (const NamespaceMode& entry : model.namespace_modes)
       for (const std::string& glob : entry.namespaces) {
@@ -122,6 +127,7 @@ class EffectList {
 
   std::vector<PolicyEffect> rows() && {
     for (const ServiceRule& rule : model_.services) add_service_rule(rule);
+    // `rule_names` lists the rules for Services first, and then the text rules.
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
       add_text_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
     const std::vector<FileCoverage> coverages = coverages_of_files();
@@ -151,6 +157,7 @@ class EffectList {
                  "well-known annotations" + when);
     add(name, rule.mode, namespaces, adding, first_few(keys, shown_names) + when);
     std::vector<Refusal> refusals = refusals_of(rule);
+    // A rule without `exact` or `required` refuses too, if the policy makes the finding an error.
     if (!rule.is_exact && is_error(code::service_different_value))
       refusals.push_back({.finding = &code::service_different_value,
                           .what = "a Service with another value",
@@ -212,8 +219,8 @@ class EffectList {
     }
   }
 
-  // Groups the refusals by their weakening. An implied refusal is a special case of the one before
-  // it, and is left out if both are weakened alike.
+  // Groups the refusals that are weakened alike. An implied refusal is a special case of the one
+  // before it, as "without a limit" is of "above 50MB". It is listed only if its weakening differs.
   [[nodiscard]] std::vector<RefusalGroup> grouped(const std::vector<Refusal>& refusals,
                                                   const RefusalScope& scope) const {
     std::vector<RefusalGroup> groups;
@@ -230,12 +237,13 @@ class EffectList {
     return groups;
   }
 
-  // `coverage` says where the limit's files are checked. `rule` is null for a limit in the policy's
-  // section `retention`.
+  // Adds the rows of one limit. `coverage` says where its files are checked. `rule` is null for a
+  // limit in the policy's section `retention`, which belongs to no rule.
   void add_limit(const std::string& name, const Rule* rule, const FileCoverage& coverage,
                  const Limit& limit) {
     const auto namespaces = common_globs(coverage.namespaces, limit.namespaces);
     const bool has_ended = is_past(limit.until, now_);
+    // The limit is off if none of its namespaces is checked, or if its last day has passed.
     const Mode mode = !namespaces || has_ended ? Mode::off
                       : rule != nullptr        ? under_ceiling(limit.mode, rule->mode)
                                                : limit.mode;
@@ -265,6 +273,8 @@ class EffectList {
     return coverages;
   }
 
+  // Adds the rows for updates that would make Tempo lose traces. Updates with an unknown effect get
+  // rows too, if the policy makes them an error.
   void add_losses(Mode mode, const FileCoverage& coverage) {
     const auto suppressed = [&](const FindingInfo& info) {
       return by_suppressions(info, {.namespaces = coverage.namespaces}, model_, now_);
@@ -285,6 +295,8 @@ class EffectList {
   void add_rollouts(const std::string& name, const std::string& description) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
     const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
+    // In off or audit, the rule also silences the losses of traces that its objects cause. The row
+    // says so if `lossMode` is stricter.
     const bool lowers_losses =
         mode < Mode::warn && mode < model_.loss_mode && !model_.texts.empty();
     add("rollouts/" + name, mode, /*namespaces=*/Globs(), refusing,
@@ -297,6 +309,7 @@ class EffectList {
     NamespacesByMode namespaces_by_mode;
     for (const std::string& glob : namespaces.empty() ? Globs{"*"} : namespaces)
       split_by_mode(glob, mode, namespaces_by_mode);
+    // If the mode is the same everywhere, the row names the namespaces without splitting them.
     if (namespaces_by_mode.size() == 1)
       namespaces_by_mode.begin()->second = namespaces.empty() ? Globs{"all"} : namespaces;
     for (const auto& [local_mode, names] : namespaces_by_mode)
@@ -307,7 +320,9 @@ class EffectList {
                                     ' ' + description});
   }
 
-  // Splits the namespaces of one glob by the entries of namespaceModes that match them first.
+  // Files the namespaces of one glob under the modes that `namespaceModes` leaves them. For
+  // example, if "dev" is capped at audit, "*" in enforce becomes "dev" in audit and "all others" in
+  // enforce.
   void split_by_mode(const std::string& glob, Mode mode,
                      NamespacesByMode& namespaces_by_mode) const {
     const Globs selected{glob};

@@ -42,6 +42,7 @@ class PresetMerger {
   void merge(PolicyTree& inherited, PolicyTree written, std::string_view parent, int depth) {
     const bool has_rules = depth == 1 && is_one_of(written.name(), rule_sections);
     const bool is_added_to = has_rules || appends_to_inherited(written, parent);
+    // A key without a value, such as a bare `limits:`, adds nothing and keeps the preset's items.
     if (is_left_empty(written.value) && is_added_to) return;
     const bool is_list = written.is(yaml::NodeKind::sequence);
     const bool merges = written.is(yaml::NodeKind::mapping) || (is_list && is_added_to);
@@ -50,6 +51,8 @@ class PresetMerger {
       return;
     }
     warn_of_empty_selector(written);
+    // The merged node is the file's, so that errors point into the file. It starts with the
+    // preset's children, and the file's children are then added one by one.
     auto additions = std::exchange(written.children, std::move(inherited.children));
     inherited = std::move(written);
     for (auto& child : additions) {
@@ -71,7 +74,8 @@ class PresetMerger {
           "to select every object, set mode: off here and add a rule of your own");
   }
 
-  // Only an inherited entry is merged into, so a key that the file has twice stays a duplicate.
+  // Merges the entry into the preset's entry with the same key, or else appends it. A key that the
+  // file has twice is thus kept twice, and the loader reports the duplicate.
   void add_entry(PolicyTree& mapping, PolicyTree entry, int depth) {
     auto* const namesake = mapping.find(entry.name());
     if (namesake != nullptr && is_inherited(*namesake))
@@ -80,6 +84,7 @@ class PresetMerger {
       mapping.children.push_back(std::move(entry));
   }
 
+  // Appends the item. If the preset has the same scalar, only the file's is kept.
   static void add_item(PolicyTree& list, PolicyTree item) {
     const auto is_same = [&](const PolicyTree& other) {
       return is_inherited(other) && other.is(yaml::NodeKind::scalar) &&
@@ -89,8 +94,9 @@ class PresetMerger {
     list.children.push_back(std::move(item));
   }
 
-  // Merges the rule into the inherited rule of its name. If there is none, the rule is new and must
-  // say what it selects, or else its name is probably misspelt.
+  // Merges the rule into the inherited rule of the same name, or else appends it as a new rule. A
+  // new rule must say what it selects. One that does not is reported, because it was probably meant
+  // to change an inherited rule whose name it misspells.
   void add_rule(PolicyTree& section, PolicyTree rule) {
     const auto name = rule.text_of("name");
     const auto namesake = std::ranges::find_if(
@@ -104,7 +110,7 @@ class PresetMerger {
         report_nothing_to_change(section, rule, namesake != section.children.end());
       return;
     }
-    // `key` and `keys` are two spellings of one setting.
+    // `key` and `keys` are two spellings of one setting, so either one replaces both.
     if (rule.find("key") != nullptr || rule.find("keys") != nullptr)
       std::erase_if(namesake->children, [](const PolicyTree& entry) {
         return entry.name() == "key" || entry.name() == "keys";

@@ -7,9 +7,11 @@
 
 namespace tempo_admission::policy {
 
-// Mappings merge by key and rules by name. Lists replace, but those of `exempt`, `limits` and
-// `suppressions` add. The file's mode caps the modes of the preset's rules. Reports a rule that
-// looks like a change and has nothing to change; the loader reports every other mistake.
+// Returns the merged policy. Mappings are merged by key, and rules by name. A list in the file
+// replaces the preset's, except under `exempt`, `limits` and `suppressions`, where it is appended.
+// The file's `mode` caps the modes of the preset's rules.
+//
+// Reports a rule that neither names a rule of the preset nor says what it selects.
 [[nodiscard]] PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report);
 
 // Removes the rules that have `mode: off`.

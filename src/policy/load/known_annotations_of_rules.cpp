@@ -55,6 +55,8 @@ void warn_of_known_annotations(const Model& model, const std::vector<AnnotationR
             .has_value();
     const bool is_deprecated = fault.info == &code::annotation_deprecated;
     const bool has_bad_value = fault.info == &code::annotation_bad_value;
+    // A bad value counts only if the policy fixes it. Any other value is just the stand-in
+    // "example".
     const bool is_certain = is_deprecated || (has_bad_value && is_fixed);
     if (is_certain &&
         std::ranges::count(model.suppressions, fault.info->code, &Suppression::code) == 0)

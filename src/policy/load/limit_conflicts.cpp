@@ -1,7 +1,9 @@
-// Warns of limits in a policy that no value can meet, or that never apply. A limit restricts one
-// field of Tempo's settings, and its "peers" are the limits on that field, usually with itself. A
-// "bound" is a min or a max. An "exception" is a limit that replaces the bounds of a general one
-// for some tenants or namespaces.
+// Warns of limits in a policy that no value can meet, or that never apply.
+//
+// A limit restricts one field of Tempo's settings, and its "peers" are the limits on that field,
+// itself included. A "bound" is a min or a max, and `limit.*bound` reads the chosen one. An
+// "exception" is a limit that replaces the bounds of a general one for some tenants or namespaces.
+// Modes compare by strictness: off < audit < warn < enforce.
 #include "policy/load/limit_conflicts.hpp"
 
 #include <re2/re2.h>
@@ -66,8 +68,8 @@ bool has_requirements_of(const ObjectFilter& inner, const ObjectFilter& outer) {
   });
 }
 
-// Returns true only if `outer` checks every file that `inner` does. Null stands for the section
-// `retention`, which holds under every rule.
+// Returns whether `outer` is certain to check every file that `inner` checks. A null rule stands
+// for the policy's section `retention`, whose limits apply to the files of every rule.
 bool checks_files_of(const TextRule* outer, const TextRule* inner) {
   if (outer == inner || outer == nullptr) return true;
   if (inner == nullptr) return false;
@@ -79,6 +81,7 @@ bool checks_files_of(const TextRule* outer, const TextRule* inner) {
          filter.skip_when_label.empty();
 }
 
+// Returns whether the limit's list `except` spares all of these tenants.
 bool excepts_all_of(const Limit& limit, const Globs& tenants) {
   return !limit.except.empty() && includes(limit.except, tenants);
 }
@@ -118,7 +121,7 @@ bool is_list(const tempo::FieldValue& value) {
   return std::holds_alternative<std::vector<std::string>>(value.value);
 }
 
-// Returns whether the limit can admit a value that another one lists as allowed.
+// Returns whether the value may pass the limit's pattern, allowed values and bounds.
 bool may_admit(const Limit& limit, const tempo::FieldValue& value) {
   const auto equals_value = [&](const tempo::FieldValue& allowed) {
     return compare(allowed, value) == 0;
@@ -156,8 +159,9 @@ std::string name_of_limit(const PlacedLimit& placed) {
   return "a limit of rule " + in_quotes(placed.rule->name);
 }
 
-// If two limits contradict each other, the later one is reported. Limits in different modes are not
-// compared, because the one in the lower mode may be on trial to replace the other.
+// Objects if no value meets both this limit and a peer. Later peers are skipped, so that each pair
+// is reported once. Peers in another mode are skipped too, because a user may be trying out a new
+// limit in audit beside the enforced one that it will replace.
 std::optional<Objection> contradicts_another(const PlacedLimit& placed, Peers peers) {
   for (const PlacedLimit* peer : peers) {
     const bool share_files =
@@ -182,15 +186,19 @@ std::optional<Objection> contradicts_another(const PlacedLimit& placed, Peers pe
   return std::nullopt;
 }
 
-// Objects if a peer has a stricter bound wherever this limit applies. An exception with `until`
-// overrules nothing, because it ends.
+// Objects if a peer has a stricter bound wherever this limit applies. For example, max 50MB for one
+// tenant has no effect beside max 10MB for all, unless it is marked as an exception.
 std::optional<Objection> is_overruled(const PlacedLimit& placed, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
     for (const PlacedLimit* peer : peers) {
-      if (peer->limit.until || !is_stricter(peer->limit, placed.limit, bound) ||
-          peer->mode() < placed.mode() || !surrounds(*peer, placed) ||
-          may_be_lifted(*peer, bound, placed, peers))
-        continue;
+      // A peer with a last day ends, and this limit applies from then on.
+      if (peer->limit.until) continue;
+      const bool is_peer_stricter =
+          is_stricter(peer->limit, placed.limit, bound) && peer->mode() >= placed.mode();
+      if (!is_peer_stricter) continue;
+      const bool peer_always_applies =
+          surrounds(*peer, placed) && !may_be_lifted(*peer, bound, placed, peers);
+      if (!peer_always_applies) continue;
       return Objection{.message = std::string(key) + ' ' + (placed.limit.*bound)->text +
                                   " never applies, because " + name_of_limit(*peer) + " has " +
                                   key + ' ' + (peer->limit.*bound)->text,
@@ -208,6 +216,8 @@ bool are_rival_exceptions(const PlacedLimit& left, const PlacedLimit& right) {
          !may_replace(right.limit, left.limit);
 }
 
+// Objects if a tenant or a namespace of this exception may also be in a stricter exception. Both
+// then apply, so the stricter bound wins.
 std::optional<Objection> yields_to_another_exception(const PlacedLimit& placed, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
     for (const PlacedLimit* peer : peers) {
@@ -261,6 +271,7 @@ std::optional<Objection> replaces_nothing(const PlacedLimit& placed, Peers peers
           "these tenants"};
 }
 
+// Objects if other settings of the policy rule out all of the limit's namespaces or tenants.
 std::optional<Objection> reaches_nobody(const PlacedLimit& placed, const Exemptions& exempt) {
   const Limit& limit = placed.limit;
   const auto because = [](const std::string& why) {
@@ -280,6 +291,8 @@ std::optional<Objection> reaches_nobody(const PlacedLimit& placed, const Exempti
   return std::nullopt;
 }
 
+// Objects to a useless key: a demand on the value of a forbidden field, or `max: 0` on a field
+// where 0 means "no limit".
 std::optional<Objection> has_idle_key(const Limit& limit) {
   if (limit.forbidden && (limit.min || limit.max || !limit.allowed.empty() || limit.pattern))
     return Objection{

@@ -22,7 +22,8 @@ namespace {
 
 using tempo::VersionSet;
 
-// Returns the minor versions of Tempo that the policy is for, or an empty set if it names none.
+// Returns the minor versions of Tempo that the policy is for, or an empty set if it names none. A
+// single version from the command line, the rule or the policy wins over the list `tempo.versions`.
 VersionSet named_versions(const TempoSettings& settings, const TextRule& rule) {
   for (const auto& pinned : {settings.from_flag, rule.tempo_version, settings.from_policy})
     if (pinned) return VersionSet::of(minor_of(pinned->version));
@@ -44,7 +45,8 @@ void warn_of_lapse(const Location& location, const Limit& limit, VersionSet vers
                    std::move(hint));
 }
 
-// Returns the limit as it holds in the versions that have moved its field.
+// Returns a copy of the limit for each path to which Tempo later moved its field. The copies leave
+// out the versions in `with_field`, which still have the original path.
 std::vector<Limit> limits_at_later_places(const Limit& limit, VersionSet with_field) {
   std::vector<Limit> moved_limits;
   for (std::string& place : tempo::later_places_of(limit.path)) {
@@ -55,8 +57,9 @@ std::vector<Limit> limits_at_later_places(const Limit& limit, VersionSet with_fi
   return moved_limits;
 }
 
-// A limit is not followed backwards, because some versions have both places and read either.
-// Returns the versions that have an earlier place.
+// Warns of the `wanted` versions that have the setting at an older path, unless the rule limits
+// that path too. The limit is not copied there, because some versions have both paths and read
+// either. Returns the versions with an older path, so that the caller does not warn of them again.
 VersionSet warn_of_earlier_places(const Location& location, const Limit& limit,
                                   const TextRule& rule, VersionSet wanted) {
   VersionSet earlier;
@@ -79,8 +82,10 @@ void follow_moved_fields(const TempoSettings& settings, const Location& location
   const VersionSet named = named_versions(settings, rule);
   const std::vector<Location> locations = items_under(location, "limits");
   for (std::size_t i = 0; i < locations.size(); ++i) {
+    // This is a copy, because the loop appends to `rule.limits`.
     const Limit limit = rule.limits[i];
-    // A tenant is the same Go struct as the defaults of tempo.yaml.
+    // versions_with() takes a path in tempo.yaml, where a tenant's fields are below
+    // overrides.defaults.
     const VersionSet with_field =
         tempo::versions_with((is_config ? "" : "overrides.defaults.") + limit.path);
     if (with_field.empty()) continue;  // The path names the key of a map.

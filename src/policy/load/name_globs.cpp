@@ -47,7 +47,9 @@ bool can_match(std::string_view glob, const NameGrammar& grammar) {
          glob.size() - stars <= grammar.max_bytes;
 }
 
-// "eu.*" may be meant as a glob, and "team-.*" hardly is.
+// Returns whether the glob has the marks of a regular expression. After a letter or a digit, ".*"
+// is accepted, because "eu.*" is a sensible glob for "eu.shop". In "team-.*" it is likely a
+// mistake.
 bool looks_like_regex(std::string_view glob) {
   const auto dot_star = glob.find(".*");
   const bool has_lone_dot = dot_star != std::string_view::npos &&

@@ -33,8 +33,8 @@ NamespaceMode read_namespace_mode(const Location& location) {
   return entry;
 }
 
-// Returns whether the later entries, or else the policy's `strictest` mode, give `mode` to each
-// namespace that matches the glob.
+// Returns whether the glob's namespaces would be in `mode` even without their entry. They would
+// then get the mode of a `later` entry that matches, or else `strictest`, the policy's own mode.
 bool gets_mode_anyway(const std::string& glob, Mode mode, std::span<const NamespaceMode> later,
                       Mode strictest) {
   for (const NamespaceMode& entry : later) {

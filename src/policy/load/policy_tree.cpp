@@ -19,8 +19,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the scalar is written without quotes. Numbers, booleans and null consist of the
-// harmless characters, so quoting the other scalars never changes a value's type.
+// Returns whether the scalar can be written without quotes: it had none, and has only harmless
+// characters. Numbers, booleans and null always pass, so they never turn into quoted strings.
 bool stays_plain(const yaml::Node& scalar) {
   const auto is_harmless = [](char c) {
     return is_letter_or_digit(c) || std::string_view("+-._/~").find(c) != std::string_view::npos;
@@ -91,6 +91,7 @@ FlatPolicy::FlatPolicy(const PolicyTree& root, Position inherited_at, std::size_
   write_children(root, /*indent=*/0, inherited_at);
 }
 
+// Returns the origin of the last node that starts at or before the position.
 Position FlatPolicy::in_file(Position position) const {
   const auto next_origin =
       std::upper_bound(std::next(origins_.begin()), origins_.end(), position,
@@ -108,6 +109,8 @@ void FlatPolicy::write_children(const PolicyTree& parent, std::size_t indent,
   }
 }
 
+// Writes "key: value" for an entry of a mapping, or "- value" for an item of a list. A node from a
+// built-in policy has no position in the user's file, so it takes that of its parent.
 void FlatPolicy::write_child(const PolicyTree& child, std::size_t indent, Position parent_origin) {
   const auto origin_of = [&](const yaml::Node& node) {
     if (child.rewritten_at.known()) return child.rewritten_at;

@@ -35,7 +35,8 @@ struct PolicyTree {
   yaml::Node value;
   From from = From::file;
   std::vector<PolicyTree> children;  // These replace the children of `value`.
-  // If `value` replaces the file's spelling, as true does for yes, this is where the file has it.
+  // A value may be respelt, as when Helm's `yes` becomes `true`. This is then the position of the
+  // original word in the user's file.
   Position rewritten_at = Position();
 
   [[nodiscard]] bool is(yaml::NodeKind kind) const { return value.kind() == kind; }
@@ -47,7 +48,8 @@ struct PolicyTree {
   [[nodiscard]] std::string_view text_of(std::string_view entry) const;
 };
 
-// Aliases are expanded. Mistakes, such as duplicate keys, are kept for the loader to report.
+// Builds the tree of a YAML node, with its aliases expanded. Mistakes, such as duplicate keys, are
+// kept for the loader to report.
 [[nodiscard]] PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from);
 
 // Returns a text that is equal for two trees that differ only in their layout and in the order of
@@ -63,7 +65,7 @@ class FlatPolicy {
   FlatPolicy(const PolicyTree& root, Position inherited_at, std::size_t max_bytes);
 
   [[nodiscard]] const std::string& text() const { return text_; }
-  // Returns where the file has what is at this position of text().
+  // Translates a position in text() to the position of the same node in the user's file.
   [[nodiscard]] Position in_file(Position position) const;
 
  private:

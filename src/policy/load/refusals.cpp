@@ -55,6 +55,7 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
     refusals.push_back(refusal_on_write(code::tenants_below_minimum, "below " + limit.min->text));
   if (limit.max)
     refusals.push_back(refusal_on_write(code::tenants_above_maximum, "above " + limit.max->text));
+  // A max implies that the value for "no limit" is refused too.
   if (limit.max && can_be_unlimited(limit))
     refusals.emplace_back(refusal_on_write(code::tenants_unlimited, "without a limit")).is_implied =
         true;

@@ -20,11 +20,11 @@ struct Refusal {
   const FindingInfo* finding;
   // This says what is refused, such as "above 50MB" or "a Service without example.com/owner".
   std::string what;
-  // The refusal applies in those of these operations that its rule lists. If this is empty, it does
-  // not depend on the rule's operations.
+  // These operations can cause the refusal, provided that the rule checks them. An empty list means
+  // that the refusal applies whichever operations the rule checks.
   std::vector<kube::Operation> operations;
-  // An implied refusal is a special case of the one before it in the list. It needs to be shown
-  // only if the policy treats the two differently.
+  // An implied refusal is a special case of the one before it in the list, as "without a limit" is
+  // of "above 50MB". It needs to be shown only if the policy treats the two differently.
   bool is_implied = false;
 };
 

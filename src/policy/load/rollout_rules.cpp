@@ -22,6 +22,7 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Returns whether the rule checks tempo.yaml in the ConfigMaps that are labelled as Tempo's.
 bool checks_tempo_config(const TextRule& rule) {
   return rule.format == TextFormat::config && rule.mode != Mode::off && rule.filter.asks_for_tempo;
 }
@@ -38,7 +39,8 @@ RolloutRule rule_for(std::string_view group, std::string name, Mode mode) {
 
 }  // namespace
 
-// If no rule checks tempo.yaml, both rules are off unless the policy sets their modes.
+// By default, the rule for workloads has the policy's mode (`inherited.mode`), and the rule for the
+// operator at most warns. If no rule checks tempo.yaml, both default to off.
 void read_rollout_rules(const Section& file, const InheritedMode& inherited, Model& model) {
   const Mode mode =
       std::ranges::any_of(model.texts, checks_tempo_config) ? inherited.mode : Mode::off;
@@ -47,6 +49,8 @@ void read_rollout_rules(const Section& file, const InheritedMode& inherited, Mod
   workloads.filter.selector.requirements = {kube::SelectorRequirement{
       .key = std::string(name_label), .op = kube::SelectorOperator::in, .values = {"tempo"}}};
   workloads.filter.asks_for_tempo = true;
+  // An object also counts as Tempo's if it comes from one of `tempo_charts`. The rules for
+  // ConfigMaps (`model.texts`) already have that list, so it is copied from them.
   for (const TextRule& rule : model.texts)
     if (rule.mode != Mode::off && rule.filter.asks_for_tempo)
       workloads.filter.tempo_charts = rule.filter.tempo_charts;

@@ -28,7 +28,8 @@ void warn_if_group(const Location& location, const std::string& user) {
 
 }  // namespace
 
-// A group is a mapping, because any string may be the name of a user.
+// Reads a list such as [alice, {group: admins}]. A group is written as a mapping, because any plain
+// string could be the name of a user.
 Users read_users(const Location& location) {
   Users users;
   for (const Location& item : read_list(location)) {

@@ -19,7 +19,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Compares two modes, two severities or two booleans. The weaker value comes first in `order`.
+// Compares two modes, two severities or two booleans. `order` lists each of the three scales from
+// weak to strong. An empty `than` means that the setting is absent, and nothing is weaker.
 bool is_weaker(std::string_view value, std::string_view than) {
   constexpr auto order = std::to_array<std::string_view>(
       {"off", "audit", "warn", "enforce", "warning", "error", "false", "true"});
@@ -31,6 +32,7 @@ struct Safeguard {
   std::string_view section;  // This is empty for a key at the top of the policy.
   std::string_view key;
   std::string_view default_value;  // A preset without the key has this value.
+  // The warning names this as what is left unguarded.
   std::string_view guards;
 };
 
@@ -76,8 +78,8 @@ std::vector<std::string_view> items_in(const PolicyTree& entry) {
   return items;
 }
 
-// Returns where this entry of a rule keeps the rule from checking the file, such as "in all
-// namespaces but shop". Returns "" if the entry narrows nothing.
+// A setting can narrow a rule, as `namespaces: [shop]` does. Returns where the rule's file then
+// goes unchecked, such as "in all namespaces but shop", or "" if the setting narrows nothing.
 std::string left_out_by(const PolicyTree& entry, std::string_view file_name) {
   constexpr std::size_t max_shown = 3;
   const auto items = items_in(entry);
@@ -125,6 +127,8 @@ class PresetComparison {
   }
 
  private:
+  // Warns of each written setting that lowers the inherited rule's mode or narrows what it selects.
+  // The warning names the checked file by its key in the ConfigMap, such as overrides.yaml.
   void compare_rule(const PolicyTree& inherited, const PolicyTree& written) const {
     const PolicyTree* keys =
         inherited.find("key") != nullptr ? inherited.find("key") : inherited.find("keys");
@@ -141,8 +145,9 @@ class PresetComparison {
     }
   }
 
-  // Returns whether the written value is weaker than the inherited one. The file's `mode` caps the
-  // preset's modes anyway, so a mode counts only if it is weaker than that too.
+  // Returns whether the written value is weaker than the inherited one. The file's top-level `mode`
+  // already caps the preset's modes, so a mode must be below that too. For example, `lossMode:
+  // warn` lowers nothing in a file with `mode: warn`.
   [[nodiscard]] bool lowers(const PolicyTree& written, std::string_view inherited) const {
     const std::string_view value = written.value.text();
     const bool is_under_ceiling = is_weaker(value, "enforce") && file_.find("mode") != nullptr;

@@ -32,6 +32,8 @@ bool suppresses_all_of_path(const Suppression& suppression, const std::string& p
          });
 }
 
+// Returns whether the suppression may hide some finding within the scope. Its path may contain the
+// scope's path, or lie below it. An "idle" key is a `tenants` or `path` that can never match.
 bool may_apply(const Suppression& suppression, const RefusalScope& scope) {
   const bool may_have_path = scope.path.empty() ||
                              suppresses_all_of_path(suppression, scope.path) ||
@@ -60,11 +62,11 @@ Weakening by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
   const std::string code(finding.code);
   std::vector<std::string> parts;
   for (const Suppression& suppression : model.suppressions) {
-    // A suppression with a new value only confirms one change that loses traces, so it turns
-    // nothing off.
-    if (suppression.code != code || suppression.has_expired(now) ||
-        !suppression.new_value.empty() || !may_apply(suppression, scope))
-      continue;
+    if (suppression.code != code || suppression.has_expired(now)) continue;
+    // A suppression with a new value permits one change, such as a cut of the retention to 7d.
+    // All other changes are still refused, so the summary leaves it out.
+    const bool confirms_one_change = !suppression.new_value.empty();
+    if (confirms_one_change || !may_apply(suppression, scope)) continue;
     const bool covers_whole_scope = parts.emplace_back(part_suppressed(suppression, scope)).empty();
     if (covers_whole_scope)
       return {.ceiling = Mode::off, .words = ", because " + code + " is suppressed"};
