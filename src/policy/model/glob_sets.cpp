@@ -1,5 +1,6 @@
-// Compares the sets of names that globs with '*' and '?' match. In doubt, two globs may overlap,
-// and neither includes the other. An empty list of globs stands for every name.
+// Compares the sets of names that globs with '*' and '?' match. The comparison is approximate: in
+// doubt, may_overlap() returns true and includes() returns false. An empty list of globs stands for
+// every name.
 #include "policy/model/glob_sets.hpp"
 
 #include <algorithm>
@@ -17,7 +18,8 @@ bool is_plain_name(std::string_view glob) {
   return glob.find_first_of(wildcards) == std::string_view::npos;
 }
 
-// Two patterns can differ for certain only before their first wildcard and after their last.
+// Returns whether some name may match both globs. If both have wildcards, only their fixed starts
+// and ends are compared: "a*" and "b*" share no name, but "a*" and "*b" may.
 bool may_share_name(std::string_view left, std::string_view right) {
   if (is_plain_name(left)) return matches_glob(right, left);
   if (is_plain_name(right)) return matches_glob(left, right);
@@ -31,7 +33,9 @@ bool may_share_name(std::string_view left, std::string_view right) {
          (left.ends_with(tail(right)) || right.ends_with(tail(left)));
 }
 
-// The inner glob is taken as a name. That is sound unless a '?' could stand for its '*'.
+// Returns whether one of the outer globs matches every name that `inner` matches. It matches the
+// text of `inner` as if that were a name, so "a*" includes "ab*". An outer '?' would mislead this
+// test: "a?" matches the text "a*", but not the name "abc". Such a pair counts only if it is equal.
 bool includes_glob(const Globs& outer, const std::string& inner) {
   return outer.empty() || std::ranges::any_of(outer, [&](const std::string& glob) {
            const bool is_sound =

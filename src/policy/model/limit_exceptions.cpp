@@ -30,7 +30,8 @@ Precedence precedence_of(const Limit& limit) {
   return limit.tenants.empty() ? Precedence::for_namespaces : Precedence::for_tenants;
 }
 
-// Moves the bound into a limit of its own, so that the other demands stay on the excepted tenants.
+// Moves one bound out of `general` into a new limit, which spares the `excepted` tenants, and
+// returns that limit. The rest of `general`, such as its pattern, still applies to those tenants.
 Limit split_off(Bound bound, Limit& general, const Globs& excepted) {
   Limit bound_only = general;
   bound_only.min = bound_only.max = std::nullopt;
@@ -88,6 +89,8 @@ std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
   std::erase_if(limits, [&](const Limit& limit) {
     if (limit.mode == Mode::off) return true;
     if (limit.namespaces.empty()) return false;
+    // An unknown namespace could be any, so the limit is kept. Only an exception for whole
+    // namespaces is dropped, because it would lift the general bound for every tenant.
     if (!namespace_name) return limit.is_exception && limit.tenants.empty();
     return !matches_any(limit.namespaces, *namespace_name);
   });

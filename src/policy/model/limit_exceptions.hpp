@@ -12,14 +12,14 @@
 
 namespace tempo_admission::policy {
 
-// A dated exception replaces any other limit, one for tenants replaces one for a whole namespace,
-// and each replaces a plain limit. An exception in a weaker mode replaces nothing, because its
-// tenants would be left without a bound.
+// Returns whether `exception` outranks `general` on the same field. The ranks, from the lowest, are
+// a plain limit, an exception for namespaces, one for tenants, and a dated one. The exception's
+// mode must be at least as strict, or its tenants would be left without an enforced bound.
 [[nodiscard]] bool may_replace(const Limit& exception, const Limit& general);
 
-// Returns the limits that hold in the namespace, of which a tenant must meet all that apply.
-// Without a time, every dated exception has ended. A namespace that is not known excludes no limit,
-// and lifts no bound for all tenants.
+// Returns the limits that hold in the namespace at this time, with the exceptions applied. If the
+// time is unknown, dated exceptions count as ended. If the namespace is unknown, the limits of all
+// namespaces are kept, apart from the exceptions for whole namespaces.
 [[nodiscard]] std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
                                            std::optional<std::chrono::sys_seconds> now,
                                            std::vector<Limit> limits);

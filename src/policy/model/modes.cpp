@@ -48,6 +48,8 @@ void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model) {
   model.namespace_modes = std::move(entries);
 }
 
+// Returns an edited copy of the policy. Its lowered copies are built anew, so they have the edit
+// too.
 Policy edited(const Policy& policy, const std::function<void(Model&)>& edit) {
   Model model = without_namespace_modes(policy).model();
   edit(model);
@@ -85,22 +87,28 @@ const Policy& in_namespace(const Policy& policy, std::string_view namespace_name
                          : lowered[static_cast<std::size_t>(ceiling_in(policy, namespace_name))];
 }
 
+// A Question is a request to check. Its `holder` describes the object that holds the checked files.
+// If that object's namespace is only a guess, no ceiling is applied.
 const Policy& in_namespace(const Policy& policy, const Question& question) {
   return in_namespace(policy, question.holder.has_namespace ? question.request.namespace_name : "");
 }
 
+// The empty name has the ceiling enforce, which lowers nothing.
 const Policy& without_namespace_modes(const Policy& policy) {
   return in_namespace(policy, "");
 }
 
 Mode strictest_mode(const Policy& policy) {
   const Model& model = policy.model();
+  // The mode for losses of traces counts only if there are rules for Tempo's files (`texts`).
   Mode mode = model.texts.empty() ? Mode::off : model.loss_mode;
   for (const Policy::RuleName& rule : model.rule_names) mode = std::max(mode, rule.mode);
   for (const Limit& limit : model.retention) mode = std::max(mode, limit.mode);
   return mode;
 }
 
+// Returns the strictest ceiling among the namespaces that match the globs, or among all for an
+// empty list. A namespace that no entry matches has the ceiling enforce.
 Mode highest_ceiling(const Policy& policy, const std::vector<std::string>& namespaces) {
   Mode highest = Mode::off;
   Globs remaining = namespaces.empty() ? Globs{"*"} : namespaces;
