@@ -25,9 +25,12 @@
 
 namespace tempo_admission::policy {
 
-// The number is rounded to three decimals, away from the bound, so that the two never look equal.
+// Returns `number` in the bound's unit, such as "12MB" for 12000000 and the bound "5MB". It rounds
+// to three decimals, away from the bound, so that the two never look equal. `text` is the number's
+// usual wording. Its first word is replaced, or it is returned whole if the conversion fails.
 std::string in_unit_of(const tempo::FieldValue& bound, long double number,
                        const std::string& text) {
+  // The bound "5MB" has the unit_count 5, the unit "MB" and the bound_number 5000000.
   double unit_count = 0;
   const std::string_view written = bound.text;
   const std::string_view unit(std::from_chars(written.begin(), written.end(), unit_count).ptr,
@@ -41,12 +44,14 @@ std::string in_unit_of(const tempo::FieldValue& bound, long double number,
   const long double rounded =
       number > bound_number ? std::ceil(thousandths) : std::floor(thousandths);
   const auto whole_thousandths = static_cast<std::uint64_t>(rounded);
+  // Adding 1000 pads the decimals to three digits. Trailing zeros and a lone dot are then removed.
   std::string decimals = '.' + std::to_string(1000 + (whole_thousandths % 1000)).substr(1);
   decimals.erase(decimals.find_last_not_of(".0") + 1);
   return (rounded == thousandths ? "" : "about ") + std::to_string(whole_thousandths / 1000) +
          decimals + std::string(unit) + text.substr(std::min(text.find(' '), text.size()));
 }
 
+// Returns the value as a user must write it in Tempo's files, such as 5000000 for "5MB".
 std::string as_in_entry(const tempo::FieldValue& value) {
   const auto* integer = std::get_if<std::int64_t>(&value.value);
   return integer == nullptr || value.unit == tempo::FieldValue::Unit::duration

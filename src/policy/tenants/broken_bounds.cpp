@@ -36,6 +36,7 @@ void BrokenBounds::add(const Limit& limit, Diagnostic fault) {
   });
   if (rival == strictest_.end())
     return strictest_.push_back({.limit = &limit, .fault = std::move(fault)});
+  // One of the two findings is dropped here, so the cost of having built it is charged now.
   effort_.spend(steps_of(for_finding), "describing what is wrong");
   if (is_stricter(limit, *rival->limit, bound_broken_by(fault)))
     *rival = {.limit = &limit, .fault = std::move(fault)};

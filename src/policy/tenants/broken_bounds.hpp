@@ -24,8 +24,9 @@ class BrokenBounds {
  public:
   explicit BrokenBounds(Effort& effort) : effort_(effort) {}
 
-  // Requires is_about_bound(fault). A finding that is dropped is charged to the effort. The caller
-  // notices a spent effort when it charges for the finding that is kept.
+  // Adds a finding, for which is_about_bound() must be true. Of two findings with the same field
+  // and code, one is dropped and its cost is charged to the effort. The caller charges for the kept
+  // findings, and learns then whether the budget has run out.
   void add(const Limit& limit, Diagnostic fault);
 
   // Returns one finding for each field and code. Among equal bounds, the first that was added wins.

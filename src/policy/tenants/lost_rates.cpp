@@ -23,12 +23,15 @@ namespace {
 
 constexpr std::array rate_fields = {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes"};
 
+// Returns whether the tenant's entry certainly lacks one of the two fields. may_be_set() is true if
+// a reference such as ${LIMITS} could still supply the field.
 bool omits_a_rate(const tempo::Tenant& tenant) {
   return !tenant.is_null && std::ranges::any_of(rate_fields, [&](std::string_view path) {
     return tenant.field(path) == nullptr && !may_be_set(tenant, path);
   });
 }
 
+// Returns whether the entry sets one of the two fields to 0, which blocks the tenant on purpose.
 bool has_written_zero(const tempo::Tenant& tenant) {
   return std::ranges::any_of(rate_fields, [&](std::string_view path) {
     const tempo::Field* field = tenant.field(path);

@@ -1,6 +1,10 @@
 // Checks `maxChange`, the percentage by which one write may change a tenant's field, and words the
-// hint for a larger change. An "amount" is a number that Tempo takes literally, unlike a 0 that
-// means "no limit". A "placeholder" is a value that Tempo fills in from its environment.
+// hint for a larger change.
+//
+// An "amount" is a number that Tempo takes literally, unlike a 0 that means "no limit". A
+// "placeholder" is a value such as ${RATE}, which Tempo fills in from its environment. In
+// FieldLimits, `written` has all of the policy's limits on the field. `refusing` leaves out the
+// demands that the policy suppresses or lowers to a warning.
 #include "policy/tenants/max_change.hpp"
 
 #include <algorithm>
@@ -72,13 +76,14 @@ const tempo::FieldValue* nearest_admitted(const LimitsOnField& limits, long doub
 constexpr const char* ask_for_suppression =
     "have tenants/change-too-large suppressed for this tenant in the policy";
 
-// Returns the hint for a refused change from 0, or nullopt if it passes. No percentage of 0 is
-// defined, so a max must cap the change, or a writer could reach any value by way of 0. A max that
-// a suppression or a severity waives serves too, or the tenant would have no way back.
+// Returns the hint for a refused change from 0, or nullopt if it passes. Every change from 0
+// exceeds the percentage, so the field's limits decide instead. They must include a max, or a
+// writer could reach any value by going to 0 first.
 std::optional<std::string> step_from_zero(long double amount, const FieldLimits& field_limits) {
   const auto has_cap = [](const LimitsOnField& limits) {
     return std::ranges::any_of(limits, [](const Limit* limit) { return limit->max.has_value(); });
   };
+  // If no max refuses, a suppressed or lowered one is used, so that the tenant can still leave 0.
   const LimitsOnField& limits =
       has_cap(field_limits.refusing) ? field_limits.refusing : field_limits.written;
   if (!has_cap(limits))
@@ -112,27 +117,31 @@ std::string next_of_several_steps(const MaximumChange& max_change, const tempo::
 
 }  // namespace
 
-// An amount must remain an amount, whatever the percentage: otherwise it could be removed, and come
-// back with any value. A placeholder or a NaN may stand for any number.
 bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                         const TenantFields& after) {
   const auto old_amount = amount_at(max_change.path, before);
   if (!old_amount) return false;
   const auto new_amount = amount_at(max_change.path, after);
+  // Removing the amount is always too large a change, because the next write could bring it back
+  // with any value. So is a placeholder, which may stand for any number.
   if (!new_amount || !after.placeholders_of(max_change.path).empty()) return true;
   const bool is_unchanged =
       *new_amount == *old_amount || (std::isnan(*new_amount) && std::isnan(*old_amount));
   const double allowed_change_times_100 =
       std::abs(static_cast<double>(*old_amount)) * static_cast<double>(max_change.percent);
+  // The comparison is negated so that a change to or from NaN counts as too large.
   return !is_unchanged && !(std::abs(static_cast<double>(*new_amount - *old_amount)) * 100 <=
                             allowed_change_times_100);
 }
 
+// Decides on a change that exceeds the percentage. Returns a hint on what to write instead, or
+// nullopt if the field's limits justify the change.
 std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
                                             const TenantFields& before, const TenantFields& after,
                                             const FieldLimits& field_limits) {
   const LimitsOnField& limits = field_limits.refusing;
   const bool is_literal = after.placeholders_of(max_change.path).empty();
+  // If a limit forbids the field, its removal is the one change that passes.
   if (std::ranges::any_of(limits,
                           [&](const Limit* limit) { return forbids(*limit, max_change.path); })) {
     if (is_literal && after.find(max_change.path) == nullptr) return std::nullopt;
@@ -145,6 +154,8 @@ std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
   if (new_amount)
     hint = old_amount == 0 ? step_from_zero(*new_amount, field_limits)
                            : next_of_several_steps(max_change, stored, *new_amount, limits);
+  // If the stored value already breaks a limit, a small step might break it too. The value may
+  // therefore jump to the nearest one that meets all limits, however far that is.
   const tempo::FieldValue* nearest =
       meets_all(limits, old_amount) ? nullptr : nearest_admitted(limits, old_amount);
   if (!hint || nearest == nullptr) return hint;

@@ -1,5 +1,6 @@
-// Decides whether a number of a tenant may change by so much in one write. A limit wins over
-// `maxChange`, because the two together could leave a tenant no value to go to.
+// Checks `maxChange`, the percentage by which one write may change a tenant's field. A larger
+// change passes if a limit calls for it. For example, a stored 100 may drop to a new max of 10 at
+// once, because every smaller step would still break that max.
 #pragma once
 
 #include <optional>
@@ -22,8 +23,8 @@ struct FieldLimits {
 [[nodiscard]] bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                                       const TenantFields& after);
 
-// Requires exceeds_percentage(). Returns the hint for the refusal, or nullopt if the change passes
-// because of a limit.
+// Decides on a change for which exceeds_percentage() is true. Returns a hint on what to write
+// instead, or nullopt if the field's limits justify the change.
 [[nodiscard]] std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
                                                           const TenantFields& before,
                                                           const TenantFields& after,

@@ -1,6 +1,9 @@
 // Recognises a "revocation": an update that only takes access away from a declaration, which lists
-// tenants, access policies and tokens. A revocation "inherits" the findings that the stored
-// declaration already had. A "realm" is a tenant to which an access policy grants access.
+// tenants, access policies and tokens. An old mistake should not block such an update, so the
+// findings that the stored declaration already had are told apart as "inherited".
+//
+// A "realm" is a tenant to which an access policy grants access. A "judgement" has the findings of
+// one declaration. If there are too many, the rest are `unlisted`: they have a code but no message.
 #include "policy/tenants/revocation.hpp"
 
 #include <algorithm>
@@ -61,6 +64,8 @@ bool is_within(const Objects::Token& token, const Objects::Token& other) {
          ends_no_later(token.old_value_until, other.old_value_until);
 }
 
+// Returns whether each object is in `others` too, and grants no more than it does there. An active
+// object must be active there as well.
 template <class Object>
 bool are_within(const std::map<std::string, Object>& objects,
                 const std::map<std::string, Object>& others) {
@@ -78,9 +83,9 @@ bool grants_no_more(const Objects& objects, const Objects& others) {
          are_within(objects.tokens, others.tokens);
 }
 
-// An upgrade that was stored only in part leaves working tokens that the stored declaration lacks,
-// so listing one as inactive revokes it. Adds each such token to `stored` as active, and returns
-// whether there was any.
+// After an upgrade that was stored only in part, a token can work although the stored declaration
+// lacks it. A user revokes such a token by adding it as inactive. This function adds it to `stored`
+// as active, so that the comparison sees access being taken away. Returns whether it added any.
 bool add_unlisted_tokens(const Objects& wanted, Objects& stored) {
   const auto count_before = stored.tokens.size();
   for (const auto& [name, token] : wanted.tokens)
@@ -89,16 +94,18 @@ bool add_unlisted_tokens(const Objects& wanted, Objects& stored) {
   return stored.tokens.size() > count_before;
 }
 
-// Returns whether the update moves a token's Secret. If an access policy has only one realm left,
-// the Secrets of its tokens go to that tenant's namespace.
+// Returns whether the update moves a token's Secret to another namespace. A token without a
+// namespace of its own uses its tenant's, provided that its access policy has exactly one realm.
+// Removing all other realms can therefore move the Secret.
 bool moves_a_secret(const Objects& before, const Objects& after) {
   return std::ranges::any_of(after.tokens, [&](const auto& name_and_object) {
     const Objects::Token& token = name_and_object.second;
     const auto policy = after.access_policies.find(token.access_policy);
-    if (!token.is_active || !token.secret_namespace.empty() ||
-        policy == after.access_policies.end() || policy->second.realms.size() != 1 ||
-        before.access_policies.at(policy->first).realms.size() == 1)
-      return false;
+    const bool may_use_tenant_namespace = token.is_active && token.secret_namespace.empty();
+    if (!may_use_tenant_namespace || policy == after.access_policies.end()) return false;
+    const bool shrinks_to_one_realm = policy->second.realms.size() == 1 &&
+                                      before.access_policies.at(policy->first).realms.size() != 1;
+    if (!shrinks_to_one_realm) return false;
     const auto tenant = after.tenants.find(policy->second.realms.front().tenant);
     return tenant != after.tenants.end() && !tenant->second.secret_namespace.empty();
   });
@@ -117,11 +124,13 @@ std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
   Objects stored = tempo::read_written_objects(before.parts, limits);
   const Objects wanted = tempo::read_written_objects(after.parts, limits);
   const bool adds_entries = add_unlisted_tokens(wanted, stored);
+  // A revocation grants nothing new. If the reverse holds too, the update takes nothing away.
   if (limits.effort->is_spent() || !grants_no_more(wanted, stored) ||
       grants_no_more(stored, wanted))
     return std::nullopt;
   Revocation revocation(before, after);
-  // A Secret may now be in another namespace, so no finding about those namespaces is inherited.
+  // A Secret may now be in another namespace. The findings about the namespaces of Secrets are
+  // therefore marked as having grown in number, which keeps them from being inherited.
   if (adds_entries || moves_a_secret(stored, wanted))
     revocation.growth_by_code_[code::declared_secret_namespace.code] = 1;
   return revocation;
@@ -140,6 +149,7 @@ Revocation::Revocation(const JudgedDeclaration& before, const JudgedDeclaration&
 
 bool Revocation::inherits(const Diagnostic& finding) const {
   if (finding.code == code::declared_secret_in_clear.code) return is_line_stored(finding);
+  // If some stored findings have no message to compare, the count for the code decides alone.
   return has_not_grown(finding.code) &&
          (!before_.judgement.unlisted.empty() ||
           stored_findings_.contains({finding.code, finding.message}));

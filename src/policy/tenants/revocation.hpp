@@ -35,6 +35,7 @@ class Revocation {
   // Returns whether the stored declaration already had this finding of the new one. Paths are not
   // compared, because a removal shifts them.
   [[nodiscard]] bool inherits(const Diagnostic& finding) const;
+  // An unlisted finding has no message, so only the numbers of findings with its code are compared.
   [[nodiscard]] bool inherits(const tempo::UnlistedFinding& finding) const;
 
  private:
