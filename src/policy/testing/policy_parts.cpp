@@ -1,7 +1,10 @@
 // Splits a policy into "parts" that can be removed one by one, such as a rule, an annotation or one
 // demand of a limit (its min, its max and so on). A part is untested if the policy's tests do not
-// notice its removal. The "preset" is the built-in policy that the policy extends, and a "breach"
-// is the finding that a part reports.
+// notice its removal.
+//
+// The "preset" is the built-in policy that the policy extends. A "breach" is the finding that a
+// part reports. A "text rule" (in `model.texts`) checks a file in a ConfigMap. A "ceiling" caps a
+// mode, and under_ceiling() returns the weaker of the two: off < audit < warn < enforce.
 #include "tempo_admission/policy/policy_parts.hpp"
 
 #include <algorithm>
@@ -39,7 +42,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the setting was on.
+// Resets the setting to its default, which is off. Returns whether it was on.
 template <class Setting>
 bool turn_off(Setting& setting) {
   return std::exchange(setting, Setting()) != Setting();
@@ -136,8 +139,9 @@ void remove_item(auto& list, std::size_t index) {
   list.erase(list.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
-// Returns whether a Service can still lack an annotation after the rule has patched it. If not,
-// `required` refuses only when the mutating phase fails, which no test can show.
+// Returns whether a Service can still lack an annotation after the rule's patch. That can happen if
+// the rule skips an operation, or builds a value from the Service's name or labels. Otherwise the
+// patch always satisfies `required`, so no test could make it refuse.
 bool can_lack_annotation(const ServiceRule& rule) {
   const auto reads_service = [](const AnnotationRule& annotation) {
     using enum ValueTemplate::Piece::Kind;
@@ -182,6 +186,8 @@ class PartList {
   }
 
  private:
+  // Adds a part. Only an enforced part changes the webhook's answer, so only its removal can fail a
+  // test. In a weaker mode, it changes just the findings.
   void add(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back({.name = std::move(name),
@@ -189,11 +195,12 @@ class PartList {
                       .can_fail_test = mode == Mode::enforce});
   }
 
+  // Returns the strictest mode that the rule has in any of its namespaces.
   [[nodiscard]] Mode mode_of(const Rule& rule) const {
     return under_ceiling(rule.mode, highest_ceiling(policy_, rule.filter.namespaces));
   }
 
-  // A lowered severity or a suppression lowers the mode too.
+  // Returns the rule's mode for one finding, which a severity or a suppression may lower.
   [[nodiscard]] Mode mode_of(const Rule& rule, const FindingInfo& breach) const {
     const Refusal refusal{.finding = &breach, .what = "", .operations = {}};
     return under_ceiling(
@@ -201,8 +208,8 @@ class PartList {
         weakening_of(refusal, {.namespaces = rule.filter.namespaces}, model_, now_).ceiling);
   }
 
-  // A rule that the preset lacks is covered by the tests of its parts. The rule itself is added in
-  // the mode warn at most, so it only has to select the object of some test.
+  // Adds the rule's annotations, its `exact` and its `required`. A rule that the preset lacks is
+  // also a part itself. That part is capped at warn, so any test whose object it selects covers it.
   void add_service_rule(std::size_t rule_index) {
     const ServiceRule& rule = model_.services[rule_index];
     const std::string name = "services/" + rule.name;
@@ -220,9 +227,12 @@ class PartList {
     if (rule.required && can_lack_annotation(rule))
       add(name + ": required", mode_of(rule, code::service_missing_annotation),
           [rule_index](Model& model) { model.services[rule_index].required = false; });
+    // If the whole rule is untested, the report names only the rule instead of each of its parts.
     for (PolicyPart& part : std::span(parts_).subspan(first_part)) part.summarized_by = name;
   }
 
+  // Adds a part for each annotation that is new or differs from the preset's. Removing a changed
+  // annotation restores the preset's value.
   void add_annotations(const std::string& rule_name, std::size_t rule_index,
                        const std::vector<AnnotationRule>& preset_annotations) {
     const ServiceRule& rule = model_.services[rule_index];
@@ -243,15 +253,18 @@ class PartList {
 
   void add_text_rule(std::size_t rule_index) {
     const TextRule& rule = model_.texts[rule_index];
+    // `rule_names` lists the rules for Services first, and then the text rules.
     const std::string name =
         std::string(model_.rule_names[model_.services.size() + rule_index].section) + '/' +
         rule.name;
-    // A rule that only carries limits is covered by their tests, in their modes.
+    // A rule that the preset lacks is a part itself. If it has limits, they are tested as parts of
+    // their own, so the rule is capped at warn and needs no refusal of its own in a test.
     if (std::ranges::count(preset_.texts, rule.name, &Rule::name) == 0)
       add(name, under_ceiling(mode_of(rule), rule.limits.empty() ? Mode::enforce : Mode::warn),
           [rule_index](Model& model) { model.texts[rule_index].mode = Mode::off; });
     add_limits(name + ": ", mode_of(rule), rule.limits,
                [rule_index](Model& model) -> auto& { return model.texts[rule_index].limits; });
+    // Removing each protection from a copy shows which of them the rule has.
     TextRule unprotected = rule;
     for (const Protection& protection : protections)
       if (protection.remove_from(unprotected))
@@ -271,6 +284,8 @@ class PartList {
           });
   }
 
+  // Adds a part for each demand of each limit that has not ended. `limits_in` finds the same list
+  // in the model that is being edited. Limits with the same position are copies, and count once.
   void add_limits(const std::string& prefix, Mode ceiling, const std::vector<Limit>& limits,
                   const std::function<std::vector<Limit>&(Model&)>& limits_in) {
     std::set<Position> seen_positions;
@@ -291,6 +306,7 @@ class PartList {
     }
   }
 
+  // Adds a part for each warning that the policy, unlike its preset, raises to an error.
   void add_raised_severities() {
     if (effective_mode(policy_) != Mode::enforce) return;
     for (const auto& entry : model_.severities) {
@@ -320,7 +336,7 @@ std::vector<PolicyPart> parts_of(const Policy& policy, std::string_view extends,
   return PartList(policy, load_policy(*inherited).value().policy.model(), now).parts();
 }
 
-// The last part goes first, so that the indices of the others stay valid.
+// The parts are removed from last to first, so that the indices of the remaining ones stay valid.
 Policy without_parts(const Policy& policy, std::span<const PolicyPart* const> parts) {
   return edited(policy, [parts](Model& model) {
     for (const PolicyPart* part : std::views::reverse(parts)) part->remove(model);

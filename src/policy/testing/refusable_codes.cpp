@@ -36,6 +36,7 @@ bool enforces_format(const Model& model, TextFormat format) {
   });
 }
 
+// Returns whether the rule enforces a limit that can apply to the tenants' defaults in tempo.yaml.
 bool enforces_limit_on_defaults(const TextRule& rule) {
   return is_enforced(rule) && std::ranges::any_of(rule.limits, [&](const Limit& limit) {
            return limit.mode == Mode::enforce &&
@@ -45,8 +46,8 @@ bool enforces_limit_on_defaults(const TextRule& rule) {
 
 }  // namespace
 
-// The area of a code is the part before its slash. The areas that are not named here belong to the
-// commands `check` and `scan`, or to the policy's loader.
+// A code's "area", the part before its slash, tells which kind of rule reports it. An area that is
+// not named below gives false: only `check`, `scan` or the policy's loader report it.
 bool can_refuse_if_raised(const FindingInfo& warning, const Model& model) {
   if (is_one_of(warning.code, only_advised)) return false;
   if (warning.code == code::configmap_defaults_above_limit.code)

@@ -68,7 +68,8 @@ std::map<std::string, std::optional<std::string>> read_expected_annotations(
   return annotations;
 }
 
-// The object is empty if the key is absent or has an error. An empty `kind` allows any.
+// Reads a Kubernetes object, which must be of this `kind` if one is given. Returns an empty object
+// if `location` is null or the object cannot be read.
 TestObject read_test_object(const Location* location, const ReadObject& read_object,
                             const std::string& kind = std::string()) {
   if (location == nullptr) return TestObject();
@@ -80,12 +81,15 @@ TestObject read_test_object(const Location* location, const ReadObject& read_obj
   return std::move(object).value_or(TestObject());
 }
 
+// Reads the write that a test makes. `object` alone is a creation, `oldObject` alone is a deletion,
+// and both together are an update.
 void read_tested_write(const Section& section, const ReadObject& read_object, PolicyTest& test) {
   if (section.find("oldObject") == nullptr) section.require("object");
   TestObject object = read_test_object(section.find("object"), read_object);
   test.old_object = read_test_object(section.find("oldObject"), read_object, object.kind).json;
   test.object = std::move(object.json);
   section.read("user", test.user, read_string);
+  // The user has a default, so it is empty only if the test has the key.
   if (test.user.empty()) section.find("user")->bad_value("must not be empty");
   section.read("groups", test.groups, read_strings);
   section.read("date", test.date, read_date);
