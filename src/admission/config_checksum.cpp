@@ -23,8 +23,8 @@ namespace {
 
 constexpr std::string_view chart_label = "helm.sh/chart";
 
-// Most releases of the charts hash the text of their rendered ConfigMap. Source:
-// templates/configmap-tempo.yaml of tempo, and then of tempo-distributed.
+// Describes how a chart lays out its rendered ConfigMap, whose text most releases hash. The two
+// layouts below follow templates/configmap-tempo.yaml of the charts tempo and tempo-distributed.
 struct ChartLayout {
   std::string_view first_key;  // The key tempo.yaml follows this one.
   std::string_view start;
@@ -58,8 +58,9 @@ std::string label_line(std::string_view key, std::string_view value) {
   return "    " + std::string(key) + ": " + quote + std::string(value) + quote + '\n';
 }
 
-// Returns the labels as YAML, without and with those that are not the chart's own. Such extra
-// labels either come from the user's values, or were added after rendering, as Flux and Argo CD do.
+// Returns the texts that the chart may have rendered for the labels. An extra label was hashed if
+// it came from the user's values, but not if a tool added it later. So there is one text without
+// the extra labels and one with them. Those of Flux and Argo CD are always added later.
 std::vector<std::string> possible_label_lines(const kube::StringMap& labels) {
   std::string chart_lines;
   for (const std::string_view key : labels_of_charts)
@@ -96,7 +97,8 @@ std::string head_of(const kube::Object& config_map, const ChartLayout& layout,
   return start + "  namespace: " + namespace_name + "\n  labels:\n" + labels;
 }
 
-// The text of tempo.yaml in the values may or may not end with a line break.
+// Adds each text that the chart may have rendered. Each comes with two endings, because tempo.yaml
+// in the user's values may or may not end with a line break.
 void add_rendered_texts(const kube::Object& config_map, const ChartLayout& layout,
                         std::vector<std::string>& texts) {
   const std::string data = "data:\n" + literal_block(config_map, layout.first_key) +
@@ -107,9 +109,9 @@ void add_rendered_texts(const kube::Object& config_map, const ChartLayout& layou
       texts.push_back(head_of(config_map, layout, labels) + data + end);
 }
 
-// Later releases of tempo-distributed hash `data` as Helm's toYaml writes it. Source: pull request
-// 796 of grafana-community/helm-charts. Helm quotes a file with a tab or a blank at the end of a
-// line, and no candidate fits then.
+// Returns `data` as Helm's toYaml writes it, which later releases of tempo-distributed hash (pull
+// request 796 of grafana-community/helm-charts). Helm quotes a file that has a tab or a trailing
+// blank. That form is not rebuilt, so the checksum of such a file is not recognized.
 std::string data_as_helms_yaml(const kube::Object& config_map) {
   std::map<std::string_view, std::string_view> files;
   for (const auto& [key, value] : config_map.data().entries()) files[key] = value.string_or_empty();

@@ -76,8 +76,8 @@ policy::Decision decide_by_kind(const policy::Policy& policy, const policy::Ques
 std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
                                                 const policy::Question& question) {
   std::vector<std::string> names = wanted_files(policy, question);
-  // The owners of a namespace may confirm a loss of traces in a ConfigMap. A creation that needs no
-  // stored file is compared with nothing, so it has no loss to confirm.
+  // The owners of a namespace may confirm a loss of traces in a special ConfigMap. It is fetched if
+  // the write can lose traces: it depends on stored files, or updates anything but a Service.
   const kube::AdmissionRequest& request = question.request;
   const bool may_lose_traces = !names.empty() || (request.operation == kube::Operation::update &&
                                                   !request.is_core("Service"));

@@ -52,8 +52,9 @@ class Copier {
     return values_ > form_.max_values || bytes_ > form_.max_bytes;
   }
 
-  // Returns whether `effort` covers reading the copy. Only the YAML in a long string can cost more
-  // than its size says, so only those strings are read on trial.
+  // Charges the cost of reading the copy to `effort`, and returns whether it was enough. The cost
+  // is estimated from the size. A long string may hold YAML whose aliases expand to much more, so
+  // those strings are parsed to measure their cost.
   [[nodiscard]] bool pay(Effort& effort) const {
     constexpr std::uint64_t instructions_per_value = 3500;
     constexpr std::uint64_t instructions_per_byte = 60;

@@ -92,7 +92,9 @@ MountedFinding without_quotes(const policy::Finding& finding, const std::string&
           .mode = problem.from_policy ? finding.mode : policy::Mode::enforce};
 }
 
-// The identity has the demand in place of the path, because an upgrade may move the setting.
+// Describes a broken limit. Its `identity` recognizes the same breach in the old and the new
+// workload. It uses the wording of the limit (`demand`), because an upgrade may move the setting to
+// another path.
 MountedBreach breach_of(const policy::Finding& finding, const policy::BrokenLimit& limit,
                         MountedFinding unquoted) {
   const Diagnostic& problem = finding.what;
@@ -104,7 +106,8 @@ MountedBreach breach_of(const policy::Finding& finding, const policy::BrokenLimi
           .evidence = evidence};
 }
 
-// The version label of a ConfigMap matters only to its own review.
+// Sorts the findings about one ConfigMap into the verdict. It skips those about keys that Tempo
+// does not read, and about the version label, which the ConfigMap's own review reports.
 void add_findings(const check::CheckResult& result, const std::vector<Installation>& installations,
                   MountedVerdict& verdict) {
   for (const check::ReportedFinding& reported : result.findings) {
@@ -126,8 +129,9 @@ void add_findings(const check::CheckResult& result, const std::vector<Installati
   }
 }
 
-// Records the gaps, which are the inputs of Tempo that the check could not see. A ConfigMap that
-// holds none of Tempo's files leaves no gap, so it need not be read.
+// Sorts the gaps, which are the inputs of Tempo that the check could not see, by their cause: an
+// unread ConfigMap, a Secret, or a missing file. An unread ConfigMap without any of Tempo's files
+// causes no gap, and so is not reported.
 void add_gaps(const Installation& installation, const std::map<std::string, std::string>& unread,
               MountedVerdict& verdict) {
   for (const Gap& gap : installation.gaps) {
@@ -143,6 +147,8 @@ void add_gaps(const Installation& installation, const std::map<std::string, std:
   }
 }
 
+// Marks the unread ConfigMaps that are too large or do not exist. One that was never fetched counts
+// as too large, because the workload mounts more than the webhook fetches.
 void classify_unread_config_maps(const policy::Fetched& fetched,
                                  const std::map<std::string, policy::FetchedObject>& decoded,
                                  MountedVerdict& verdict) {
@@ -160,6 +166,7 @@ void classify_unread_config_maps(const policy::Fetched& fetched,
 std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Workload& workload) {
   std::vector<policy::Setup> setups;
   for (const discovery::Container& container : workload.containers()) {
+    // Without files, only its image or name can make it evident that a container runs Tempo.
     if (!container.is_evident) continue;
     policy::Setup& setup = setups.emplace_back(
         policy::Setup{.image_tag = container.reader.tag, .containers = {container.reader.process}});
@@ -168,7 +175,9 @@ std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Wo
   return setups;
 }
 
-// Flags win over a tempo.yaml that was not read, so an empty file stands in for it.
+// Finds the limits that flags break when tempo.yaml could not be read. A flag overrides whatever
+// the file says. So this reviews a made-up ConfigMap with an empty tempo.yaml, and keeps the
+// breaches of the fields that a flag sets.
 void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
                            MountedVerdict& verdict) {
   const tempo::EffectiveConfig flags(
@@ -177,6 +186,7 @@ void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
   const kube::Object empty_config_map(reader.read({R"({"data": {"tempo.yaml": "{}"}})"}).value());
   const kube::AdmissionRequest request =
       kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, empty_config_map);
+  // The holder tells the rules which key of the ConfigMap has Tempo's configuration.
   const policy::Holder holder{.keys = {{policy::TextFormat::config, "tempo.yaml"}}};
   const policy::Terms terms{.asker = policy::Asker::rollout, .is_stored = true};
   policy::Decision decision = decide(rollout.policy, {.request = request,
@@ -200,8 +210,8 @@ std::string MountedFinding::place() const {
          (file.empty() ? "" : " (" + std::string(file) + line_suffix + ")");
 }
 
-// The comparison reuses the parsed files, so a third of the budget is enough for as many tenants as
-// a whole budget can parse.
+// Comparing the old workload with the new reuses the parsed files, so it needs only a third of the
+// budget for parsing them.
 MountedFiles::MountedFiles(const Rollout& rollout)
     : rollout_(rollout), comparison_effort_(policy::budget_of(rollout.policy).steps / 3) {}
 
@@ -220,6 +230,7 @@ MountedVerdict MountedFiles::judge(const Workload& workload) {
   MountedVerdict verdict = rollout_.question.fetched.is_allowed
                                ? judge_with_files(workload)
                                : MountedVerdict{.setups = setups_without_files(rollout_, workload)};
+  // If no tempo.yaml was read, the flags can still be checked against the policy's limits.
   if (verdict.with_config.empty() && policy::has_limits(rollout_.policy))
     for (const policy::Setup& setup : verdict.setups)
       add_breaches_of_flags(rollout_, setup, verdict);

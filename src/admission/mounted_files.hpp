@@ -34,7 +34,7 @@ struct MountedFinding {
   std::string_view code;   // It points into the catalog of findings.
   std::string_view meaning = {};
   Detail detail = Detail::none;
-  policy::Mode mode = policy::Mode::enforce;  // A demand of the policy may have a lower one.
+  policy::Mode mode = policy::Mode::enforce;  // The policy's own checks may be less strict.
 
   // Returns a text such as "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
   [[nodiscard]] std::string place() const;
@@ -64,8 +64,8 @@ struct MountedVerdict {
   std::set<std::string> secrets = {};    // These Secrets hold one of Tempo's files.
   // Names the ConfigMap that has tempo.yaml, if it was read.
   std::string with_config = {};
-  // Each Tempo of the pod has a setup: its version, flags and files. The check for lost traces
-  // needs them, and knows what it must not quote.
+  // Each Tempo of the pod has a setup: its version, flags and files. The setups serve the check for
+  // lost traces, and their files must never be quoted.
   std::vector<policy::Setup> setups = {};
 
   [[nodiscard]] bool loads_all_files() const {
@@ -79,8 +79,8 @@ class MountedFiles {
  public:
   explicit MountedFiles(const Rollout& rollout);
 
-  // Each call has the budget that the review of a ConfigMap has for its new files. If the server
-  // may read no ConfigMap, the verdict has only what the pod shows.
+  // Checks the workload with its files. Each call gets a fresh budget of work. If the webhook has
+  // no right to read ConfigMaps, the verdict rests on the pod template alone.
   [[nodiscard]] MountedVerdict judge(const Workload& workload);
   // Returns the budget of work and the parsed files for comparing the old workload with the new.
   [[nodiscard]] policy::SharedWork for_comparing() {

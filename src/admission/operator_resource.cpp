@@ -1,6 +1,6 @@
-// Reviews a TempoStack or TempoMonolithic of tempo-operator. It gets the findings of the command
-// `check`, and on an update those of `check --base`, which looks for lost traces. An Effort is a
-// budget of work, counted in steps.
+// Reviews a TempoStack or TempoMonolithic of tempo-operator. The resource gets the findings of the
+// command `check`. An update is also compared with the stored resource, to find lost traces.
+// Throughout, `rollout` is the review, and an Effort is a budget of work, counted in steps.
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -43,7 +43,8 @@ constexpr std::size_t max_resource_values = 10'000;
 constexpr std::size_t max_resource_bytes = 256U << 10;
 constexpr std::uint64_t max_resource_steps = 1'000'000;
 
-// Returns nullopt if the object is too large.
+// Checks one resource, or returns nullopt if it is too large. Beside the findings, the result has
+// `parts`, which describe the Tempo that the resource declares, for a later comparison.
 std::optional<check::CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
                                               const kube::Object& object) {
   Effort effort(max_resource_steps);
@@ -87,6 +88,7 @@ bool has_certain_loss(check::CheckReport& report) {
   return has_loss;
 }
 
+// Compares the stored resource with the new one, and returns the findings about the change.
 check::CheckReport changes_between(Rollout& rollout, const policy::Policy& policy,
                                    check::CheckRun before, check::CheckRun after) {
   // A third of the budget is enough for as many tenants as fit into a resource.
@@ -95,13 +97,17 @@ check::CheckReport changes_between(Rollout& rollout, const policy::Policy& polic
   options.effort_for_losses = &effort;
   const check::State old_state{join_parts(policy, options.tempo, std::move(before.parts))};
   const check::State new_state{join_parts(policy, options.tempo, std::move(after.parts))};
-  // An error that is only a warning stops nothing, so it must not hide a loss.
+  // A newly broken file may conceal a loss. An enforced rule refuses such a file, so its errors
+  // count as `reported`. In other modes the write passes, and `hidden` makes the comparison add a
+  // finding that the effect on traces is unknown.
   const check::Errors errors =
       rollout.rule.mode == policy::Mode::enforce ? check::Errors::reported : check::Errors::hidden;
   auto report = compare(policy, options, old_state, new_state,
                         pair_installations(old_state, new_state), errors)
                     .report;
   if (!effort.is_spent() || has_certain_loss(report)) return report;
+  // The budget ran out before a loss was proven, so the partial report is dropped. The user is told
+  // of that if the update touches a field that can lose traces.
   if (changes_what_keeps_traces(rollout.request)) rollout.add_uncompared(resource_field);
   return {};
 }
@@ -114,9 +120,10 @@ std::set<std::string> finding_identities_in(const check::CheckReport& report) {
   return identities;
 }
 
-// Moves the findings of `check` into the decision, and applies what `check` does not know: the
-// policy's `operatorMode`, and the ratchet, which turns an error that the stored resource has too
-// into a warning. `old_identities` identifies the findings of the stored resource.
+// Moves the report's findings into the decision, under the policy's `operatorMode`.
+// `old_identities` identifies the findings that the stored resource has too. If its rule tolerates
+// old errors (it has a "ratchet"), such a finding is marked as old, and weigh() lowers it to a
+// warning.
 void take_findings(check::CheckReport report, const std::set<std::string>& old_identities,
                    Rollout& rollout) {
   const policy::FindingCollector collector = rollout.collector();
@@ -152,8 +159,8 @@ void note_too_large(Rollout& rollout) {
 // An update that keeps `spec` passes, because the operator writes finalizers and annotations, and
 // must never be held up.
 void judge_operator_resource(Rollout& rollout) {
-  // Two states are judged, each for every Tempo that the operator may run, and each judgement has a
-  // budget of its own.
+  // The old and the new resource are each checked for every Tempo version that the operator may
+  // run. Each of these checks starts with a fresh budget, so it gets only a share of the whole.
   constexpr std::size_t budget_shares = 12;
   const kube::Object& new_resource = rollout.request.object;
   const kube::Object& old_resource = rollout.request.old_object;

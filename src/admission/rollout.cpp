@@ -24,7 +24,8 @@
 
 namespace tempo_admission::admission {
 
-// Without a time, a suppression with a last day has expired, as it has for decide().
+// If the request comes without a time, the latest possible time is used. Every suppression with an
+// end date then counts as expired.
 check::CheckOptions Rollout::options() const {
   return {.phase = question.phase,
           .now = question.now.value_or(std::chrono::sys_seconds::max()),
@@ -68,7 +69,8 @@ void Rollout::add_uncompared(std::string_view field) {
 
 void Rollout::add_too_large(std::string_view field, bool may_lose_traces) {
   if (may_lose_traces) {
-    // As a warning, the loss would only repeat the finding below.
+    // The possible loss is reported only where the policy makes it an error. A warning would merely
+    // repeat the "too large" finding below.
     for (policy::Loss& loss : losses_if_too_large(policy, question))
       if (collector().is_error(code::change_not_known) ||
           collector().severity_of(loss.finding.what, loss.finding.evidence) == Severity::error)

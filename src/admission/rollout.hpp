@@ -45,12 +45,11 @@ struct Rollout {
   [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
     return collector().enforcement_of(evidence) == policy::Enforcement::warn;
   }
-  // Returns the finding as one of `rule` about this field of the object, with its mode and
-  // evidence.
+  // Returns the finding, attributed to `rule` and to this field of the object.
   [[nodiscard]] policy::Finding as_own(std::string_view field, policy::Finding finding) const;
-  // Adds the finding to the decision, as one of `rule` about this field.
+  // Attributes the finding to `rule` and to this field, and adds it to the decision.
   void add(std::string_view field, policy::Finding finding, const policy::Handling& handling = {});
-  // Adds a finding that no rule or limit has given a mode.
+  // Adds the problem as a finding that starts in the mode `enforce`.
   void add(std::string_view field, Diagnostic problem, policy::EvidenceSet evidence = {});
   // Says that the update changes something that is too large to compare, and so may lose traces.
   void add_uncompared(std::string_view field);

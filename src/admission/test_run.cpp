@@ -94,7 +94,8 @@ json patched(const json& object, const policy::Decision& decision) {
   return object.patch(json::parse(kube::encode_patch(decision.patch)));
 }
 
-// The writer owns each annotation that the webhook has not added. A test may say otherwise.
+// Adds the managedFields that an API server would: the writer owns each annotation that the webhook
+// has not added. If the test supplies managedFields itself, they stay.
 void add_field_manager(const Annotations& webhook_annotations, json& service) {
   json owned_fields = json::object();
   for (const auto& annotation : annotations_of(service))
@@ -127,7 +128,8 @@ class TestRun {
   }
 
  private:
-  // The views in the result are valid until the next call.
+  // Sends one review. If the webhook asks for stored ConfigMaps, sends it again with those of the
+  // test. The views in the result are valid until the next call.
   Admission send(const json& request, kube::Phase phase) {
     body_ = json{{"apiVersion", "admission.k8s.io/v1"},
                  {"kind", "AdmissionReview"},
@@ -141,9 +143,10 @@ class TestRun {
     return admitter_.admit(policy_, phase, {body_}, nullptr, now_, fetched);
   }
 
-  // Returns the stored annotations that count as the webhook's. One does if the record, an
-  // annotation in which the webhook lists its additions, names it, or if the Service would get that
-  // very value when it is created without annotations.
+  // Returns the stored annotations that count as added by the webhook:
+  // - the record, an annotation in which the webhook lists its additions;
+  // - those that the record lists;
+  // - those that the Service would get if it were created without annotations.
   Annotations annotations_from_webhook(json request) {
     Annotations stored = annotations_of(request.at("oldObject"));
     request["operation"] = "CREATE";

@@ -37,18 +37,19 @@ bool is_allowed_by(const kube::Object& workload, std::string_view checksum) {
          kube::Object(pod_of(workload)).annotations().find(allowing_annotation) == allowing_value;
 }
 
-// A restart is meant for the stored file. A dry run stores no ConfigMap, so it would be warned of
-// each harmless upgrade.
+// Returns whether the pods have a checksum that should fit the stored file. Three writes are
+// exempt: a mere restart, which expects no new file; a dry run, which never stores its ConfigMap;
+// and a write whose checksum the user has allowed by annotation.
 bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& change) {
   const bool only_restarts = change.after == change.before && !changes_pod_spec(request);
   return !change.after.empty() && !only_restarts && !request.dry_run &&
          !is_allowed_by(request.object, change.after);
 }
 
-// Returns whether the client that writes the checksum also manages the ConfigMap's data, but has
-// not written it since its previous write of the workload. The API server has entered this write in
-// managedFields before it asks. Another manager, such as `kubectl rollout undo`, does not mean to
-// write the ConfigMap. Times are whole seconds.
+// Returns whether a client that writes both objects, such as Helm, has left out the ConfigMap this
+// time. The sign is in managedFields: its last write of the data is no later than its previous
+// write of the checksum. Times are whole seconds, so they may be equal. A client that writes only
+// the workload, such as `kubectl rollout undo`, does not count.
 bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_view annotation,
                             const kube::Object& config_map) {
   const auto checksum_managers_of = [&](const kube::Object& workload) {
@@ -76,8 +77,9 @@ void check_config_is_stored(Rollout& rollout, const kube::Object& config_map) {
       !has_skipped_config_map(request, change.annotation, config_map))
     return;
   const auto stored_checksums = checksums_of(config_map, change.annotation);
-  if (is_one_of(change.after, stored_checksums) || !is_one_of(change.before, stored_checksums))
-    return;
+  if (is_one_of(change.after, stored_checksums)) return;
+  // If the old checksum does not fit either, it may be computed in a way that we do not know.
+  if (!is_one_of(change.before, stored_checksums)) return;
   const policy::EvidenceSet evidence{policy::Evidence::incomplete,
                                      policy::Evidence::awaits_config_map};
   const std::string name = "ConfigMap " + in_quotes(config_map.name());
@@ -93,12 +95,15 @@ void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);
   const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);
-  if (request.old_object.present() || error == rollout.decision.findings.end() ||
-      !needs_check(request, change) ||
-      is_one_of(change.after, checksums_of(config_map, change.annotation)))
-    return;
+  const bool is_refused_creation =
+      !request.old_object.present() && error != rollout.decision.findings.end();
+  if (!is_refused_creation || !needs_check(request, change)) return;
+  const bool fits_stored_file =
+      is_one_of(change.after, checksums_of(config_map, change.annotation));
+  if (fits_stored_file) return;
   error->what.hint =
       "the update of ConfigMap " + in_quotes(config_map.name()) + " may not be stored yet";
+  // These two texts offer to confirm the change, which would start the pods on the wrong file.
   error->confirmation = error->owners_entry = {};
   error->evidence.add(policy::Evidence::awaits_config_map);
 }

@@ -1,5 +1,6 @@
-// A workload does not roll for a tempo.yaml that was not stored. Its pods would start on the old
-// file, and the write that stores the new one would change no workload.
+// Catches a workload that arrives without its new tempo.yaml, for example because the ConfigMap was
+// refused. Its pods would restart on the old file. Storing the new file later would not restart
+// them again, because they already carry its checksum.
 #pragma once
 
 #include "admission/rollout.hpp"
@@ -13,8 +14,9 @@ namespace tempo_admission::admission {
 // Refuses an update, or warns of it, if it is proven that its ConfigMap was not written.
 void check_config_is_stored(Rollout& rollout, const kube::Object& config_map);
 
-// A new workload that is refused may have been made for a file that was refused too. Its first
-// error then says so, and offers no confirmation, which would start it on the wrong file.
+// If a new workload is refused and its checksum does not fit the stored file, its ConfigMap may
+// have been refused too. This puts that hint into the first error. It also removes the offer to
+// confirm the change, since confirming would start the pods on the wrong file.
 void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map);
 
 }  // namespace tempo_admission::admission

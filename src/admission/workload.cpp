@@ -51,7 +51,7 @@ using policy::Evidence;
 
 constexpr std::size_t max_reasons = 5;
 
-// A creation, a change and a restart differ only in `before`.
+// Holds the workload before and after the write, be it a creation, an edit or a restart.
 struct Change {
   // The stored workload has no containers here if there is none, or if it is too large.
   Workload before;
@@ -65,7 +65,8 @@ std::int64_t replicas_of(const kube::Object& workload) {
   return workload.json()["spec"]["replicas"].integer().value_or(1);
 }
 
-// More replicas beside running ones are left out, because scaling must work in an emergency.
+// Returns whether the write changes the pod template, or scales up from zero. Adding replicas to a
+// running workload does not count, because scaling must work in an emergency.
 bool starts_pods(const kube::AdmissionRequest& request) {
   return !are_equal(pod_of(request.old_object), pod_of(request.object)) ||
          (replicas_of(request.old_object) == 0 && replicas_of(request.object) > 0);
@@ -78,12 +79,14 @@ bool deletes_volume_claims(const kube::AdmissionRequest& request) {
          replicas_of(request.object) < replicas_of(request.old_object);
 }
 
-// With strict updates a restart is judged too, because new pods read the files that are stored now.
+// Returns whether a mere restart is checked too, since new pods read the files that are stored now.
+// This takes the policy's `strictUpdates`, and the right to fetch ConfigMaps.
 bool checks_restarts(const Rollout& rollout) {
   return policy::has_strict_updates(rollout.policy) && rollout.question.fetched.is_allowed;
 }
 
-// The match condition `changes-pods` makes the same choice in the API server.
+// Returns whether the write needs a check. The API server filters writes by the same test, in the
+// webhook's match condition `changes-pods`.
 bool is_of_concern(const Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
   return checks_restarts(rollout) ? starts_pods(request) || deletes_volume_claims(request)
@@ -169,8 +172,9 @@ Diagnostics unknown_flags_in(const Workload& workload) {
   return warnings;
 }
 
-// Returns a hint with the command that shows the cause of a finding. `scan` reads the stored
-// workload, so it shows only what another release makes of the same flags.
+// Returns a hint with the command that shows the cause of a finding. For a new release of Tempo
+// that is `scan`, which tries the stored workload with that release. Any other change is only in
+// the new manifest, so the user must give that to `check`.
 std::string command_for(const Rollout& rollout, const Workload& before, const Workload& after) {
   if (changes_release(before, after)) return "run: " + scan_command_for(rollout, after);
   ShellCommand get{"kubectl", "-n", rollout.request.namespace_name, "get", "configmap"};
@@ -201,13 +205,20 @@ bool downgrades_tempo(const Workload& before, const Workload& after) {
   return old_release && new_release && new_release->version < old_release->version;
 }
 
-// Pods keep the files with which they started, so a stored workload that would not start again may
-// still serve, and a refusal protects it. It protects nothing once they are failing.
+// Returns true if refusing the write would save no healthy pod, so that a warning is enough.
 bool protects_no_pod(const Rollout& rollout, const Change& change, const MountedVerdict& stored) {
   const kube::Object& old_workload = rollout.request.old_object;
-  if (!starts_pods(rollout.request) || (!stored.absent.empty() && !has_ready_pods(old_workload)))
-    return true;
-  const bool would_not_start_again = !stored.stop_tempo.empty() || !stored.absent.empty();
+  // A write that starts no pod cannot replace a healthy pod with a broken one.
+  if (!starts_pods(rollout.request)) return true;
+
+  // Pods that are all waiting for a missing ConfigMap have nothing to lose.
+  const bool lacks_config_map = !stored.absent.empty();
+  if (lacks_config_map && !has_ready_pods(old_workload)) return true;
+
+  // Running pods keep the files with which they started, so they may be healthy although the stored
+  // files are broken. But once pods fail, or the user rolls back, the write may be the way out.
+  const bool has_fatal_finding = !stored.stop_tempo.empty();
+  const bool would_not_start_again = has_fatal_finding || lacks_config_map;
   return would_not_start_again &&
          (lacks_pods(old_workload) || downgrades_tempo(change.before, *change.after));
 }
@@ -220,7 +231,8 @@ policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& chang
   return evidence;
 }
 
-// Every ConfigMap gets its first reason before any gets a second.
+// Picks at most `max_reasons` findings to show from `reasons`, which is sorted by ConfigMap. Every
+// ConfigMap gets its first reason before any gets a second.
 std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& reasons) {
   std::vector<MountedFinding> first;
   std::vector<MountedFinding> later;
@@ -234,7 +246,9 @@ std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& reason
   return first;
 }
 
-// A missing ConfigMap may be the next object to be applied, but it may also have been refused.
+// Reports the mounted ConfigMaps and Secrets that were not checked. A missing ConfigMap may have
+// been refused, or may simply be applied next. So it is an error only if the policy refuses on such
+// incomplete evidence, and there are pods to protect.
 void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& stored,
                       const MountedVerdict& verdict) {
   policy::EvidenceSet absence_evidence = evidence_against(rollout, change, stored, verdict);
@@ -287,15 +301,18 @@ bool swaps_large_file(const Change& change, const MountedVerdict& stored,
       return is_one_of(name, workload.config_maps());
     });
   };
-  return !stored.setups.empty() &&
+  const bool ran_tempo_before = !stored.setups.empty();
+  return ran_tempo_before &&
          (lacks_large_file(change.before, verdict) || lacks_large_file(*change.after, stored));
 }
 
-// Returns whether all files of the new workload were read, and load.
+// Runs the checks that need the mounted files, and adds their findings to the review. Returns true
+// if all files of the new workload were read, and Tempo would load them.
 bool check_with_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   MountedFiles files(rollout);
   MountedVerdict verdict = files.judge(after);
+  // `with_config` names the ConfigMap that holds tempo.yaml.
   const auto config = files.read(verdict.with_config);
   if (config) check_config_is_stored(rollout, *config);
   // A refusal here means that the workload is meant for other files than the stored ones.
@@ -309,13 +326,16 @@ bool check_with_files(Rollout& rollout, const Change& change) {
     rollout.add(pod_field, would_not_start(reason, after, command), evidence);
   if (swaps_large_file(change, stored, verdict)) rollout.add_uncompared(pod_field);
   check_losses(rollout, stored, verdict, after, files.for_comparing());
+  // A limit of the policy that a flag breaks is reported at once. One that a file breaks joins the
+  // other findings, from which add_new_warnings() picks.
   verdict.others.merge(check_limited_flags(rollout, stored, verdict));
   if (config && unknown_flags_in(after).empty()) hint_at_unstored_config(rollout, *config);
   add_new_warnings(rollout, files, after, stored, verdict);
   return rollout.question.fetched.is_allowed && verdict.loads_all_files();
 }
 
-// The review of a Service sees no pods, so this is where the webhook can notice a second scrape.
+// Warns if the pods newly ask Prometheus to scrape them, while the policy asks the same for their
+// Service. The check is here because the review of a Service sees no pods.
 void check_scrapes(Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
   const auto asks_for_scrapes = [](const kube::Object& workload) {
@@ -336,7 +356,8 @@ void check_scrapes(Rollout& rollout) {
       {Evidence::advice});
 }
 
-// The match condition `changes-pods` sends fewer replicas only together with another change.
+// Warns if the write reduces the replicas of Tempo's live-store. The API server sends the webhook
+// such a write only if it changes something else too.
 void check_scaling_down(Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
   if (!request.old_object.present() ||
@@ -384,6 +405,7 @@ void check_change(Rollout& rollout, const Change& change) {
   // A dry run is checked against the files that are about to be replaced, so one warning is enough.
   const bool is_brief = is_strict_dry_run(rollout) && !findings.empty();
   if (is_brief) findings = {std::ranges::max(findings, {}, importance_of)};
+  // A wrong version label is harmless once the image's Tempo is known to load the files.
   if (!loads_all_files && !is_brief) check_label(rollout, change.before, after);
   for (Diagnostic& problem : unknown_flags_in(after)) rollout.add(pod_field, std::move(problem));
 }
@@ -392,7 +414,8 @@ void check_change(Rollout& rollout, const Change& change) {
 
 std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
   if (!is_of_concern(rollout)) return {};
-  // The stored workload then mounts nothing else, and need not be read yet.
+  // With unchanged mounts, both workloads use the same ConfigMaps, so reading the new one is
+  // enough.
   if (checks_restarts(rollout) && keeps_arguments_and_mounts(rollout.request))
     return read_workload(rollout, rollout.request.object).value_or(Workload()).config_maps();
   const auto change = change_in(rollout);

@@ -38,7 +38,8 @@ Flags flags_for(std::string_view field, const MountedVerdict& verdict) {
   return flags;
 }
 
-// One of the two workloads must have the flag.
+// Words a breach that comes from setting, changing or removing a flag. At least one of `before` and
+// `after` must hold the flag.
 Diagnostic describe_breach(const MountedBreach& breach, const Flags& before, const Flags& after) {
   const policy::BrokenLimit& limit = breach.limit;
   const bool is_removed = after.empty();
@@ -53,6 +54,7 @@ Diagnostic describe_breach(const MountedBreach& breach, const Flags& before, con
   return problem;
 }
 
+// Returns whether a default for all tenants exceeds a limit, and that is more than a warning.
 bool is_refused_default(const MountedBreach& breach) {
   return breach.finding.code == code::configmap_defaults_above_limit.code &&
          !breach.evidence.has(policy::Evidence::advice);
@@ -81,7 +83,8 @@ bool was_reported(const policy::Finding& finding, const policy::Decision& decisi
   });
 }
 
-// Refusing a new workload would leave an upgrade to Tempo 3, which creates some, half applied.
+// Reports a breach, which can refuse an update but is only advice for a new workload. An upgrade to
+// Tempo 3 creates workloads, and refusing them would leave it half applied.
 void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic problem) {
   policy::Finding finding{
       .mode = breach.finding.mode, .what = std::move(problem), .evidence = breach.evidence};
@@ -103,6 +106,7 @@ std::set<MountedFinding> check_limited_flags(Rollout& rollout, const MountedVerd
     if (old_identities.contains(breach.identity)) continue;
     const Flags before = flags_for(breach.limit.field, stored);
     const Flags after = flags_for(breach.limit.field, verdict);
+    // The cause of a new breach is a changed flag, else a new image or variable, else a file.
     if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
       report_breach(rollout, breach, describe_breach(breach, before, after));
     else if (is_refused_default(breach) && reads_same_config(stored, verdict))

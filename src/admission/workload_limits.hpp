@@ -9,9 +9,9 @@
 
 namespace tempo_admission::admission {
 
-// Reports the breaches that this write causes by setting, changing or removing a flag, and the
-// refusal of an image with a higher default. `stored` is the verdict on the stored workload.
-// Returns the other new breaches, which are the files' own.
+// Reports the new breaches that come from a changed flag, or from an image with a higher default.
+// Returns the other new breaches, which come from the mounted files. `stored` is the result of
+// checking the stored workload, and `verdict` is the result for the new one.
 [[nodiscard]] std::set<MountedFinding> check_limited_flags(Rollout& rollout,
                                                            const MountedVerdict& stored,
                                                            const MountedVerdict& verdict);

@@ -41,12 +41,14 @@ std::string settings_of_pod(const Workload& workload) {
   return text;
 }
 
-// Warns if a compactor would ignore the retention in the stored tempo.yaml. The compactor is
-// another workload of the same release, which Helm leaves running after a refusal.
+// A refused upgrade may leave the new tempo.yaml stored while the old compactor, another workload,
+// keeps running. This warns if that compactor would miss the retention in the new file, and so
+// delete traces early. The review cannot see the compactor, so it assumes one.
 void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& stored,
                            const MountedVerdict& verdict, policy::SharedWork work) {
   policy::Setup compactor_setup = (stored.setups.empty() ? verdict : stored).setups.front();
-  // An upgrade to Tempo 3 creates workloads, and nothing here says which version ran before.
+  // A new workload does not show which version ran before. If it runs Tempo 3, it may be part of an
+  // upgrade, so 2.10 is assumed.
   if (stored.setups.empty()) {
     if (compactor_setup.version->version < tempo::Version::v3_0) return;
     compactor_setup.version =
@@ -70,7 +72,8 @@ void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedV
                   const Workload& workload, policy::SharedWork work) {
   const std::vector<policy::Setup>& before = stored.setups;
   const std::vector<policy::Setup>& after = verdict.setups;
-  // A workload that is refused already does not start, so it loses nothing.
+  // Each new Tempo is compared with the stored one at the same index, or else with the last. The
+  // loop ends at a refusal, because a refused workload never starts.
   for (std::size_t i = 0; i < after.size() && !rollout.is_refused(); ++i) {
     const policy::WorkloadChange change{
         .before = before.empty() ? nullptr : &before[std::min(i, before.size() - 1)],
