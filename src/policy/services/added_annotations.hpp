@@ -13,8 +13,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns the value that a built-in rule with the name of the claim's rule gives the claim's key.
-// Such values need no record, so the default policy writes none.
+// Returns the fixed value that the built-in rule of the same name gives this key, such as
+// "/metrics" for prometheus.io/path. Such values are recognized without a record.
 [[nodiscard]] std::optional<std::string_view> built_in_value(const Claim& claim);
 [[nodiscard]] bool needs_record(const Claim& claim);
 

@@ -69,6 +69,8 @@ void AnnotationPlan::plan(const Claim& claim) {
     return deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
   if (!present) return add_or_put_back(claim, *std::move(wanted));
   if (*present == *wanted) return;
+  // The webhook replaces only a value that it wrote itself: one whose template now gives another
+  // result, one whose rule has changed, or one that comes back from a backup.
   const bool may_replace = write_.follows_service(claim, *present) ||
                            write_.follows_rule(claim, *present) ||
                            write_.renews_own_value(claim, *present);
@@ -78,14 +80,17 @@ void AnnotationPlan::plan(const Claim& claim) {
     deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
 }
 
-// Plans an annotation that the written Service lacks. Putting the stored value back changes nothing
-// for a cloud's load balancer. What a client wrote is the client's to remove, unless the rule
-// demands just that value.
+// Plans an annotation that the written Service lacks. It usually gets the rule's value. The stored
+// value is put back instead for a live load balancer, which must not change, and for a rule that
+// may add nothing in this operation (`only_keeps`).
 void AnnotationPlan::add_or_put_back(const Claim& claim, std::string wanted) {
   const auto& key = claim.annotation->key;
   const auto stored = write_.stored().annotations().find(key);
+  const bool prefers_stored_value =
+      stored && write_.keeps_stored_value(claim) && !write_.follows_service(claim, *stored);
+  // A client may remove what a client wrote, unless the rule demands exactly that value.
   const bool is_put_back =
-      stored && write_.keeps_stored_value(claim) && !write_.follows_service(claim, *stored) &&
+      prefers_stored_value &&
       (kube::author_of_annotation(write_.stored(), key) != kube::Author::client ||
        (claim.rule->makes_demands() && *stored == wanted));
   if (claim.only_keeps && !is_put_back) return;
@@ -95,8 +100,9 @@ void AnnotationPlan::add_or_put_back(const Claim& claim, std::string wanted) {
   additions_.push_back({.claim = claim, .value = std::move(wanted)});
 }
 
-// Without a port, Prometheus would scrape every port. What other rules add stays, because one that
-// only audits must not change what is enforced.
+// If a rule cannot fill in prometheus.io/port, drops all its prometheus.io/ additions, because
+// Prometheus would scrape every port. The additions of other rules stay, so that a rule in audit
+// cannot undo an enforced one.
 void AnnotationPlan::drop_scraping_without_port() {
   for (const Deviation& unfilled : deviations_) {
     if (unfilled.value || unfilled.claim.annotation->key != scraped_port_key) continue;
@@ -148,7 +154,8 @@ bool AnnotationPlan::writes_recorded_key(const Claim& claim) const {
          write_.record().has(claim.annotation->key);
 }
 
-// A value without an owner that equals the rule's is taken for ours.
+// Returns whether to record the annotation as the webhook's. It must end up with the value of an
+// enforced rule. Also, either no client owns it, or the patch rewrites a key that is recorded.
 bool AnnotationPlan::belongs_in_record(const Claim& claim) const {
   const auto& key = claim.annotation->key;
   return claim.is_enforced() && write_.wanted().value_of(claim).value_or("") == value_after(key) &&
@@ -156,18 +163,21 @@ bool AnnotationPlan::belongs_in_record(const Claim& claim) const {
           writes_recorded_key(claim));
 }
 
-// The record alone is no reason to change a live load balancer.
+// Returns whether the patch may touch the record. It always may if it rewrites a recorded key.
 bool AnnotationPlan::may_write_record() const {
   if (std::ranges::any_of(additions_, [&](const Addition& addition) {
         return writes_recorded_key(addition.claim);
       }))
     return true;
-  return kube::author_of_annotation(write_.service(), added_annotation) == kube::Author::webhook &&
-         !(additions_.empty() && write_.is_live_load_balancer()) &&
-         std::ranges::any_of(write_.wanted().claims(), &Claim::is_enforced);
+  const bool owns_record =
+      kube::author_of_annotation(write_.service(), added_annotation) == kube::Author::webhook;
+  if (!owns_record) return false;
+  // A cloud may react to any new annotation of a load balancer, and the record is not worth that.
+  if (additions_.empty() && write_.is_live_load_balancer()) return false;
+  return std::ranges::any_of(write_.wanted().claims(), &Claim::is_enforced);
 }
 
-// Returns nullopt if the Service has the right record, or is to get none.
+// Returns the new text of the record, or nullopt if the patch leaves the record alone.
 std::optional<std::string> AnnotationPlan::new_record() const {
   const std::vector<Claim>& claims = write_.wanted().claims();
   const auto written_record = write_.service().annotations().find(added_annotation);

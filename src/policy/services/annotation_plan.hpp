@@ -1,5 +1,6 @@
-// Plans what the rules would change in the annotations of a Service, and builds the patch. It knows
-// nothing of findings. A claim is an annotation that a rule gives the Service.
+// Plans what the rules would change in the annotations of a Service, and builds the patch. A claim
+// is an annotation that a rule gives the Service. The patch also updates the record: the annotation
+// tempo-admission.io/added, in which the webhook lists what it has added.
 #pragma once
 
 #include <cstddef>
@@ -54,7 +55,8 @@ class AnnotationPlan {
   // Returns the value of the annotation after the patch, or "" if there is none.
   [[nodiscard]] std::string_view value_after(std::string_view key) const;
 
-  // Gives the decision the patch of the enforced rules, and the one that the others hold back.
+  // Sets `decision.patch` to the changes of the enforced rules, and `decision.would_patch` to those
+  // of the rules that only warn or audit.
   void hand_out(Decision& decision) &&;
 
  private:

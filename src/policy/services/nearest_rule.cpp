@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "policy/judge/files/not_judged.hpp"
@@ -75,14 +74,15 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
     missed.push_back(
         {.closeness = Closeness::other_ports,
          .words = "is not for a Service with a port named " + joined(rule.without_ports, " or ")});
+  // If every other condition is met, only the rule's `operations` can have left the Service out.
   if (missed.empty())
     missed.push_back(
         {.closeness = Closeness::left_out, .words = "adds nothing in this operation (operations)"});
   return missed;
 }
 
-// A rule that would have added nothing is not worth a line, and neither is one that the policy's
-// own annotation turns off.
+// Names the rules that skip the Service because of one of its annotations. A rule is named only if
+// it had something to add, and the policy itself does not set the annotation that causes the skip.
 std::optional<std::string> skipped_by_annotation(const WantedAnnotations& wanted,
                                                  const kube::Object& service) {
   const auto is_missing = [&](const AnnotationRule& annotation) {
@@ -124,8 +124,9 @@ std::optional<std::string> miss_of_nearest_rule(const Review& review) {
   for (const ServiceRule& rule : with_removed_rules(review.model.services)) {
     const auto missed = conditions_missed(rule, review);
     const Closeness closeness = missed.front().closeness;
-    if (nearest && std::pair(missed.size(), closest) >= std::pair(fewest_misses, closeness))
-      continue;
+    const bool is_nearer = !nearest || missed.size() < fewest_misses ||
+                           (missed.size() == fewest_misses && closeness > closest);
+    if (!is_nearer) continue;
     nearest = "rule " + in_quotes(rule.name) + ' ' + missed.front().words;
     fewest_misses = missed.size();
     closest = closeness;

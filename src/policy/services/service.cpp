@@ -46,7 +46,8 @@ void report_malformed_metadata(const Review& review, const ServiceRule& rule, st
   review.collector().add(std::move(finding), decision);
 }
 
-// Without labels, nobody knows which rules select the Service, so the strictest one reports it.
+// Returns true if the labels cannot be read. It is then unknown which rules select the Service, so
+// the strictest rule reports the fault.
 bool report_unreadable_labels(const Review& review, Decision& decision) {
   const kube::Object& service = review.request.object;
   const bool has_bad_labels = service.labels().state() == kube::StringMap::State::malformed;
@@ -60,7 +61,8 @@ bool report_unreadable_labels(const Review& review, Decision& decision) {
   return true;
 }
 
-// `scrape` and `port` are the values of Prometheus' annotations, or empty.
+// Returns whether Prometheus would scrape Tempo's gossip port. `scrape` and `port` are the values
+// of its annotations, or empty. Without a `port`, it scrapes every port of the Service.
 bool scrapes_memberlist(std::string_view scrape, std::string_view port,
                         const kube::Object& service) {
   if (!port.empty()) return port == memberlist_port && scrape != "false";
@@ -71,7 +73,8 @@ bool scrapes_memberlist(std::string_view scrape, std::string_view port,
 }
 
 // Adds the findings about one write to the decision: unmet claims, and faults in well-known
-// annotations. It borrows its arguments.
+// annotations. Each write is judged twice: in the mutating phase before the patch, and in the
+// validating phase after it. The class borrows its arguments.
 class ServiceJudge {
  public:
   ServiceJudge(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
@@ -98,13 +101,15 @@ class ServiceJudge {
     return write_.review().phase == kube::Phase::validate;
   }
 
-  // A rule that is not enforced is judged as if it had made its addition, as it would in enforce.
+  // Returns the value to judge, counting a planned addition as made. The exception is an enforced
+  // rule in the validating phase: its patch has had its turn, so the actual value counts.
   [[nodiscard]] std::optional<std::string_view> final_value(const Claim& claim) const {
     const Addition* addition = plan_.addition_of(claim);
     if (addition != nullptr && !(is_validating() && claim.is_enforced())) return addition->value;
     return write_.service().annotations().find(claim.annotation->key);
   }
 
+  // Reports an error if the value differs from that of an `exact` rule, unless it did so before.
   void refuse_other_value(const Claim& claim) {
     const auto value = final_value(claim);
     const auto wanted = write_.wanted().value_of(claim);
@@ -114,8 +119,8 @@ class ServiceJudge {
     settled_.push_back(claim.annotation);
   }
 
-  // Only the validating phase sees the final object: until then, another webhook may add the key.
-  // `exact` alone does not ask for the key, so it only warns.
+  // Reports a demanded annotation that is newly missing: as an error under `required`, and as a
+  // warning under `exact` alone.
   void check_presence(const Claim& demand) {
     if (write_.service().annotations().contains(demand.annotation->key) ||
         write_.already_lacked(demand))
@@ -124,8 +129,10 @@ class ServiceJudge {
       return addition.claim.annotation->key == demand.annotation->key &&
              (addition.claim.is_enforced() || !demand.is_enforced());
     });
-    if (is_planned && !(demand.rule->required && is_validating())) return;
+    const bool must_be_present_now = demand.rule->required && is_validating();
+    if (is_planned && !must_be_present_now) return;
     settled_.push_back(demand.annotation);
+    // Another webhook may still add the key, so the finding waits for the validating phase.
     if (!is_validating()) return;
     const auto wanted = write_.wanted().value_of(demand);
     Finding finding = is_planned && wanted ? not_added(write_, {.claim = demand, .value = *wanted},
@@ -141,15 +148,19 @@ class ServiceJudge {
   void report(const Deviation& deviation) {
     const auto& [claim, value, wanted] = deviation;
     if (!value) {
+      // The annotation is absent because its template failed. That matters only if the rule may add
+      // annotations in this operation.
       if (!claim.only_keeps) add_with_ratchet(unresolved_template(write_, deviation), claim, value);
     } else if (claim.is_exact || (wanted && is_worth_a_warning(deviation))) {
       add_with_ratchet(different_value(write_, deviation, Purpose::advice), claim, value);
     } else if (!wanted && write_.follows_service(claim, *value)) {
+      // The template once gave this value and now fails, so the value may be stale.
       add_finding(unresolved_template(write_, deviation));
     }
   }
 
   void report(const Addition& addition) {
+    // The patch is about to make this addition, so there is nothing to report.
     if (!is_validating() && addition.claim.is_enforced()) return;
     const FindingInfo& info = !is_validating()    ? code::service_would_patch
                               : addition.replaced ? code::service_different_value
@@ -167,7 +178,8 @@ class ServiceJudge {
                 old_if(is_no_larger && write_.was_under(*overflow.rule)));
   }
 
-  // Only the policy's author can replace what a rule writes, and is told when the policy loads.
+  // Returns true for a deprecated annotation that a rule itself writes. Only the policy's author
+  // can fix that, and is warned when the policy loads.
   [[nodiscard]] bool is_reported_with_policy(const AnnotationFault& fault) const {
     if (fault.info != &code::annotation_deprecated) return false;
     const std::string_view value = write_.service().annotations().find(fault.key).value_or("");
@@ -197,7 +209,8 @@ class ServiceJudge {
     }
   }
 
-  // A value that is reported as unreadable is not also reported as different from the rule's.
+  // Returns whether to warn of a value that differs from the rule's. A rule that may add nothing in
+  // this operation warns only for a live load balancer. An unreadable value has its own finding.
   [[nodiscard]] bool is_worth_a_warning(const Deviation& deviation) {
     if (deviation.claim.only_keeps && !write_.is_live_load_balancer()) return false;
     const std::string& key = deviation.claim.annotation->key;
@@ -207,8 +220,9 @@ class ServiceJudge {
     return !is_unreadable && !corrects_guessed_port(deviation);
   }
 
-  // A Service may keep the port 3100 in front of pods that have moved to 3200. With a named
-  // targetPort, the template cannot see that.
+  // Returns whether a user has corrected the scraped port from 3100 to 3200. A named targetPort
+  // hides the pods' port, so the template guesses the Service's own, 3100. The pods may have moved
+  // to 3200, so the user's value is trusted.
   [[nodiscard]] bool corrects_guessed_port(const Deviation& deviation) {
     const auto is_guess = [](const kube::ServicePort& port) {
       return port.port == 3100 && !port.target_name.empty();
@@ -241,6 +255,7 @@ class ServiceJudge {
         old_if(is_old));
   }
 
+  // Returns the rule that claims the key, or else the first rule that selects the Service.
   [[nodiscard]] const ServiceRule& rule_that_gives(std::string_view key) const {
     for (const Claim& claim : write_.wanted().claims())
       if (claim.annotation->key == key) return *claim.rule;

@@ -33,6 +33,7 @@ bool asks_for_scrapes(const AnnotationRule& annotation) {
 
 }  // namespace
 
+// Returns the keys that the webhook once added to the Service, and that no rule claims now.
 std::vector<std::string> leftover_annotations(const Policy& policy, const Question& question) {
   const kube::Object& service = question.request.object;
   std::vector<std::string> keys;
@@ -44,8 +45,9 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
                                 [&](const Claim& claim) { return claim.annotation->key == key; }) &&
            author_of_annotation(service, key) == kube::Author::webhook;
   };
-  // The built-in rules keep no record. Their values matter if they cause scrapes, or if the user
-  // has turned every rule off, as before cleaning up.
+  // The built-in rules write no record, so their annotations are recognized by the prefix
+  // prometheus.io/. They are listed in two cases: they still cause scrapes, or every rule is off,
+  // as when the user is cleaning up.
   const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
                                 is_left_over(kube::scrape_annotation);
   const bool annotates_nothing = std::ranges::all_of(
@@ -80,8 +82,9 @@ bool is_recognized(const Policy& policy, const kube::Object& object) {
          });
 }
 
-// The ports of the Service decide among the rules, and a workload does not show them. So the answer
-// is false as soon as one rule for scrapes skips the workload, or selects it but is off.
+// Returns whether the policy would have the workload's Service scraped. Which rule applies depends
+// on the Service's ports, which are unknown here. So the answer is false if any rule for scrapes
+// skips the workload, or selects it but is off.
 bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload) {
   bool is_selected = false;
   for (const ServiceRule& rule : policy.model().services) {

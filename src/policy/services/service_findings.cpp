@@ -43,8 +43,9 @@ Finding claim_finding(const Claim& claim, const FindingInfo& info, std::string m
                             std::move(hint));
 }
 
-// An enforced rule puts a removed annotation back in the same request, and it has no owner again.
-// Under any other rule it would stay removed, so the value itself is written.
+// Sets a hint on how to repair the value, with a kubectl command if possible. If the rule is
+// enforced on updates, the command removes the annotation, and the webhook adds the right value in
+// the same request. Otherwise the command writes the value itself.
 Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& claim,
                     const std::string& wanted) {
   const kube::AdmissionRequest& request = write.review().request;
@@ -57,11 +58,13 @@ Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& cla
   const bool is_put_back =
       claim.is_enforced() && covers(claim.rule->filter, kube::Operation::update);
   hint = "fix it where the Service is written";
+  // A command needs the Service's name, and must not show a value from a file, which may be secret.
   if (request.name.empty() || (!is_put_back && std::holds_alternative<InjectedValue>(source)))
     return finding;
   const bool is_in_no_manifest =
       write.stored().present() && write.author_of(key) != kube::Author::client;
   hint = is_in_no_manifest ? "" : hint + "; if it is not written there, ";
+  // The step marks where the command begins in the hint.
   finding.step = Step{.start = hint.size(), .needs_webhook = is_put_back};
   const ShellCommand annotate = write.review().terms.kubectl.with(
       {"annotate", "service", request.name, "-n", request.namespace_name});
@@ -71,7 +74,7 @@ Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& cla
   return finding;
 }
 
-// Describes a write that passes in place of one that a rule with `exact` refuses.
+// Tells the user how to get a write accepted that a rule with `exact` has refused.
 std::string way_to_exact_value(ServiceWrite& write, const Deviation& deviation) {
   const Claim& claim = deviation.claim;
   if (!deviation.wanted) {

@@ -28,20 +28,23 @@ bool ServiceWrite::is_live_load_balancer() const {
          (is_from_cluster() || !becomes_load_balancer(review_.request));
 }
 
-// An update may have stripped the record with all other annotations.
+// Falls back to the stored record, because an update may have stripped all annotations.
 AddedAnnotations ServiceWrite::record() const {
   const auto written_record = service().annotations().find(added_annotation);
   return AddedAnnotations(
       written_record.value_or(stored().annotations().find(added_annotation).value_or("")));
 }
 
-// Either object may show that a client wrote the value; only the new one can show that none did.
+// A client counts as the author if it owns the key in the stored Service. Otherwise the new Service
+// decides.
 kube::Author ServiceWrite::author_of(std::string_view key) const {
   const auto stored_author = kube::author_of_annotation(stored(), key);
   return stored_author == kube::Author::client ? stored_author
                                                : kube::author_of_annotation(service(), key);
 }
 
+// Returns whether the stored Service has this value, and a template yields it for that Service. For
+// an enforced claim, only the templates of enforced rules count.
 bool ServiceWrite::is_from_template(const Claim& claim, std::string_view value) {
   const auto& key = claim.annotation->key;
   if (!claim.is_templated() || stored().annotations().find(key) != value) return false;
@@ -57,8 +60,8 @@ bool ServiceWrite::follows_service(const Claim& claim, std::string_view value) {
          author_of(claim.annotation->key) == kube::Author::webhook;
 }
 
-// Only a recorded or built-in value counts, because any other without an owner may be another
-// webhook's.
+// Returns whether a rule of this policy added the value, so that it may change with the rule. The
+// value must be recorded or built in, because any other may come from another webhook.
 bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) const {
   const auto& key = claim.annotation->key;
   if (keeps_stored_value(claim) || author_of(key) != kube::Author::webhook) return false;
@@ -69,25 +72,31 @@ bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) cons
   return std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
 }
 
-// `kubectl get` hides the field managers, so a value with an unknown author may follow its rule
-// too.
+// Returns whether the next update would bring the value in line with its rule. An unknown author is
+// accepted, because `kubectl get` hides who owns a field.
 bool ServiceWrite::follows_at_next_update(const Claim& claim) const {
   return !is_live_load_balancer() && covers(claim.rule->filter, kube::Operation::update) &&
          author_of(claim.annotation->key) != kube::Author::client;
 }
 
+// Returns whether to replace an outdated value that the record shows to be the webhook's, even if a
+// client owns it now, as after a restore from a backup.
 bool ServiceWrite::renews_own_value(const Claim& claim, std::string_view value) {
-  // A writer can forge the record, so it may cause a patch, but must not excuse a final object.
+  // A writer can forge the record, so an enforced rule trusts it for patching but not for
+  // validating.
   if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
   const auto& key = claim.annotation->key;
   const AddedAnnotations added = record();
   const std::string_view rule = added.rule_of(key, value);
   if (rule.empty() || review_.terms.is_stored) return false;
   if (is_from_cluster() && !follows_at_next_update(claim)) return false;
-  // A rule that this policy lacks may belong to another installation of the webhook.
+  // Without `exact`, a value is renewed only when the Service is created. The recorded rule must be
+  // in this policy, or it may belong to another installation of the webhook.
   if (!claim.is_exact)
     return !stored().present() &&
            std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
+  // With `exact`, renewing saves the write from a refusal. An old difference is tolerated anyway,
+  // and a live load balancer must keep its stored value.
   const bool changes_balancer =
       is_live_load_balancer() &&
       wanted_.value_of(claim) != stored().annotations().find(key).value_or("");
@@ -102,7 +111,8 @@ bool ServiceWrite::already_lacked(const Claim& claim) {
   return !stored().annotations().contains(claim.annotation->key) && was_under(*claim.rule);
 }
 
-// A value that stays can still break the rule anew, if the write changes what the template reads.
+// Returns whether the stored Service had this value, and it was wrong then too. An unchanged value
+// can be newly wrong, for example if the write changes the port that the template reads.
 bool ServiceWrite::already_differed(const Claim& claim, std::string_view value) {
   if (counts_as_new() || stored().annotations().find(claim.annotation->key) != value) return false;
   const bool was_claimed =

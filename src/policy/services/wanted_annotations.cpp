@@ -37,7 +37,8 @@ WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& s
     max_claims += rule.annotations.size() + model.common_annotations.size();
   }
   claims_.reserve(max_claims);
-  // A rule that insists on a value comes first, so that no other can lift its demand.
+  // The first claim on a key wins. Rules with `exact` go first, so that no other rule overrides
+  // them. The annotations that are common to all rules go last.
   for (const bool is_exact : {true, false})
     for (std::size_t hit = 0; hit < hits_.size(); ++hit)
       if (hits_[hit]->is_exact == is_exact) claim_own_annotations(hit);
@@ -55,11 +56,15 @@ bool WantedAnnotations::is_selected_by(const ServiceRule& rule) {
          takes_type(rule, service_) && (!rule.looks_at_ports() || takes_ports(rule, ports()));
 }
 
+// Returns whether the rule's `operations` include this write. Becoming a load balancer counts as a
+// creation.
 bool WantedAnnotations::may_add(const ServiceRule& rule) const {
   return review_.is_covered_by(rule.filter) ||
          (covers(rule.filter, kube::Operation::create) && becomes_load_balancer(request_));
 }
 
+// Returns whether the stored Service has one of the rule's annotations. Even a rule that may add
+// nothing can put such an annotation back if an update drops it.
 bool WantedAnnotations::has_something_to_keep(const ServiceRule& rule) const {
   const auto is_stored = [&](const AnnotationRule& annotation) {
     return request_.old_object.annotations().contains(annotation.key);
@@ -84,9 +89,10 @@ void WantedAnnotations::claim_own_annotations(std::size_t hit) {
   }
 }
 
-// A rule in audit or warn must not change what enforced rules do: an annotation that it claims
-// stays available to them. So does one that a rule can neither add nor keep, unless it is exact.
+// Adds the claim, unless an earlier one has taken its key. A rule that only warns or audits never
+// takes a key from an enforced rule.
 void WantedAnnotations::claim(const Claim& wanted) {
+  // A rule with nothing to add, to insist on or to put back leaves the key to later rules.
   if (wanted.only_keeps && !wanted.is_exact &&
       !request_.old_object.annotations().contains(wanted.annotation->key))
     return;
@@ -99,6 +105,8 @@ void WantedAnnotations::claim(const Claim& wanted) {
 
 Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
   const auto& [key, source] = *claim.annotation;
+  // An injected value comes from a file. If its contents are unknown, the Service's value is
+  // accepted.
   if (const auto* injected = std::get_if<InjectedValue>(&source))
     return injected->is_known ? injected->value
                               : std::string(service_.annotations().find(key).value_or(""));
