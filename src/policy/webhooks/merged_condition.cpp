@@ -24,8 +24,9 @@ namespace {
 // Selects the objects that match any of its globs for labels, names or namespaces.
 class CoarseSelection {
  public:
-  // Takes one of the selection's demands: that which other programs' objects are least likely to
-  // meet.
+  // Widens this to cover what one rule selects. An object must meet all conditions of the rule, so
+  // testing one is enough. The branches try the most distinctive first, starting with the label
+  // that names Tempo (`name_requirement`).
   void add(const Selection& selection) {
     const auto label = std::ranges::find_if(selection.labels, [](const auto& requirement) {
       return requirement.op == kube::SelectorOperator::in ||
@@ -116,6 +117,9 @@ bool merged_condition_sends(std::string_view expression, const RuleNeeds& needs)
   };
   CoarseSelection selected;
   selected.add(needs.selection);
+  // The registered condition covers the rule if it matches everything, or has the rule's coarse
+  // tests. It may also spell out a whole webhook: the narrowest for the rule (`exact`), or the one
+  // that serves it (`sent_by`).
   return is_registered("(true)") ||
          std::ranges::all_of(selected.alternatives(needs.exact.resource), is_registered) ||
          is_registered(as_expression(needs.exact)) || is_registered(as_expression(needs.sent_by));

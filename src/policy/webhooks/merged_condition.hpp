@@ -1,7 +1,6 @@
 // Builds the match condition of the one mutating webhook that serves all rules for a resource. The
-// API server compiles it during somebody else's write, in more than linear time, so it is coarse:
-// each rule adds a few words to a list. That widens no outage, because no mutating webhook fails
-// closed.
+// API server compiles it while a write waits, so it is kept short, and may match more than the
+// rules select. Extra matches block nothing: if a mutating webhook of ours is down, writes pass.
 #pragma once
 
 #include <string_view>

@@ -39,7 +39,8 @@ Globs unless_all(const Globs& globs) {
   return is_one_of("*", globs) ? Globs() : globs;
 }
 
-// A skipped value that is no glob can be left out by the selector.
+// Returns the filter's label requirements, plus a NotIn for the values that it skips. A selector
+// cannot express globs, so only literal values are excluded here.
 std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
   std::vector<SelectorRequirement> requirements = filter.selector.requirements;
   for (const auto& [key, globs] : filter.skip_when_label) {
@@ -51,6 +52,8 @@ std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
   return requirements;
 }
 
+// Restricts the webhook to these namespaces: by a selector if all are literal names, and by a match
+// condition otherwise.
 void ask_for_namespaces(const Model& model, const Globs& namespace_globs, Webhook& webhook) {
   if (namespace_globs.empty()) return;
   if (!are_plain_namespaces(namespace_globs)) {
@@ -59,6 +62,7 @@ void ask_for_namespaces(const Model& model, const Globs& namespace_globs, Webhoo
   }
   std::vector<std::string> names = sorted_set(namespace_globs);
   std::erase_if(names, [&](const auto& name) { return is_one_of(name, model.exempt.namespaces); });
+  // If all the namespaces are exempt, the webhook has nothing to send.
   if (names.empty()) webhook.operations.reset();
   webhook.namespaces.requirements = {
       {.key = namespace_name_label, .op = SelectorOperator::in, .values = std::move(names)}};
@@ -71,6 +75,8 @@ Selection narrowed(Selection selection, const ObjectFilter& filter) {
   selection.namespaces = unless_all(filter.namespaces);
   selection.names = unless_all(filter.names);
   if (filter.chart) selection.chart = filter.chart->chart;
+  // A filter that asks for Tempo's name label has that requirement last. in_order() sorts its
+  // values.
   if (filter.asks_for_tempo)
     selection.name_requirement = in_order({filter.selector.requirements.back()}).front();
   selection.tempo_charts = filter.tempo_charts;
@@ -130,6 +136,8 @@ Webhook without_the_name_label(Webhook webhook, const SelectorRequirement& name_
   return webhook;
 }
 
+// Returns a second webhook, for objects that lack Tempo's name label but come from one of its
+// charts. One selector cannot express both alternatives.
 Webhook by_chart(Webhook webhook, const SelectorRequirement& name_requirement,
                  const std::vector<kube::ChartRange>& charts) {
   webhook.name = by_chart_name(webhook.name);

@@ -40,6 +40,7 @@ std::vector<VaryingList> varying_lists(Selection& selection) {
   std::vector<VaryingList> lists;
   const auto add = [&](std::vector<std::string>& items, const std::string& kind) {
     if (items.empty()) return;
+    // The key describes everything but this list, so the list is emptied while the key is made.
     auto saved_items = std::exchange(items, {});
     lists.push_back({.items = &items, .group_key = kind + '\n' + selection_text(selection)});
     items = std::move(saved_items);
@@ -62,7 +63,8 @@ struct Group {
   std::vector<std::string> webhooks = {};
 };
 
-// Each selection joins the first group for which enough of them qualify.
+// Groups the selections. Each joins the group of its first list whose key occurs at least
+// `min_sharing_rules` times. A selection without such a list joins none.
 std::vector<Group> groups_of(std::vector<Selection>& selections) {
   std::map<std::string, std::size_t> count_by_key;
   for (Selection& selection : selections)
@@ -85,7 +87,8 @@ std::vector<Group> groups_of(std::vector<Selection>& selections) {
 
 }  // namespace
 
-// A group is named by its number, so that a team can come and go without a webhook losing its CA.
+// A shared webhook is named by a number, so that its name stays when a rule joins or leaves. A
+// renamed webhook would lose the CA bundle that the cluster has stored for it.
 std::map<std::string, Selection> shared_selections(std::vector<Selection> selections) {
   std::ranges::sort(selections, {}, &Selection::webhook);
   std::map<std::string, Selection> shared;

@@ -11,12 +11,13 @@
 
 namespace tempo_admission::policy {
 
-// Fewer rules keep webhooks of their own, whose names say in a refusal which rule it was.
+// Sharing starts at this many similar rules. Below it, each rule keeps its own webhook, whose name
+// shows in a refusal.
 inline constexpr std::size_t min_sharing_rules = 5;
 
-// Unites the selections that differ in one list alone: their namespaces, their names, or the values
-// of one label. Such a union selects exactly what its members do, so it widens no outage.
-// Returns the union of each member, by the name of the webhook that the member would have had.
+// Unites the selections (the objects that each rule applies to) that differ in one list alone:
+// their namespaces, their names, or the values of one label. A union selects exactly what its
+// members do. Returns a map from each member's own webhook name to its union.
 [[nodiscard]] std::map<std::string, Selection> shared_selections(std::vector<Selection> selections);
 
 }  // namespace tempo_admission::policy
