@@ -33,6 +33,7 @@ struct ChosenVersion {
   std::vector<tempo::Version> others;
   bool is_newer = false;  // The release that runs is newer than `version`.
   bool is_older = false;  // The release that runs is older than `version`.
+  // This says why the release that runs may accept more fields than are known for `version`.
   tempo::Later later = tempo::Later::no;
   bool enables_legacy = false;  // Its tempo.yaml has enable_legacy_overrides.
   bool is_foreign = false;      // The release that is named is none of the known ones.

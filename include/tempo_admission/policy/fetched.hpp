@@ -8,7 +8,8 @@
 
 namespace tempo_admission::policy {
 
-// Any pod can send a review, so an answer quotes nothing of `json`.
+// Any pod can send a review to the webhook, even one that has no right to read this ConfigMap. An
+// answer must therefore quote nothing of `json`.
 struct FetchedConfigMap {
   std::string json = {};     // This is empty if the ConfigMap could not be read.
   std::string failure = {};  // This says why not, as the end of a sentence: "it does not exist".

@@ -12,7 +12,8 @@
 
 namespace tempo_admission::policy {
 
-// Any pod can send a review, so an answer quotes nothing of the object.
+// Any pod can send a review to the webhook, even one that has no right to read this ConfigMap. An
+// answer must therefore quote nothing of the object.
 class FetchedObject {
  public:
   FetchedObject(const Fetched& fetched, std::string_view name);

@@ -29,7 +29,8 @@ enum class Enforcement : std::uint8_t {
 // A Handling says how a finding is matched with the policy's suppressions.
 struct Handling {
   std::string_view path = {};  // If this is set, it is matched instead of the finding's own path.
-  // A loss is suppressed only by the confirmation that its rule has found.
+  // A finding about lost traces is suppressed only by this entry, which says that the loss is
+  // intended. The rule that made the finding has looked the entry up.
   const Suppression* confirmation = nullptr;
 };
 
@@ -40,7 +41,7 @@ class FindingCollector {
   // A result lists this many suppressed findings, and only counts the rest.
   static constexpr std::size_t max_listed_suppressed = 100;
 
-  // Without a time, a suppression with a last day has expired.
+  // If `now` is nullopt, every suppression with an end date counts as expired.
   FindingCollector(const Model& model, std::optional<std::chrono::sys_seconds> now,
                    std::string_view namespace_name = {}, Write write = Write::stored)
       : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}
@@ -49,16 +50,15 @@ class FindingCollector {
   // `workloadMode` or `operatorMode`.
   [[nodiscard]] FindingCollector for_rollout(Mode mode) const;
 
-  // Returns the mode that a finding takes in such an object. weigh() applies it.
+  // Returns the finding's mode, adjusted to the mode that was given to for_rollout(), if any.
   [[nodiscard]] Mode mode_in_rollout(const Finding& finding) const;
 
-  // Gives the finding the severity and the mode that its evidence allows, and so decides its
-  // action_of(). It also decides whether the finding counts as old. add() calls this; so does
-  // whoever learns more about a finding that was added.
+  // Sets the finding's severity and mode from its evidence, and marks whether it counts as old.
+  // add() calls this. Call it again after you add evidence to a finding.
   void weigh(Finding& finding) const;
 
-  // Adds a Finding, or an entry with a `finding`. Returns false if it is suppressed or dropped
-  // instead. A result that names its namespace needs none in the collector.
+  // Adds a Finding, or an entry with a member `finding`. Returns false if it is suppressed or
+  // dropped instead. If the result has a `namespace_name`, that replaces the collector's.
   template <class Result>
   bool add(typename decltype(Result::findings)::value_type entry, Result& result,
            const Handling& handling = {}) const {
@@ -78,8 +78,8 @@ class FindingCollector {
     return false;
   }
 
-  // These say what add() would do, for the caps and budgets of a search, and for a finding's words.
-  // No severity or suppression of the policy applies to what stops Tempo.
+  // These functions predict what add() would do, so that a caller can limit its search or choose
+  // its words first. The policy can neither lower nor suppress a finding that stops Tempo.
   [[nodiscard]] Enforcement enforcement_of(EvidenceSet evidence) const;
   [[nodiscard]] Mode mode_of(Mode rule_mode, EvidenceSet evidence) const;
   [[nodiscard]] Severity severity_of(const Diagnostic& problem, EvidenceSet evidence = {}) const;
@@ -93,9 +93,9 @@ class FindingCollector {
   [[nodiscard]] bool is_error_for(const FindingInfo& info, std::string_view tenant,
                                   std::string_view path = {}) const;
 
-  // Returns true if the finding about a tenant's name stands for this warning: a block named
-  // `defaults` is probably no tenant at all. A policy that suppresses that finding says that it is
-  // one.
+  // Returns true for a needless warning about the spans of a tenant named `defaults`. That is
+  // probably no tenant at all, and another finding says so. If the policy suppresses that other
+  // finding, the tenant is real and the result is false.
   [[nodiscard]] bool follows_from_name(const Diagnostic& problem) const;
 
   // Returns at most how many CPU instructions it takes to look for the suppression of one finding.

@@ -17,8 +17,8 @@ namespace tempo_admission::policy {
 }
 
 // Returns a key that is equal if a second pass of one rule over the same text has repeated the
-// finding. Two limits may have the same words, and one that is only tried must not stand for one
-// that refuses.
+// finding. The key includes the mode, because a limit that only warns and a limit that refuses may
+// give the same message.
 [[nodiscard]] inline auto identity_in_text(const Finding& finding) {
   return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule, finding.mode));
 }

@@ -31,12 +31,14 @@ struct Change {
   // be empty.
   std::string_view writer = {};
   std::optional<std::chrono::sys_seconds> now = {};
-  // The files are those of today, read by a later Tempo: what it refuses will be taken out.
+  // The change gives today's files to a later Tempo. The user is assumed to remove whatever that
+  // version refuses in them.
   bool is_upgrade = false;
   bool changes_namespace = false;  // PersistentVolumeClaims stay behind in the old namespace.
-  // Nobody reports the errors of the new files, so one that Tempo refuses is change/not-known.
+  // The caller does not report errors in the new files. A file that Tempo newly refuses is then
+  // reported here, as change/not-known.
   bool hides_errors = false;
-  std::set<std::string, std::less<>> onboarded = {};  // These tenants had no way to write.
+  std::set<std::string, std::less<>> onboarded = {};  // These tenants could not write before.
   // This budget of work pays for reading both setups. If it does not suffice, the result is
   // change/not-known.
   Effort* effort = nullptr;

@@ -29,14 +29,14 @@ struct NamespaceMode {
 // Returns the same rules at the same indices, with every mode under that namespace's ceiling. The
 // result has no `namespaceModes` of its own.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, std::string_view namespace_name);
-// A namespace that is only a guess lowers nothing.
+// This overload takes the request's namespace. If that is only a guess, no mode is lowered.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, const Question& question);
 [[nodiscard]] const Policy& without_namespace_modes(const Policy& policy);
 
 // Returns the policy as a webhook with this --mode applies it.
 [[nodiscard]] Policy capped_at(Mode ceiling, const Policy& policy);
 
-// Returns the strictest mode of all that can refuse or patch, where no entry lowers it.
+// Returns the strictest mode of anything that can refuse or patch, ignoring `namespaceModes`.
 [[nodiscard]] Mode strictest_mode(const Policy& policy);
 // Returns the highest ceiling of any namespace that these globs may match. An empty list
 // stands for all namespaces.

@@ -37,9 +37,10 @@ struct Holder {
   // selectors and keys are. Unless the holder is an object, there is exactly one key.
   std::map<TextFormat, std::string> keys = {};
   bool is_mounted = false;  // A container is known to read its tenants from here.
-  // Without an object, the namespace may be a guess, which excludes no rule.
+  // This is false if the request's namespace is only a guess. Rules for any namespace then apply.
   bool has_namespace = true;
-  // Rules select a file that is in no object yet by this. What is not known excludes no rule.
+  // For a file that is in no object yet, rules match their selectors against this future object. A
+  // property of it that is not known matches every selector.
   kube::PlannedObject planned = {};
 
   friend bool operator==(const Holder&, const Holder&) = default;
@@ -52,6 +53,7 @@ struct SharedWork {
   Effort* effort = nullptr;
   tempo::ParseCache* cache = nullptr;
 
+  // Returns the process, set to parse its files with this budget and this cache.
   [[nodiscard]] tempo::TempoProcess given_to(tempo::TempoProcess process) const {
     process.yaml.effort = effort;
     process.cache = cache;

@@ -24,7 +24,8 @@ inline constexpr std::string_view operator_group = "tempo.grafana.com";
 inline constexpr std::string_view chart_checksum = "checksum/config";
 inline constexpr std::string_view operator_checksum = "tempo.grafana.com/config.hash";
 
-// Returns the command that shows what a review must not quote of the stored objects.
+// The webhook's answer must not quote stored objects. Returns the command with which users can see
+// those details themselves.
 [[nodiscard]] inline ShellCommand scan_command(std::string_view namespace_name) {
   return {"tempo-admission", "scan", "-n", namespace_name};
 }
@@ -77,7 +78,7 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // Returns whether some rule checks a tempo.yaml in a Secret.
 [[nodiscard]] bool checks_secrets(const Policy& policy);
 
-// A Budget says what the files of one review may cost.
+// A Budget says what the files of one review may cost. A step is the unit in which work is counted.
 struct Budget {
   yaml::Limits limits;
   std::uint64_t steps = 0;

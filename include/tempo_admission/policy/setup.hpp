@@ -23,8 +23,8 @@ namespace tempo_admission::policy {
 using tempo::Text;
 
 // Components that differ in their image or in -config.expand-env read the same files in different
-// ways, so each such group has a setup of its own. In a default one nothing is known, which is what
-// the webhook sees beside its object.
+// ways, so each such group has a setup of its own. A default Setup knows nothing. The webhook uses
+// that when it sees only the object under review.
 struct Setup {
   std::vector<Text> texts = {};
 

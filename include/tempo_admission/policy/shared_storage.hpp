@@ -27,9 +27,10 @@ struct Store {
 [[nodiscard]] std::optional<Store> store_of(const Policy& policy, const Setup& setup,
                                             std::string_view namespace_name);
 
-// In these two functions, `pair.before` is another Tempo on the store, which `other_name` names.
-// They report the traces that it keeps and `pair.after` deletes: as the losses of a change that
-// brings the two together, and as manifest/shared-storage.
+// These two functions compare two Tempos on one store: `pair.after` is the one being checked, and
+// `pair.before` is the other one, called `other_name`. Both report traces that the other one wants
+// to keep and the checked one deletes. The first reports them as losses of a change, and the second
+// as the finding manifest/shared-storage.
 [[nodiscard]] std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
                                                   std::string_view other_name);
 [[nodiscard]] std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,

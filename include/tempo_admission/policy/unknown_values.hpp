@@ -21,9 +21,13 @@ class UnknownValue {
  public:
   explicit UnknownValue(std::string_view path);
 
+  // Returns whether the value has the name of this limit, such as ingestion.rate_limit_bytes. Only
+  // the last keys of the two paths are compared.
   [[nodiscard]] bool sets(std::string_view limit) const;
-  // Returns whether it is known which limits the value changes: those that it sets, or none.
+  // Returns whether the value's effect on limits is known: it names a limit, or it is in a section
+  // that has none.
   [[nodiscard]] bool is_understood() const;
+  // Returns whether the value is inside this tenant's overrides.
   [[nodiscard]] bool is_in_block_of(std::string_view tenant) const;
 
  private:

@@ -1,5 +1,6 @@
-// This header names the stored ConfigMaps that the review of a ConfigMap can use: the one with
-// Tempo's other file and, for a copy, the original. It knows nothing of how they are read.
+// This header names the stored ConfigMaps that the review of a ConfigMap can use. Tempo has two
+// files, tempo.yaml and the overrides, so one is the ConfigMap with the other file. If the reviewed
+// ConfigMap is a copy of a stored one, that original is wanted too.
 #pragma once
 
 #include <string>

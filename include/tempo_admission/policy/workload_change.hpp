@@ -26,12 +26,12 @@ struct WorkloadChange {
 [[nodiscard]] std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
                                                    const WorkloadChange& change, SharedWork work);
 
-// Returns that single finding, for an update of which something is too large to be read at all.
+// Returns one finding, which says that the workload's files are too large to compare.
 [[nodiscard]] std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question);
 
-// Returns a finding with this code if the process that deletes traces keeps Tempo's default,
-// because its tempo.yaml has the longer retention only for another module. It quotes nothing of the
-// files.
+// The compactor and the backend worker each have a retention in tempo.yaml. Returns a finding with
+// the code of `info` if a longer retention is set only for the module that does not run, so that
+// Tempo's default applies. The finding quotes nothing of the files.
 [[nodiscard]] std::optional<Diagnostic> check_unread_retention(const Policy& policy,
                                                                const Setup& setup,
                                                                const FindingInfo& info,
