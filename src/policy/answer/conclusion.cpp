@@ -21,7 +21,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Each rule that selects a file finds Tempo's errors in it. Only the strictest keeps each.
+// Several rules may select one file, and each then reports the same errors of Tempo. This keeps
+// only the report of the rule with the strictest mode.
 void drop_repeats_of_other_rules(std::vector<Finding>& findings) {
   // The severity counts, because a rule that tolerates old errors may only warn of what another
   // refuses.
@@ -54,7 +55,8 @@ void mark_rules_that_would_deny(const Policy& policy, Decision& decision) {
     });
 }
 
-// The reason often says whom to ask, so the first finding that breaks the rule's demands gets it.
+// Appends the rule's `reason`, which often says whom to ask, to the hint of one finding. Among the
+// violations of the rule's own demands, it picks the first with the strictest mode.
 void give_reason_once(const TextRule& rule, std::vector<Finding>& findings) {
   Finding* first = nullptr;
   for (Finding& finding : findings) {
@@ -65,8 +67,9 @@ void give_reason_once(const TextRule& rule, std::vector<Finding>& findings) {
   if (first != nullptr) first->what.hint += (first->what.hint.empty() ? "" : "; ") + rule.reason;
 }
 
-// A write that breaks a limit on retention is offered no entry to confirm its loss of traces. The
-// entry would not let it pass, and the corrected write needs another one.
+// A finding about lost traces offers a suppression with which the user can confirm the loss. This
+// removes those offers if the write also breaks a limit on retention: it would still be refused,
+// and the corrected write needs a different suppression.
 void withhold_confirmations(std::vector<Finding>& findings) {
   const auto breaks_retention = [](const Finding& finding) {
     return denies(finding) && finding.evidence.has(Evidence::retention_limit);
@@ -75,7 +78,8 @@ void withhold_confirmations(std::vector<Finding>& findings) {
   for (Finding& finding : findings) finding.confirmation = finding.owners_entry = std::string();
 }
 
-// The words come first, because a hint may end in YAML to paste.
+// Notes in the hint that the stored object had the fault too. The note goes in front, because a
+// hint may end in YAML to paste.
 void say_if_old(Finding& finding) {
   if (!finding.evidence.has(Evidence::old)) return;
   std::string& hint = finding.what.hint;

@@ -10,8 +10,9 @@ namespace tempo_admission::policy {
 
 void forget_secret(Decision& decision);
 
-// Leaves nothing of the original in `update`, the decision on the copy as its update. `creation` is
-// the decision on the same files without it, so what both say is not from the original.
+// Removes from `update` all that it quotes of the original. `update` is the decision on the copy as
+// a replacement of the original, and `creation` is the decision on the copy alone. What both
+// decisions say comes from the copy, and may stay.
 void forget_original(std::string_view original, const Decision& creation, Decision& update);
 
 }  // namespace tempo_admission::policy

@@ -69,6 +69,8 @@ std::string note_on_tokens(const kube::AdmissionRequest& request, const Decision
          kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
 }
 
+// A namespace's owners confirm losses with entries in a ConfigMap. If a loss is refused, this
+// returns a line that counts their expired and invalid entries. Otherwise it returns "".
 std::string note_on_ignored_entries(const Model& model, const Decision& decision) {
   std::vector<std::string> counts;
   std::size_t expired = 0;
@@ -82,9 +84,9 @@ std::string note_on_ignored_entries(const Model& model, const Decision& decision
          joined(counts);
 }
 
-// Returns advice for a refused change of access, such as the rotation of a token. A rule with
-// `ratchet` tolerates old errors and so lets a revocation pass, unless the refusal is about who
-// writes.
+// Returns the advice to revoke a token by itself, after a change of access was refused. That works
+// only under a rule with `ratchet`, which tolerates old errors, and only if the user may write at
+// all. Returns "" where it would not work.
 std::string note_on_revoking(const Policy& policy, const Question& question,
                              const Decision& decision) {
   const auto& rules = policy.model().texts;
@@ -115,7 +117,8 @@ std::string take_owners_command(const Policy& policy, const Question& question,
   return entries.empty() ? "" : command_to_confirm(question.request.namespace_name, entries);
 }
 
-// Helm appends its next error to the last line, so that is never a command or an entry.
+// Helm appends its next error to the note's last line. That line must therefore hold nothing that
+// the user is meant to copy.
 std::string refusal_note(const Policy& policy, const Question& question, const Decision& decision,
                          const std::string& owners_command) {
   const Model& model = policy.model();
@@ -133,7 +136,7 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   return note + (token_note.empty() ? note_on_revoking(policy, question, decision) : token_note);
 }
 
-// The charts label memcached and the gateway as they label Tempo.
+// The command excludes memcached and the gateway, which the charts give Tempo's name label too.
 std::optional<std::string> restart_advice(const Policy& policy, const Question& question,
                                           const Decision& decision) {
   if (!changes_config(policy.model(), question, decision)) return std::nullopt;

@@ -30,13 +30,15 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the finding is worth a warning only when its file changes. Nothing else marks it
-// as old if the rule does not compare with the stored object, or if no rule selects the object.
+// Returns whether the finding is worth a warning only when its file changes. These findings may
+// never be marked as old, so they would repeat on every write: those in an object that no rule
+// selects, those that hold only for some versions of Tempo, and credentials in plain text.
 bool warns_once_per_file(const Finding& finding) {
   return finding.evidence.has(Evidence::unlabelled) || finding.what.is_of_some_versions ||
          finding.what.code == code::configmap_plaintext_credential.code;
 }
 
+// Returns whether the write is allowed, and changes the finding's file or Tempo's version label.
 bool stores_a_new_file(const kube::AdmissionRequest& request, const Decision& decision,
                        const Finding& finding) {
   const auto version_of = [](const kube::Object& object) {
@@ -46,7 +48,9 @@ bool stores_a_new_file(const kube::AdmissionRequest& request, const Decision& de
                               version_of(request.object) != version_of(request.old_object));
 }
 
-// The workload's review knows the image. Tenants are reloaded without any such review.
+// A finding in tempo.yaml may hold only for some versions of Tempo. Returns whether it can wait for
+// the review of the workload, whose image tells the version. Findings in the overrides cannot wait,
+// because Tempo reloads that file without a rollout.
 bool is_left_to_workload(const Model& model, const Question& question, const Finding& finding) {
   const auto rule = std::ranges::find(model.texts, finding.rule, &TextRule::name);
   return finding.what.is_of_some_versions && !finding.evidence.has(Evidence::unlabelled) &&
@@ -71,7 +75,8 @@ std::set<std::uint32_t> unchanged_variables(const kube::AdmissionRequest& reques
   return line_numbers;
 }
 
-// The writer has heard before that such a variable needs -config.expand-env.
+// Drops the findings that depend on -config.expand-env, if they are on an unchanged line with a
+// variable. The writer was warned when that line was first stored.
 void drop_unchanged_variables(const kube::AdmissionRequest& request,
                               std::vector<Finding>& findings) {
   std::map<std::string, std::set<std::uint32_t>> lines_by_key;
@@ -109,9 +114,11 @@ std::vector<std::string> warnings_for_writer(const Policy& policy, const Questio
   std::vector<std::string> warnings;
   if (decision.allowed && !decision.is_of_copy) {
     warnings = confirmed_losses(decision, name);
+    // The advice to restart is needed only after a confirmed loss of traces.
     if (auto advice = restart_advice(policy, question, decision); advice && !warnings.empty())
       warnings.push_back(*std::move(advice));
   } else if (policy.model().has_strict_updates) {
+    // Helm may print only the last of several denials, but it prints every warning.
     warnings = denial_as_warnings(decision.findings, request.name, owners_command);
   }
   std::ranges::move(caller_warnings(worth_a_warning(policy.model(), question, decision), name),
