@@ -35,15 +35,17 @@ namespace {
 constexpr std::size_t max_confirmed_bytes = 3000;
 constexpr std::chrono::days time_to_confirm{7};
 
-// Returns whether the retention shrinks within the range that the entry confirms. A tool writes the
-// tenants and tempo.yaml one after the other, so a cut may come in two steps.
+// Returns whether the retention shrinks within the range that the entry confirms. An entry for 30d
+// to 7d also covers 30d to 14d, and 14d to 7d. A cut may come in such steps, because the overrides
+// and tempo.yaml are written one after the other.
 bool is_within_cut(const Suppression& entry, const LossCause& cause) {
   const auto lowest_confirmed = retention_in(entry.new_value);
   return cause.before->is_known() && lowest_confirmed && cause.after->number >= *lowest_confirmed &&
          retention_in(entry.old_value) >= cause.before->number;
 }
 
-// "48h" and "2d" are one value. An entry without a value is for any.
+// Returns whether the entry's values match the change. A retention matches as a Go duration ("48h")
+// or as findings print it ("2d"). An entry without values matches every change.
 bool has_value_of(const Suppression& entry, const LossCause& cause) {
   const bool is_cut = cause.kind == LossCause::Kind::retention && cause.after->is_known();
   if (!entry.old_value.empty()) return is_cut && is_within_cut(entry, cause);
@@ -52,18 +54,21 @@ bool has_value_of(const Suppression& entry, const LossCause& cause) {
          entry.new_value == word_of_setting(cause);
 }
 
-// With a value, the names are meant literally: "*" is the block of that name, and no name stands
-// for a cause in tempo.yaml.
+// Returns whether the entry's list of tenants covers the cause.
 bool is_for_tenant(const Suppression& entry, const LossCause& cause) {
+  // An entry without a new value is general: its tenants are globs, and an empty list covers all.
   if (entry.new_value.empty())
     return entry.tenants.empty() ||
            matches_any(entry.tenants, cause.tenant.substr(0, max_tenant_bytes));
+  // An entry with a new value lists the edited blocks by their exact names, so "*" is only the
+  // wildcard block. An empty list covers only a change outside the blocks, as in tempo.yaml.
   return entry.tenants.empty() ? cause.changed_block.empty()
                                : is_one_of(cause.changed_block, entry.tenants);
 }
 
-// A review that does not see the pod prints this entry for a variable, so it also holds where the
-// variable's value is seen.
+// When a setting becomes a variable, the review of the ConfigMap cannot see its value, and offers
+// an entry with the new value "unknown". The same entry must also satisfy a check that finds the
+// variable's value in the pod (`is_from_literal`).
 bool confirms_variable(const Suppression& entry, const LossCause& cause) {
   return cause.after->is_from_literal && entry.code == code::change_not_known.code &&
          entry.new_value == "unknown";
@@ -77,13 +82,16 @@ bool confirms_values(const Suppression& entry, const LossCause& cause) {
          confirms_variable(entry, cause);
 }
 
+// Returns a word such as "write-0123456789ab". An entry has it as its new value when the real
+// values cannot be shown.
 std::string digest_word(const char* prefix, const ChangeContext& context) {
   constexpr std::size_t digits = 12;
   return prefix + context.digest_of_write.substr(0, digits);
 }
 
-// The digest of a workload leaves out the volumes, so that it serves all components. The word that
-// is printed for a workload therefore confirms nothing about them.
+// Returns whether the entry names this very write by its digest. The digest of a workload
+// ("rollout-") leaves out the volumes, so that one entry serves all of Tempo's components. It
+// therefore cannot confirm a change of volumes.
 bool confirms_write(const Suppression& entry, const LossCause& cause,
                     const ChangeContext& context) {
   if (context.digest_of_write.empty() || entry.code != code_of(cause) ||
@@ -95,7 +103,8 @@ bool confirms_write(const Suppression& entry, const LossCause& cause,
   return has_word && (entry.tenants.empty() || is_one_of(cause.changed_block, entry.tenants));
 }
 
-// What is not known of the change excludes no entry.
+// Returns whether the entry is for this namespace, ConfigMap and Helm release. Each is compared
+// only if both the entry and the context name it.
 bool holds_in(const Suppression& entry, const ChangeContext& context) {
   const bool is_for_namespace = entry.namespaces.empty() || context.namespace_name.empty() ||
                                 matches_any(entry.namespaces, context.namespace_name);
@@ -145,7 +154,7 @@ void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry)
     entry.paths = {std::string(first.after->field)};
 }
 
-// A JSON string is YAML too, whatever the name.
+// Returns the names as a JSON list, which is valid YAML whatever characters they contain.
 std::string quoted_list(const std::vector<std::string>& names) {
   TextBuffer out;
   JsonWriter json(out);

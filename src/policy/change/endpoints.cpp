@@ -16,7 +16,8 @@ void cut_ending(std::string& text, std::string_view ending) {
   if (text.ends_with(ending)) text.resize(text.size() - ending.size());
 }
 
-// The name of a bucket is unique in all regions of a partition, and GovCloud is another partition.
+// A bucket's name is unique across Amazon's regions, so their hosts all count as one store.
+// GovCloud is left out, because it has bucket names of its own.
 bool is_amazon_s3(const std::string& host) {
   return host.starts_with("s3.") && host.ends_with(".amazonaws.com") &&
          host.find("-gov-") == host.npos;
@@ -24,13 +25,15 @@ bool is_amazon_s3(const std::string& host) {
 
 }  // namespace
 
+// Tempo needs HOST or HOST:PORT. A slash before the last character shows a URL instead.
 bool has_unusable_endpoint(const RetentionAndStorage& state) {
   const std::string& text = state.endpoint.text;
   return state.backend.text == "s3" && state.endpoint.is_known() &&
          (text.empty() || text.find('/') < text.size() - 1);
 }
 
-// A pod's search path completes the name of a Service. Source: "DNS for Services and Pods".
+// A Service has several names: in the namespace "ns", both "minio" and "minio.ns.svc" become
+// "minio.ns". Source: "DNS for Services and Pods" in the documentation of Kubernetes.
 std::string host_of_store(const RetentionAndStorage& state, std::string_view namespace_name) {
   if (state.backend.text != "s3" || !state.endpoint.is_known()) return state.endpoint.text;
   std::string address = lower_case(state.endpoint.text);
@@ -43,8 +46,9 @@ std::string host_of_store(const RetentionAndStorage& state, std::string_view nam
   return (is_amazon_s3(host) ? "s3.amazonaws.com" : host) + address.substr(colon);
 }
 
-// An empty endpoint is the provider's own. A name that ends in a dot lacks its namespace, and one
-// with a single dot may be SERVICE.NAMESPACE.
+// An empty address means the cloud provider's default endpoint. A host such as "minio." is a
+// Service whose namespace is not known. SERVICE.NAMESPACE, an IP address and a private domain
+// identify a server only within one cluster.
 HostScope scope_of_host(std::string_view address) {
   if (address.empty()) return HostScope::global;
   const std::string_view host = address.substr(0, address.rfind(':'));

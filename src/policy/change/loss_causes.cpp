@@ -24,6 +24,9 @@ std::string_view what_is_missing(const Setting& before, const Setting& after) {
   return after.is_known() ? before.missing : after.missing;
 }
 
+// Returns the cause for a changed setting. The loss is certain only if both values are known;
+// otherwise `missing` says why not. No review can see what is behind a variable, an endpoint or a
+// volume, so such a change is marked as unverifiable.
 LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
   LossCause cause{
       .kind = kind, .before = &before, .after = &after, .missing = what_is_missing(before, after)};
@@ -32,6 +35,7 @@ LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
   return cause;
 }
 
+// Compares two retentions, whose `number` is their length in nanoseconds.
 bool may_get_shorter(const Setting& before, const Setting& after) {
   if (before.is_known() && after.is_known()) return after.number < before.number;
   const bool keeps_all = after.is_known() && after.number == for_ever;
@@ -80,12 +84,14 @@ class Comparison {
   }
 
  private:
-  // Only the first difference is reported. A missing backend or bucket may be added, so neither may
-  // be removed in silence. Traces on no volume end with their pod anyway.
+  // Compares the backend, then the address (bucket and prefix, or path), and stops at the first
+  // difference. Setting a backend or bucket for the first time is no loss. Removing one must
+  // therefore be reported, or two writes could move the storage unnoticed.
   void compare_storage() {
     const auto is_unset = [](const Setting& setting) {
       return setting.is_known() && setting.text.empty();
     };
+    // There is nothing to lose without a backend, or if the traces vanished with their pod anyway.
     if (is_unset(before_.backend) || before_.is_on_no_volume) return;
     if (add_if_changed(Kind::storage, before_.backend, after_.backend)) {
       if (!is_unset(after_.backend)) return;
@@ -124,6 +130,7 @@ class Comparison {
            host_of_store(before_, namespace_name_) != host_of_store(after_, namespace_name_);
   }
 
+  // A bundled store is an object store that is installed and removed with Tempo, such as MinIO.
   void compare_store_and_volumes() {
     if (!before_.bundled_store.empty() && after_.bundled_store.empty()) {
       causes_.push_back(
@@ -152,7 +159,8 @@ class Comparison {
     }
   }
 
-  // Traces are stored under the ID, and stay within reach while any name has it.
+  // A gateway may replace each tenant's name with an ID, under which Tempo stores the traces. When
+  // a name gets a new ID, its old traces stay readable only if another name has the old ID.
   void compare_tenant_ids() {
     std::set<std::string_view> reachable_ids;
     for (const auto& [name, id] : after_.tenant_ids) reachable_ids.insert(id.text);
@@ -187,8 +195,9 @@ class Comparison {
     return std::ranges::find(causes_, &after, &LossCause::after) != causes_.end();
   }
 
-  // The compactor and the backend worker each have a retention. This compares that of the one which
-  // is not known to run.
+  // The compactor and the backend worker each have a retention. `of_process` is the retention of
+  // the module that is assumed to run, and `of_idle_module` is the other one's. If that other
+  // module may run after all, a cut of its retention is a possible loss.
   void compare_idle_module() {
     if (!before_.may_idle_module_run) return;
     const Setting& before = *before_.of_idle_module;
@@ -216,11 +225,13 @@ class Comparison {
                       const TenantBlock* new_block) {
     const Setting& before = before_.retention_with(old_block);
     const Setting& after = after_.retention_with(new_block);
+    // A name that a gateway replaces with an ID has no traces stored under it.
     if (!may_get_shorter(before, after) || before_.replaced_names.contains(std::string(name)))
       return;
     LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
     cause.affects = name.empty() ? LossCause::Affects::others : LossCause::Affects::tenant;
     cause.tenant = name;
+    // The edit to blame is in the tenant's own block, or else in "*" if the tenant has no block.
     const TenantBlock* wildcard = after_.block_of("*");
     if (!have_same_block_retention(old_block, new_block))
       cause.changed_block = name;
@@ -232,7 +243,9 @@ class Comparison {
       cause.block_position = applied_block->position;
   }
 
-  // A block without a retention takes that of the process, not that of the defaults.
+  // Some blocks may be in a file that was not read, in which case `more_blocks` is unknown. A
+  // change of that file is a possible loss. So is a cut of the process's retention: an unseen block
+  // without a retention takes that one, and not the retention of the default overrides.
   void compare_unseen_blocks() {
     const Setting& old_blocks = before_.more_blocks;
     const Setting& new_blocks = after_.more_blocks;
@@ -270,9 +283,12 @@ std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
   std::set<LossCause::Subject> subjects_beside;
   for (const LossCause& cause : beside) subjects_beside.insert(cause.subject());
   std::erase_if(alone, [&](const LossCause& cause) {
+    // A shorter default retention harms nobody if the neighbour shows that no tenant uses it. That
+    // holds only if the neighbour is guarded, which means that a harmful edit of it is refused.
     const bool is_refuted =
         trust == NeighbourIs::guarded && cause.affects == LossCause::Affects::others &&
         cause.changed_block.empty() && !subjects_beside.contains(cause.subject());
+    // Uncertain causes about retention go too, because `beside` knows more about them.
     return cause.is_about_retention() && (!cause.is_certain() || is_refuted);
   });
   for (const LossCause& cause : alone) subjects_alone.insert(cause.subject());

@@ -80,9 +80,9 @@ struct LossCause {
 // object.
 enum class NeighbourIs : bool { unguarded, guarded };
 
-// Joins the causes that an object shows alone with those that it shows beside its neighbour, which
-// decides the uncertain ones. Only a guarded neighbour can show that no tenant gets a shortened
-// fallback.
+// Joins the causes found in an object `alone` with those found `beside` its neighbour. The latter
+// replace the uncertain causes about retention. A guarded neighbour also cancels the cut of a
+// default retention, if it shows that no tenant uses that default.
 [[nodiscard]] std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
                                                            const std::vector<LossCause>& beside,
                                                            NeighbourIs trust);

@@ -37,8 +37,8 @@ struct RetentionKey {
   std::string_view field;
   std::string_view key;
   std::string_view location = "the chart's values";
-  // This is the chart's usual key, to which --fix moves a retention. `key` wins over it, so it is
-  // named only where the values are known.
+  // The chart may have a more usual key for the same field, to which --fix moves a retention. `key`
+  // overrides it, so a hint names `usual_key` only if the user's Helm values are known.
   std::string_view usual_key = {};
 };
 constexpr auto retention_keys = std::to_array<RetentionKey>({
@@ -64,11 +64,12 @@ constexpr auto retention_keys = std::to_array<RetentionKey>({
      .location = "the resource"},
 });
 
-// Six digits are too few to give the text away.
+// Returns up to six digits that identify the text in a message, and are too few to reveal it.
 std::string short_digest(std::string_view text) {
   return std::to_string(fnv1a<std::uint32_t>(text) % 1'000'000U);
 }
 
+// Returns a text such as "a, b, c and 2 more". The causes that name a tenant must come first.
 std::string affected_tenants_text(std::span<const LossCause> causes) {
   constexpr std::size_t max_named = 3;
   if (causes.front().affects == LossCause::Affects::blocks_without_retention)
@@ -107,11 +108,12 @@ std::string multitenancy_loss_message(const LossCause& cause) {
              : "multitenancy is switched off; the traces of all tenants cannot be read";
 }
 
-// A row has the words for one of the kinds of causes whose words do not depend on the values.
+// Some kinds of causes always get the same message and hint. A row has them for one kind.
 struct FixedWords {
   LossCause::Kind kind;
   const char* message;
   const char* hint;
+  // A suppression names the change by this word.
   const char* new_value = nullptr;  // If this is null, the value follows from the setting.
 };
 
@@ -163,6 +165,7 @@ std::string storage_loss_message(const LossCause& cause) {
   }
 }
 
+// Returns whether the user wrote the setting, and not a chart. `layer` is the text that sets it.
 bool has_place_in_users_file(const Setting& setting) {
   return setting.layer != nullptr && setting.layer->in_users_file(setting.position).known();
 }
@@ -175,12 +178,13 @@ std::string how_to_set_for_all(const LossCause& cause, std::string_view writer,
   const auto key_row = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
     return row.writer == writer && row.field == cause.after->field;
   });
-  // The user may have set it with a key that wins over the one in retention_keys, as
-  // tempo.structuredConfig does. Naming the latter would then keep nothing.
+  // If the user wrote the retention, the hint points to that place. It may be under a key such as
+  // tempo.structuredConfig, which overrides the key in retention_keys.
   if (!writer.empty() && has_place_in_users_file(*cause.after))
     return "to keep them, change this retention to " + value +
            (writer == "TempoStack" ? " (spec.retention.global.traces, unless extraConfig has one)"
                                    : "");
+  // `made_for` is set on a text that was generated from a chart and its values.
   const bool knows_values = cause.after->layer != nullptr && cause.after->layer->made_for;
   if (key_row != retention_keys.end())
     return "to keep them, set " +
@@ -201,7 +205,8 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view write
   if (writer == "TempoStack" && !cause.changed_block.empty())
     return "to keep them, set spec.retention.perTenant." + std::string(cause.changed_block) +
            ".traces: " + value + ", beside the tenant's limits";
-  // Overrides with nothing else would have no rate limit, and Tempo would refuse all spans.
+  // The change removes the tenant's overrides. The hint asks for its limits too: with only a
+  // retention, the tenant would have no rate limit, and Tempo would refuse all its spans.
   if (cause.loses_block)
     return "to keep them, keep the tenant's overrides, with its limits and " + entry;
   if (!cause.changed_block.empty())
@@ -280,6 +285,7 @@ std::optional<std::int64_t> retention_in(std::string_view text) {
   constexpr std::int64_t hours_of_day = 24;
   if (text == "unlimited") return for_ever;
   if (!text.ends_with('d')) return parse_go_duration(text);
+  // Go durations have no days, so "14d" is parsed as "14h" and multiplied by 24.
   const auto hours = parse_go_duration(std::string(text.substr(0, text.size() - 1)) + 'h');
   if (!hours || *hours < 0 || *hours > for_ever / hours_of_day) return std::nullopt;
   return *hours * hours_of_day;

@@ -15,8 +15,8 @@ namespace tempo_admission::policy {
 // Names the value after the change, for a suppression that confirms exactly this cause: "2d". The
 // address of a store is only named by a digest, because no output repeats the strings of a file.
 [[nodiscard]] std::string new_value_of(const LossCause& cause);
-// Returns the same as new_value_of(), but for new storage it names only the first setting that
-// differs. A suppression may have such a word, but none is printed.
+// Returns the same as new_value_of(), unless the storage moves. Then the digest covers only the
+// first setting that differs. Suppressions accept either word, but findings print new_value_of().
 [[nodiscard]] std::string word_of_setting(const LossCause& cause);
 
 // Returns a text such as "14d", "unlimited" or "unknown".

@@ -36,25 +36,27 @@ namespace {
 // Beyond this many findings, the remaining causes are grouped by their code.
 constexpr std::size_t max_loss_findings = 20;
 
-// A group has the causes that make one finding. They differ only in their tenants, unless they are
-// beyond the cap.
+// A group has the causes that make one finding. In a uniform group they differ only in their
+// tenants. The groups beyond max_loss_findings are mixed.
 struct CauseGroup {
   const Suppression* confirmed_by = nullptr;
   std::vector<LossCause> causes = {};
   bool is_uniform = true;
 };
 
+// A value or a name is hidden if it comes from a stored ConfigMap, which no answer may quote.
 bool hides_something(const LossCause& cause) {
   return cause.hidden.before || cause.hidden.after || cause.hidden.tenant;
 }
 
-// The entry that confirms a cause has its new value, and the name of the changed block.
+// Returns whether a confirmation would have to quote a hidden new value or a hidden block's name.
 bool hides_confirmation(const LossCause& cause) {
   return cause.hidden.after || hides_block(cause);
 }
 
-// Uncertain causes are grouped by what is missing. A value that must not be shown is left out,
-// because the grouping would reveal it.
+// Returns a key that is equal for causes which can share a finding. Uncertain causes all count as
+// one kind, and differ by the reason for the doubt (`missing`). Hidden values are left out, because
+// the grouping would reveal which of them are equal.
 auto grouping_key(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   return std::tuple(cause.missing, cause.kind == LossCause::Kind::retention,
@@ -88,7 +90,8 @@ std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Mo
   return groups;
 }
 
-// Places the finding at the new value if that is written, else at the block that applies.
+// Places the finding at the new value. If a changed block has no such value, the finding goes to
+// the block that now applies. A setting in a block has an empty `field`.
 void locate_loss(const LossCause& cause, Loss& loss) {
   Diagnostic& description = loss.finding.what;
   const bool is_in_block = cause.kind == LossCause::Kind::retention && cause.after->field.empty();
@@ -108,7 +111,8 @@ Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context)
              : describe_loss(group.causes, context.writer);
 }
 
-// A finding is enforced as the strictest of its causes, and is an undo only if all of them are.
+// Evidence is what is known about a cause, and decides whether it refuses or warns. Returns the
+// evidence of the strictest cause. Among equals, a cause that only undoes the last change loses.
 EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& collector) {
   const auto strictness = [&](const LossCause& cause) {
     const Enforcement enforcement = collector.enforcement_of(cause.evidence);
@@ -131,7 +135,8 @@ std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& co
                                                                       : Naming::by_write;
 }
 
-// Adds what else the writer can do, besides keeping the old value.
+// Adds what else the user can do, besides keeping the old value. The neighbour is the ConfigMap
+// with Tempo's other file.
 void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& context,
                               Finding& finding) {
   const LossCause& first = group.causes.front();
@@ -151,7 +156,8 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
   offer_confirmation(group.causes, *naming, context, finding);
 }
 
-// What must not be shown is not compared either, because the answer would give it away.
+// Returns whether the cause may take a retention below the limit's minimum. Returns false for a
+// hidden tenant or value, because the result of the comparison would reveal something about it.
 bool may_fall_below(const Limit& limit, const LossCause& cause, const ChangeContext& context) {
   if (!limit.min || !cause.is_about_retention() || cause.hidden.tenant || cause.hidden.after)
     return false;
@@ -160,10 +166,12 @@ bool may_fall_below(const Limit& limit, const LossCause& cause, const ChangeCont
       static_cast<long double>(cause.after->number) >= number_in(*limit.min))
     return false;
   if (!cause.tenant.empty()) return is_under_limit(cause.tenant, limit);
+  // The cause names no tenant. A limit for specific tenants counts only if some blocks are unseen.
   return limit.tenants.empty() || !context.sees_all_entries;
 }
 
-// Whoever confirms a loss must learn of a minimum that this review may be unable to enforce.
+// Adds to the message the longest minimum retention of the policy that the loss may break. This
+// review may be unable to enforce that minimum, so the user must see it before confirming.
 void name_minimum(const CauseGroup& group, const std::vector<Limit>& retention,
                   const ChangeContext& context, Diagnostic& description) {
   constexpr std::size_t max_named = 3;
@@ -208,7 +216,8 @@ Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& c
   return loss;
 }
 
-// Unreadable input that hides the retention hides the storage too, which needs no second finding.
+// One unreadable input can make both retention and storage uncertain. This keeps the causes about
+// retention, and drops each other uncertain cause whose reason is reported already.
 void drop_repeated_unknowns(std::vector<LossCause>& causes) {
   std::vector<std::string_view> reported_reasons;
   for (const LossCause& cause : causes)

@@ -37,9 +37,9 @@ struct ChangeContext {
 
 inline constexpr std::string_view new_file_is_refused = "Tempo does not load the new file as it is";
 
-// Unless the policy refuses losses, those in a file that Tempo does not load are only possible
-// ones. A policy that does must refuse them now, because the update that corrects the file shows no
-// loss.
+// Call this if Tempo does not load the new file, which therefore loses nothing yet. It marks the
+// causes as uncertain, unless the policy refuses losses. Such a policy must refuse them now: the
+// update that repairs the file will be compared with the broken file, and show no loss.
 void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model);
 
 }  // namespace tempo_admission::policy

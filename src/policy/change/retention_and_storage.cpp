@@ -17,7 +17,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Blocks are at PREFIX/TENANT/BLOCK in the bucket. Source: tempodb/backend/raw.go.
+// A row names the fields of tempo.yaml that say where one backend stores traces. The prefix counts,
+// because traces are at PREFIX/TENANT/BLOCK in the bucket. Source: tempodb/backend/raw.go.
 struct BackendFields {
   std::string_view name;
   std::array<std::string_view, 3> address;
@@ -55,7 +56,8 @@ void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage&
     state.storage_class = Setting{.text = "class " + *deepest_mount->storage_class};
 }
 
-// A backend that a variable chooses may be any of them.
+// Records the backend's address and endpoint. If the backend has no known name, as when a variable
+// chooses it, this records the address fields of all backends.
 void add_address(const tempo::EffectiveConfig& config, RetentionAndStorage& state) {
   const bool is_named =
       std::ranges::count(backend_fields, state.backend.text, &BackendFields::name) > 0;
@@ -78,8 +80,8 @@ tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup&
   return tempo::EffectiveConfig(std::move(files));
 }
 
-// A tenant that loses nothing takes about 900 instructions. A variable is looked up in each
-// container's arguments and environment.
+// The constants are upper bounds in CPU instructions; a tenant that loses nothing takes only about
+// 900. Each variable (placeholder) is looked up in every container's arguments and environment.
 std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
                                           const Setup& setup) {
   constexpr std::uint64_t for_config = 2'000'000;
@@ -105,6 +107,7 @@ RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setu
   for (const auto& [name, id] : setup.tenant_ids) state.tenant_ids[name].text = id;
   state.replaced_names = setup.replaced_names();
   if (!config.has_config() && setup.containers.empty()) {
+    // Without tempo.yaml and flags, the backend is unknown for the same reason as the retention.
     state.backend = {.missing = state.of_process.missing};
     return state;
   }
