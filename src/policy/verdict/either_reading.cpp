@@ -49,8 +49,9 @@ Mode strictest_error(const std::vector<Finding*>& findings) {
   return mode;
 }
 
-// An error stays one if the other reading has its own, in a mode that is at least as strict: a rule
-// that only warns must not help another to refuse.
+// Puts the condition in front of findings that only one reading has, and drops their automatic
+// fixes. They become warnings, because Tempo may run the other way. An error stays an error only if
+// the other reading fails too, under a rule whose mode is at least as strict.
 void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
                       Mode other_error_mode, const FindingCollector& collector) {
   for (auto* finding : findings) {
@@ -66,6 +67,7 @@ void make_conditional(const std::vector<Finding*>& findings, std::string_view co
   }
 }
 
+// Keeps the answers on whether Tempo loads and runs the files only where both readings agree.
 void join_verdicts(Decision& joint, const Decision& other) {
   joint.tempo_accepts = tempo::agreed_answer(joint.tempo_accepts, other.tempo_accepts);
   joint.tempo_runs = tempo::agreed_answer(joint.tempo_runs, other.tempo_runs);
@@ -78,8 +80,8 @@ void join_verdicts(Decision& joint, const Decision& other) {
   }
 }
 
-// Only the expanded reading looks for lost traces and inherited retentions. They hold whether or
-// not Tempo expands variables.
+// Only the expanded reading looks for lost traces, and for retentions that a tenant inherits from
+// tempo.yaml. These findings hold whether or not Tempo expands variables.
 bool holds_in_both_readings(const Finding& finding) {
   return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited);
 }
@@ -110,7 +112,8 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
   make_conditional(with_flag, "with -config.expand-env: ", refused_without, collector);
   make_conditional(without_flag, "without -config.expand-env: ", refused_with, collector);
 
-  // A denial lists only the first errors, and the literal reading has one for each reference.
+  // The expanded reading's findings go first. A denial lists only the first few errors, and the
+  // literal reading may fill that list with one error for each ${VARIABLE}.
   std::vector<Finding> findings;
   findings.reserve(with_flag.size() + literal.findings.size());
   for (auto* finding : with_flag) findings.push_back(std::move(*finding));
@@ -135,7 +138,8 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
 Decision for_either_reading(Decision literal, Decision expanded, Search search,
                             const FindingCollector& collector) {
   Decision unconditional = take_unconditional_findings(expanded);
-  // A reading that was cut short may have missed its reason to refuse.
+  // Joining lowers an error that only one reading has to a warning. A search that was cut short may
+  // have missed the expanded reading's error, so errors of the literal reading then stand unjoined.
   if (search == Search::complete || !finds_an_error(literal))
     literal = joined_readings(std::move(literal), std::move(expanded), collector);
   std::ranges::move(unconditional.findings, std::back_inserter(literal.findings));

@@ -7,6 +7,7 @@
 
 namespace tempo_admission::policy {
 
+// This says whether the search for findings reached the end of the files.
 enum class Search : bool { complete, cut_short };
 
 // Joins what the same rules found in the same object with and without -config.expand-env. The

@@ -34,6 +34,9 @@ enum class Outcome : std::uint8_t {
   unenforced    // It counts, in no higher mode than warn.
 };
 
+// A row has the outcomes of one kind of evidence. With the policy's strictUpdates, a write is
+// judged by the state that it leaves, even if the next write may repair that. A dry run is often
+// treated more mildly, because it has not stored the other objects of the same change.
 struct EvidenceRow {
   Evidence evidence;
   Outcome lenient, lenient_dry_run, strict, strict_dry_run;
@@ -113,7 +116,9 @@ FindingCollector FindingCollector::for_rollout(Mode mode) const {
   return collector;
 }
 
-// A rollout starts pods, so what stops Tempo does harm even if the file's own rule only warns.
+// A rollout is the write of an object that starts pods. A finding that stops Tempo takes the
+// rollout's mode, even if the file's own rule only warns. A loss of traces keeps its own mode if
+// rollouts at least warn. Any other finding takes the milder of the two modes.
 Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
   if (!rollout_mode_) return finding.mode;
   if (finding.what.stops_tempo()) return *rollout_mode_;
@@ -131,6 +136,7 @@ void FindingCollector::weigh(Finding& finding) const {
   if (is_old) {
     finding.evidence.add(Evidence::old);
     problem.is_old = true;
+    // The flag marks an error that passes only because the stored object has it too.
     problem.is_tolerated |= severity_of(problem) == Severity::error;
   }
   finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
@@ -203,6 +209,8 @@ bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view te
          find_suppression(model_.suppressions, info.code, concern, now_) == nullptr;
 }
 
+// A tenant named `defaults` is probably a mistake, and has a finding of its own. Warnings about its
+// spans add nothing, unless the policy suppresses that finding.
 bool FindingCollector::follows_from_name(const Diagnostic& problem) const {
   if (problem.tenant_name != "defaults" || severity_of(problem) == Severity::error) return false;
   const bool concerns_spans = problem.code == code::overrides_no_rate_limit.code ||
