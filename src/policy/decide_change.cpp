@@ -31,7 +31,8 @@ void leave_claims_behind(RetentionAndStorage& state) {
   state.bundled_store.clear();
 }
 
-// What a chart has only by default is known well enough to see that an edit makes it longer.
+// Returns whether an uncertain retention at least keeps its length. A retention that rests on a
+// chart's default has no `text`, but its `number` is good enough for this comparison.
 bool makes_default_longer(const LossCause& cause) {
   return cause.kind == LossCause::Kind::retention && cause.before->text.empty() &&
          cause.after->text.empty() && cause.before->number > 0 &&
@@ -58,7 +59,9 @@ std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
   return causes;
 }
 
-// New files that Tempo does not load lose nothing yet, but they may hide a loss.
+// Adjusts the causes if Tempo does not load the new files. Their losses do not happen yet, and so
+// may count as uncertain. A newly broken file may also conceal a loss, so it gets a cause of its
+// own if the caller does not report its errors (`hides_errors`).
 void allow_for_errors(const Change& change, const Model& model, const ParsedSetup& before,
                       const ParsedSetup& after, std::vector<LossCause>& causes) {
   static const Setting unread{.missing = std::string(new_file_is_refused)};
@@ -68,8 +71,9 @@ void allow_for_errors(const Change& change, const Model& model, const ParsedSetu
     causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));
 }
 
-// The review of a ConfigMap sees no pod, so it cannot verify a setting that becomes a variable or
-// stops being one. These causes predict that review, also where the pod shows the value.
+// This class predicts what the webhook will say about settings with a reference such as ${BUCKET}.
+// The webhook reviews a ConfigMap without its pods, so it cannot see the variable's value. The
+// class therefore compares the files again, with the containers' environment removed.
 class ChangedReferences {
  public:
   ChangedReferences(const Change& change, const ParsedSetup& before, const ParsedSetup& after)
@@ -178,7 +182,7 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
   if (before.is_unreadable() || after.is_unreadable()) return false;
   const RetentionAndStorage old_state = before.state();
   const RetentionAndStorage new_state = after.state();
-  // No Tempo has run with a file that all refuse, so its unknowns say nothing.
+  // An uncertain cause is ignored if Tempo refuses the old files, because it never ran with them.
   const auto is_possible_loss = [&](const LossCause& cause) {
     return cause.is_certain() || (!before.is_refused() && !makes_default_longer(cause));
   };

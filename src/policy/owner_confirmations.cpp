@@ -51,7 +51,8 @@ std::vector<std::string> parts_between(std::string_view separators, std::string_
 
 using EntryValues = std::map<std::string, std::string>;
 
-// Only a closed quote counts, so that an open one cannot hide the keys behind it.
+// Returns the entry without the text inside reason="...". An unclosed quote is left in place, so
+// that it cannot swallow the keys after it.
 std::string without_quoted_reason(std::string_view entry) {
   static const re2::RE2 reason(R"((^|\s)reason=("[^"]*"|'[^']*')(\s|$))");
   std::string text(entry);
@@ -59,8 +60,9 @@ std::string without_quoted_reason(std::string_view entry) {
   return text;
 }
 
-// An unknown key is a fault, because a typo must not widen an entry. A reason may have blanks, and
-// is dropped: an answer quotes nothing that was fetched.
+// Splits an entry into its keys and values. An unknown key is an error, because a misspelled
+// `tenants` or `release` would change what is confirmed. All words of the reason are dropped,
+// because the webhook's answer must not quote a stored ConfigMap.
 Result<EntryValues> values_in_entry(std::string_view text) {
   EntryValues values;
   std::string key;
@@ -157,7 +159,8 @@ Diagnostics faults_of_confirmations(const kube::Object& config_map, std::chrono:
   return faults;
 }
 
-// Server-side apply keeps the keys of other field managers, and creates the ConfigMap if it must.
+// Server-side apply creates the ConfigMap if needed, and keeps the keys of other field managers.
+// Each command has a field manager of its own, so the earlier entries stay.
 std::string command_to_confirm(std::string_view namespace_name,
                                const std::vector<std::string>& entries) {
   ShellCommand create{"kubectl", "-n", namespace_name};

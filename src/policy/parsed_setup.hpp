@@ -28,7 +28,8 @@ namespace tempo_admission::policy {
 // somebody will replace them. It borrows the setup.
 class ParsedSetup {
  public:
-  // A running Tempo may be older than its image says now, if that one refuses the files.
+  // If a `running` setup has a tempo.yaml that its version refuses, pods of an older version may
+  // still run with it, so older versions are tried too. A `planned` setup gets no such second try.
   enum class Is : bool { running, planned };
 
   ParsedSetup(const Model& model, const Setup& setup, Is stage, SharedWork work = {})
@@ -48,10 +49,12 @@ class ParsedSetup {
   // Returns whether the budget of work ran out or a file is beyond the limits. If so, state() says
   // nothing.
   [[nodiscard]] bool is_too_large() const { return is_too_large_; }
+  // Returns whether a file is so broken that its settings cannot be extracted.
   [[nodiscard]] bool is_unreadable() const {
     return has_unreadable_config_ || (tenants_ && !is_readable(*tenants_));
   }
 
+  // Returns whether Tempo certainly refuses to load one of the files.
   [[nodiscard]] bool is_refused() const {
     const auto is_refused_text = [this](const Text* text) {
       return refuses(*text, other_versions_);
@@ -94,17 +97,20 @@ class ParsedSetup {
     return {whole.size() == 1 ? whole.front() : newest_that_loads(whole)};
   }
 
-  // The alternatives are in the order of their age. If none loads, the newest stands for them.
+  // Returns the newest alternative that this Tempo loads, or the newest of all if it loads none.
+  // `whole` has the oldest first.
   [[nodiscard]] const Text* newest_that_loads(const std::vector<const Text*>& whole) {
     const auto loaded = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
-      // Tempo 2.8 to 2.10 also load what a chart writes for Tempo 3, which has no compactor.
+      // Tempo 2 skips a text made for Tempo 3. Tempo 2.8 to 2.10 would load it, but it lacks the
+      // settings of their compactor.
       if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
       return contents_of(*text).is_decoded || !refuses(*text, other_versions_);
     });
     return loaded == whole.rend() ? whole.back() : *loaded;
   }
 
-  // Nobody reads the findings here, and wording them is most of the work.
+  // Returns whether Tempo refuses this tempo.yaml. It asks for no messages, because wording them is
+  // most of the work.
   [[nodiscard]] bool refuses(const Text& text,
                              const std::vector<tempo::Version>& other_versions) const {
     tempo::ConfigSettings settings{process_};
@@ -112,6 +118,8 @@ class ParsedSetup {
     return tempo::judge_config_of_any(text.bytes, settings, other_versions).tempo_accepts == false;
   }
 
+  // Charges the budget of work (`effort`) in advance for comparing the retentions, and for matching
+  // each tenant with the suppressions. Sets is_too_large_.
   void pay_for_comparing(const Model& model, Effort& effort) {
     const auto for_confirming =
         tenants_ ? tenants_->tenants.size() * cost_of(model.suppressions) : 0;
@@ -129,8 +137,8 @@ class ParsedSetup {
     return entry->second;
   }
 
-  // Judging costs several times as much as decoding, so a file that decodes is judged only on
-  // demand.
+  // Adds the text's settings to `layers_`. The full check by refuses() costs several times as much
+  // as decoding, so for a text that decodes it is put off until is_refused() is called.
   void read_config(const Text& text, Is stage) {
     tempo::ConfigContents& contents = contents_of(text);
     if (contents.is_decoded) decoded_.push_back(&text);

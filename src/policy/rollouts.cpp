@@ -23,7 +23,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The stored labels count too, so that one update cannot both leave the rule and break Tempo.
+// Returns whether the rule selects the new or the stored object. The stored one counts, because an
+// update could otherwise escape the rule by removing a label.
 bool is_under(const RolloutRule& rule, const kube::AdmissionRequest& request) {
   return rule.mode != Mode::off && rule.group == request.kind.group &&
          covers(rule.filter, request.operation) &&
@@ -35,6 +36,8 @@ bool is_under(const RolloutRule& rule, const kube::AdmissionRequest& request) {
 
 std::string_view release_of(const kube::AdmissionRequest& request) {
   const auto label = request.object.labels().find(instance_label);
+  // Core objects such as ConfigMaps, and labelled workloads, name their release in the label. Any
+  // other object goes by its own name.
   const bool is_by_label =
       request.kind.group.empty() || (label && request.kind.group == workload_group);
   const std::string_view name = is_by_label ? label.value_or("") : request.name;
@@ -71,6 +74,7 @@ std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& qu
   return std::nullopt;
 }
 
+// A rule with a ratchet tolerates an error that the stored object has too.
 bool has_ratchet_for(const Policy& policy, const Finding& finding) {
   const auto& rules = policy.model().texts;
   const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);

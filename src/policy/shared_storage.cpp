@@ -42,6 +42,8 @@ bool names_known_bucket(const RetentionAndStorage& state) {
   });
 }
 
+// Returns whether a container that is not scaled to 0 deletes old traces. If no container is known,
+// one is assumed to do so. The overrides do not matter here, so they are not parsed.
 bool has_pod_that_deletes(const Model& model, Setup setup) {
   if (setup.containers.empty()) return true;
   std::erase_if(setup.containers,
@@ -51,6 +53,7 @@ bool has_pod_that_deletes(const Model& model, Setup setup) {
          ParsedSetup(model, setup, ParsedSetup::Is::running).deletes_traces();
 }
 
+// Lists the retention of tenants without overrides, and then that of each tenant with overrides.
 std::string retentions_as_text(const RetentionAndStorage& state) {
   std::string text = std::to_string(state.retention_with(nullptr).number);
   for (const TenantBlock& block : state.blocks)
@@ -61,7 +64,9 @@ std::string retentions_as_text(const RetentionAndStorage& state) {
   return text;
 }
 
-// A Tempo that deletes nothing leaves the retention to the other one, as in a migration.
+// Returns a loss wherever the checked Tempo certainly has a shorter retention than the other one.
+// If the other one never deletes, that is no loss: it leaves the deleting to the checked Tempo, as
+// in a migration.
 std::vector<Loss> losses_to_other(const Model& model, const Change& pair,
                                   std::string_view other_name) {
   const ParsedSetup keeping(model, pair.before, ParsedSetup::Is::running);
@@ -97,6 +102,7 @@ std::optional<Store> store_of(const Policy& policy, const Setup& setup,
   const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::running);
   if (files.is_unreadable()) return std::nullopt;
   const RetentionAndStorage state = files.state();
+  // `more_blocks` is unknown if some tenants' overrides could not be read.
   if (!names_known_bucket(state) || !state.more_blocks.is_known()) return std::nullopt;
   const std::string host = host_of_store(state, namespace_name);
   const HostScope scope = scope_of_host(host);

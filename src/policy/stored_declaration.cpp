@@ -62,6 +62,7 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
   const Question question{.request = creation, .now = now, .terms = terms};
   const Decision decision = decide(policy, question);
   StoredDeclaration stored{.findings = decision.findings, .text = {}, .objects = {}};
+  // `readings` extracts the files from the ConfigMap, within the budget of work in `effort`.
   Effort effort(policy.model().text_steps);
   Readings readings({question, policy.model()}, config_map, effort);
   std::vector<tempo::DeclaredTenantsPart> parts;
@@ -85,6 +86,7 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
     stored.objects = failure("the declaration has errors");
   }
   if (stored.objects) return stored;
+  // The declaration is unusable, but the caller still gets whatever can be read of it.
   if (parts.empty())
     for (const ConfigMapText& text : readings.texts("tenants.yaml"))
       parts.push_back({.key = text.key, .text = text.text()});

@@ -15,26 +15,24 @@
 namespace tempo_admission::policy {
 namespace {
 
-// These are the last keys of the values that may decide a loss, in Tempo's charts and in
-// tempo.yaml, and of the mappings around them.
-// clang-format off
-constexpr auto keys_of_retention = std::to_array<std::string_view>({
-    "backendScheduler", "backendWorker", "backend_worker", "block_retention", "compaction",
-    "compaction_disabled", "compactor", "defaults", "overrides", "per_tenant_override_config",
-    "per_tenant_overrides", "provider", "retention"});
-constexpr auto keys_of_storage = std::to_array<std::string_view>({
-    "azure", "backend", "bucket", "bucket_name", "container_name", "endpoint", "endpoint_suffix",
-    "gcs", "local", "minio", "path", "persistence", "prefix", "s3", "storage",
-    "storage_account_name", "trace"});
-constexpr auto keys_of_multitenancy = std::to_array<std::string_view>({
-    "auth_enabled", "multitenancyEnabled", "multitenancy_enabled"});
-constexpr auto keys_of_everything = std::to_array<std::string_view>({
-    "config", "image", "structuredConfig", "tag", "tempo", "version"});
-// clang-format on
+// Each list has the keys that may affect one topic, in Tempo's charts or in tempo.yaml. A path is
+// looked up by its last key. A whole mapping may be unknown, so "s3" is listed as well as "bucket".
+constexpr auto keys_of_retention = std::to_array<std::string_view>(
+    {"backendScheduler", "backendWorker", "backend_worker", "block_retention", "compaction",
+     "compaction_disabled", "compactor", "defaults", "overrides", "per_tenant_override_config",
+     "per_tenant_overrides", "provider", "retention"});
+constexpr auto keys_of_storage = std::to_array<std::string_view>(
+    {"azure", "backend", "bucket", "bucket_name", "container_name", "endpoint", "endpoint_suffix",
+     "gcs", "local", "minio", "path", "persistence", "prefix", "s3", "storage",
+     "storage_account_name", "trace"});
+constexpr auto keys_of_multitenancy = std::to_array<std::string_view>(
+    {"auth_enabled", "multitenancyEnabled", "multitenancy_enabled"});
+constexpr auto keys_of_everything = std::to_array<std::string_view>(
+    {"config", "image", "structuredConfig", "tag", "tempo", "version"});
 
-// The first list has the charts' keys that hold limits. Below the keys of the second, no other
-// value changes a limit.
+// The charts keep the tenants' limits under these keys.
 constexpr std::array keys_of_limits = {"overrides", "global_overrides", "per_tenant_overrides"};
+// These sections configure other things, so an unknown value such as gateway.port changes no limit.
 constexpr std::array keys_without_limits = {
     "annotations",    "cache",          "env",       "extraEnv",  "gateway",
     "ingest",         "ingress",        "memcached", "minio",     "persistence",
@@ -46,7 +44,7 @@ constexpr auto deciding_words = std::to_array<std::string_view>(
     {"retention", "compaction_disabled", "backend:", "bucket:", "bucket_name", "container_name",
      " prefix:", "multitenancy", "persistence"});
 
-// A switch is named by its mapping: "persistence" for persistence.enabled.
+// Returns the last key of a dotted path, but "persistence" for a switch like persistence.enabled.
 std::string_view last_key_of(std::string_view path) {
   for (const std::string_view suffix : {".enabled", ".disabled"})
     if (path.ends_with(suffix)) path.remove_suffix(suffix.size());
@@ -59,12 +57,15 @@ bool may_decide(const Gap& gap, std::string_view field) {
   if (gap.kind == GapKind::file || gap.kind == GapKind::variable) return false;
   const std::string_view path = gap.only_value;
   const std::string_view key = last_key_of(path);
+  // A gap without a path is not confined to one value, so it may set any field. So may a whole
+  // configuration, Tempo's version and extra flags.
   if (path.empty() || is_one_of(key, keys_of_everything) || path.find("extraArgs") != path.npos)
     return true;
-  const auto has_both = [&](const auto& keys) {
+  const auto share_topic = [&](const auto& keys) {
     return is_one_of(key, keys) && is_one_of(last_key_of(field), keys);
   };
-  return has_both(keys_of_retention) || has_both(keys_of_storage) || has_both(keys_of_multitenancy);
+  return share_topic(keys_of_retention) || share_topic(keys_of_storage) ||
+         share_topic(keys_of_multitenancy);
 }
 
 }  // namespace
@@ -84,6 +85,7 @@ bool may_decide_loss(std::string_view line) {
 UnknownValue::UnknownValue(std::string_view path) : keys_(names_in_path(path)) {}
 
 bool UnknownValue::sets(std::string_view limit) const {
+  // The chart's value `retention` sets Tempo's block_retention.
   const std::string_view name = keys_.back() == "retention" ? "block_retention" : keys_.back();
   return limit.substr(limit.rfind('.') + 1) == name;
 }

@@ -39,8 +39,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns the state that the file's author meant, if the retention is set only for a module that
-// does not run. A pod that started on an earlier file may still have it.
+// The compactor and the backend worker each have a retention. tempo.yaml may set it only for the
+// module that does not run (`of_idle_module`), which leaves the running one (`of_process`) with
+// Tempo's default. Returns the state as the author meant it, with the written retention in force.
 RetentionAndStorage as_meant(RetentionAndStorage state) {
   if (state.of_idle_module && state.of_process.origin == Setting::Origin::builtin)
     state.of_process = *state.of_idle_module;
@@ -105,6 +106,8 @@ void mark_fetched_parts(LossCause& cause) {
   if (is_old_flag && is_new_flag) cause.evidence.add(Evidence::unverifiable);
 }
 
+// Turns the causes into findings. The added evidence lets the policy soften them: they rest on the
+// ConfigMaps that are stored now, and an unseen object may make an uncertain one harmless.
 std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& context,
                                      std::vector<LossCause> causes) {
   for (LossCause& cause : causes) {
@@ -125,20 +128,24 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   return losses_in_workload(model, context, std::move(causes));
 }
 
-// Adds a finding if a tenant loses its rate limit, so that Tempo refuses its spans. A ConfigMap
-// whose name changes with its contents had no earlier state in its own review. The first tenant
-// stands for all, and is named by its line.
+// Adds a finding if a tenant loses its rate limit, so that Tempo refuses its spans. The review of
+// the ConfigMap usually finds that. But kustomize creates a new ConfigMap for each edit, and then
+// only the workload's update shows both the old and the new overrides.
 void add_lost_rate(const Model& model, const ChangeContext& context, const ParsedSetup& before,
                    const ParsedSetup& after, std::vector<Loss>& losses) {
   const FindingCollector collector(model, context.now, context.namespace_name, context.write);
-  if (before.tenants() == nullptr || after.tenants() == nullptr ||
-      !after.runs(tempo::module::distributor) ||
-      collector.enforcement_of({Evidence::outage, Evidence::workload}) != Enforcement::confirm)
-    return;
+  if (before.tenants() == nullptr || after.tenants() == nullptr) return;
+  // Only the distributor applies rate limits.
+  if (!after.runs(tempo::module::distributor)) return;
+  const bool policy_refuses_outages =
+      collector.enforcement_of({Evidence::outage, Evidence::workload}) == Enforcement::confirm;
+  if (!policy_refuses_outages) return;
   for (const tempo::Tenant* tenant :
        tenants_that_lose_their_rate(*before.tenants(), *after.tenants())) {
     Diagnostic problem = lost_rate(*tenant);
     if (collector.suppresses(problem)) continue;
+    // Only the first tenant is reported. Its name is from a stored file, so its line is given
+    // instead.
     problem.message.insert(
         0, "line " + std::to_string(problem.position.line) + " of the new overrides has ");
     problem.path = problem.tenant_name = std::string();
@@ -158,6 +165,7 @@ std::optional<std::vector<Loss>> compare_workloads(const Model& model, const Cha
     losses = losses_by_update(model, context, before, after);
     add_lost_rate(model, context, before, after, losses);
   }
+  // Only Tempo 2 has both a compactor and a backend worker, whose retentions can be mixed up.
   if (change.after.version->version >= tempo::Version::v3_0) return losses;
   const UnreadRetention unread(after);
   if (const auto cause = unread.cause()) {
@@ -180,8 +188,9 @@ std::string take_tenants(Setup& setup) {
   return bytes;
 }
 
-// Tenants that stay the same can lose only by what they fall back to, which tempo.yaml and the
-// flags show.
+// This is the second try for files that are too large. If the overrides are unchanged, only
+// tempo.yaml and the flags can cause a loss, so it compares those alone, with a fresh budget of
+// work. Returns nullopt if the overrides differ, or the rest is still too large.
 std::optional<std::vector<Loss>> compare_without_tenants(const Model& model,
                                                          const ChangeContext& context,
                                                          const WorkloadChange& change) {
@@ -206,8 +215,8 @@ bool keeps_all_settings(const WorkloadChange& change) {
                             settings);
 }
 
-// Appends a text that differs if a key or a value does. The reader of the review has bounded the
-// depth.
+// Appends the keys and values of the JSON to `text`, as input for a digest. The recursion is safe,
+// because the parser of the request limits the depth.
 void append_values(kube::JsonValue value, std::string& text) {
   text += value.string_or_empty();
   if (const auto number = value.integer()) text += std::to_string(*number);
@@ -231,6 +240,7 @@ std::vector<Loss> losses_of_workload(const Policy& policy, const Question& quest
   const Model& model = policy.model();
   if (model.loss_mode == Mode::off) return {};
   ChangeContext context = context_of_write(question);
+  // A suppression can name this digest to confirm a loss whose values must not be shown.
   context.digest_of_write = crypto::sha256_hex(change.pod);
   auto losses = compare_workloads(model, context, change, work);
   if (!losses) losses = compare_without_tenants(model, context, change);
