@@ -94,18 +94,22 @@ bool is_zero_or_empty(const tempo::Setting& setting) {
 EffectiveLimits::EffectiveLimits(const ReadConfig& config, Variables variables, const Setup& setup)
     : config_(config), variables_(variables), settings_(config.effective(setup.containers)) {}
 
-// Returns whether the default of this field needs no check. As in a tenant's entry, a zero that
-// nobody wrote is checked only where it means "unlimited".
+// Returns whether the default of this field needs no check.
 bool EffectiveLimits::has_no_effect(std::string_view field) const {
   const auto is_unset = [&](std::string_view limit) {
     return is_zero_or_empty(settings_.value(in_defaults(limit)));
   };
   const bool refuses_all_spans =
       is_unset("ingestion.rate_limit_bytes") || is_unset("ingestion.burst_size_bytes");
+  // With a default rate or burst of 0, tenants without an entry can send nothing. The default then
+  // matters only if entries that omit the field inherit it.
   if (refuses_all_spans && !settings_.inherits_default(field)) return true;
+  // A value that the user has set is checked. The remaining cases are Tempo's built-in values.
   if (settings_.value(in_defaults(field)).origin != tempo::Setting::Origin::builtin) return false;
+  // The metrics generator does nothing without processors.
   if (field.starts_with("metrics_generator.") && is_unset("metrics_generator.processors"))
     return true;
+  // A built-in zero is checked only where it means "unlimited".
   return is_unset(field) && zero_means(field) != ZeroMeans::unlimited;
 }
 
@@ -126,7 +130,8 @@ std::optional<LimitBreach> EffectiveLimits::check_file(const Limit& limit, std::
   const tempo::Setting setting = settings_.value(limit.path);
   tempo::Tenant entry =
       setting.is_from_literal ? entry_with(setting, limit) : part_under(limit, config_, variables_);
-  // Other lists of tempo.yaml may hold credentials, but these are shown in an entry too.
+  // Lists in tempo.yaml are marked as secret, because some hold credentials. The lists among the
+  // defaults are ordinary limits, so messages may show them.
   for (tempo::Field& written : entry.fields)
     if (std::holds_alternative<std::vector<std::string>>(written.value.value))
       written.value.secret = false;
@@ -162,6 +167,7 @@ bool EffectiveLimits::is_replaced_by(const std::vector<tempo::Tenant>& entries,
     return std::ranges::count(entries, name, &tempo::Tenant::name) > 0;
   };
   const bool reads_entries = !settings_.value(tempo::overrides_path_field).text.empty();
+  // The entry "*" covers every tenant. Without multitenancy, "single-tenant" is the only tenant.
   return reads_entries && !settings_.inherits_default(field) &&
          (has_entry("*") || (!settings_.multitenancy().may_be_on() && has_entry("single-tenant")));
 }

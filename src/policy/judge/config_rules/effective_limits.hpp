@@ -1,4 +1,4 @@
-// Holds the defaults and the flags of one Tempo to a limit. Knows nothing of rules or objects.
+// Checks the defaults and the flags of one Tempo against a limit of the policy.
 #pragma once
 
 #include <optional>
@@ -28,10 +28,10 @@ class EffectiveLimits {
  public:
   EffectiveLimits(const ReadConfig& config, Variables variables, const Setup& setup);
 
-  // Checks what a tenant without an entry gets, and requires binds_defaults(limit). Both checks
-  // find nothing once `effort`, the budget of work, is spent.
+  // Checks what a tenant without an entry gets. The limit must apply to all tenants, and have `max`
+  // or `allowed`. Finds nothing once `effort`, the budget of work, is spent.
   [[nodiscard]] std::optional<LimitBreach> check_default(const Limit& limit, Effort& effort) const;
-  // Judges the flags that replace the field of a limit on tempo.yaml.
+  // Checks the flags that override the limited field of tempo.yaml, as long as `effort` lasts.
   [[nodiscard]] std::optional<LimitBreach> check_flags(const Limit& limit, Effort& effort) const;
 
   // Returns whether these entries leave no tenant with the default of this field.

@@ -26,7 +26,8 @@ using ConfigFields = std::vector<const tempo::Field*>;
 [[nodiscard]] std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
                                                         std::string_view path);
 
-// Returns the part of the file that the limit is about, with what Tempo implies.
+// Returns the fields that the limit is about. If the file omits a limited value, the result has the
+// value that Tempo uses in its place.
 [[nodiscard]] tempo::Tenant part_under(const Limit& limit, const ReadConfig& config,
                                        Variables variables);
 
