@@ -102,25 +102,31 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   if (record_.is_undo) record_.neighbour = last_change->neighbour;
 }
 
-// An upgrade changes both ConfigMaps, so the neighbour may be one change further. The validating
-// phase cannot verify the neighbour's digest in a record, so the neighbour's own record must agree.
+// Returns whether the neighbour still keeps traces as long as it did before the undone change.
+// `record_.neighbour` is its digest from that time. A writer could have forged that digest, so it
+// is checked against the neighbour's record of its own last change.
 bool ChangeHistory::is_neighbour_as_before() const {
   if (neighbour_digest_ == unread_neighbour || !reverted_) return false;
   auto neighbour_change = record_of(review_.neighbour->stored.object(), neighbour_digest_);
+  // A change of the neighbour that is older than the undone change does not matter.
   if (neighbour_change && neighbour_change->time < reverted_->time - max_clock_difference)
     neighbour_change.reset();
   if (!neighbour_change) return neighbour_digest_ == record_.neighbour;
   if (neighbour_digest_ == record_.neighbour) {
+    // The neighbour seems unchanged. If its own record shows that it changed later after all, that
+    // change must be harmless.
     const bool came_later = neighbour_change->neighbour == record_.before;
     return !came_later || neighbour_change->shortens_nothing || neighbour_change->is_undo;
   }
+  // The neighbour has changed too, as in an upgrade. It may be only one harmless change ahead.
   if (neighbour_change->before != record_.neighbour) return false;
   const bool restores_the_pair =
       neighbour_change->is_undo && neighbour_change->neighbour == record_.after;
   return neighbour_change->shortens_nothing || restores_the_pair;
 }
 
-// A patch removes nothing, so an empty record replaces one that came with a new object.
+// A write that changes the files gets a new record, and any other keeps the stored one. A new
+// object must have none. This webhook's patches never remove anything, so its record is set to "".
 std::optional<kube::PatchOp> ChangeHistory::patch() const {
   const kube::Object& object = review_.request.object;
   std::string correct_text = changes_files()
@@ -136,8 +142,9 @@ std::optional<kube::PatchOp> ChangeHistory::patch() const {
   return kube::PatchOp{.path = std::move(path), .value = std::move(correct_text)};
 }
 
-// Between the two phases the neighbour may change, and the hour for an undo may end. A record may
-// also claim less than is true.
+// Returns whether the record in the request is true. The mutating phase wrote it a moment ago.
+// Since then the neighbour may have changed, and the hour for an undo may have ended, so both are
+// tolerated. The record may also say "may-shorten" of a write that shortens nothing.
 bool ChangeHistory::describes_this_write(const ChangeRecord& written) const {
   const bool is_true_of_undo =
       written.is_undo ? reverted_ && written.neighbour == reverted_->neighbour : !record_.is_undo;
@@ -146,14 +153,16 @@ bool ChangeHistory::describes_this_write(const ChangeRecord& written) const {
          (record_.shortens_nothing || !written.shortens_nothing);
 }
 
-// The stored record is checked too if the files change, because it may have been planted for them.
+// A writer could store a false record first, and the files that match it in a second write. So a
+// write that changes the files has its record checked, even if the annotation stays the same.
 std::optional<Diagnostic> ChangeHistory::check() const {
   const kube::AdmissionRequest& request = review_.request;
   const auto written = record_of(request.object, record_.after);
   const bool is_kept =
       !changes_files() && record_text_of(request.object) == record_text_of(request.old_object);
   if (!written || is_kept || describes_this_write(*written)) return std::nullopt;
-  // A backup has the record of some other change, which is too old to excuse anything.
+  // A ConfigMap that is restored from a backup carries the record of an earlier change. It passes
+  // if that change is too old to be undone.
   const bool has_expired = record_.time - written->time > time_to_undo + max_clock_difference;
   if (has_expired && written->before != record_.before) return std::nullopt;
   return diagnostic(

@@ -41,8 +41,8 @@ class ChangeHistory {
 
   // Returns the patch that gives the object the correct record, or nullopt if it has that already.
   [[nodiscard]] std::optional<kube::PatchOp> patch() const;
-  // Returns configmap/bad-record if this write makes a record fit the files, and that record
-  // misstates the write. A record of other files passes, because it cannot excuse an undo.
+  // Returns configmap/bad-record if the annotation has the digest of the new files, but describes
+  // this write falsely. A record with another digest passes, because later reviews ignore it.
   [[nodiscard]] std::optional<Diagnostic> check() const;
 
  private:

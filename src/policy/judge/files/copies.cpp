@@ -39,7 +39,8 @@ bool has_separate_rule(const Review& review, std::string_view name, std::string_
 
 std::string_view original_of(const Review& review, const kube::Object& object) {
   const std::string_view original = copy_mark_of(object);
-  // A file that a container is known to read is real, whatever its ConfigMap says.
+  // `holder.keys` lists the keys that Tempo is known to read. A ConfigMap with such a key is real,
+  // whatever its annotation says.
   if (original.empty() || !review.request.is_core("ConfigMap") || !review.holder.keys.empty())
     return std::string_view();
   const bool has_name_of_copy = object.name() == std::string(original) + copy_ending;
@@ -56,6 +57,8 @@ kube::AdmissionRequest for_original(const Review& review, kube::Operation operat
 std::optional<Diagnostic> check_copy_mark(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   const std::string_view mark = copy_mark_of(request.object);
+  // Only a write that adds, changes or removes the mark is checked. The creation of a valid copy
+  // passes (`is_of_copy`), and the mark means nothing on a ConfigMap that Tempo is known to read.
   if (!request.object.present() || mark == copy_mark_of(request.old_object) ||
       !request.is_core("ConfigMap") || !review.holder.keys.empty() || review.is_of_copy)
     return std::nullopt;
@@ -66,6 +69,7 @@ std::optional<Diagnostic> check_copy_mark(const Review& review) {
                           std::string(copy_ending) +
                           ", and no policy rule may select it by that name",
                       "rename the ConfigMap, or remove " + annotation);
+  // The mark may be removed from a ConfigMap that was no valid copy.
   if (mark.empty() && original_of(review, request.old_object).empty()) return std::nullopt;
   return diagnostic(
       code::configmap_bad_copy, Position(), "an update must not change " + annotation,

@@ -1,9 +1,8 @@
-// A copy is a ConfigMap that is created only to be judged in the place of another one, its
-// original, before a deployment tool changes anything.
+// A preflight copy is a ConfigMap that a deployment tool creates before it changes anything, to
+// have it checked in the place of the real one, its original.
 //
-// A copy is excused from things that a mounted ConfigMap is not, so the annotation alone does not
-// make one. Its name must say it too, and a name can neither change nor be one that pods already
-// mount.
+// A copy is spared some checks, so a real ConfigMap must not be able to pose as one. A copy
+// therefore needs both the annotation tempo-admission.io/copy-of and the name ORIGINAL-preflight.
 #pragma once
 
 #include <optional>
@@ -30,16 +29,16 @@ namespace tempo_admission::policy {
 // Returns configmap/not-read, which says why a new copy was not compared with its original.
 [[nodiscard]] Diagnostic original_not_read(const Review& review, const std::string& why);
 
-// Returns whether the object is a declaration of tenants that a hook of the chart tempo-tenants
-// stores and deletes, only to ask about a secretNamespace. It is checked in full, but grants
-// nothing, because `provision` ignores it.
+// Returns whether the object is a trial declaration of tenants. A Helm hook of the chart
+// tempo-tenants creates and deletes it, to learn whether the policy allows its secretNamespace. It
+// is checked in full, but the command `provision` ignores it.
 [[nodiscard]] inline bool is_preflight_declaration(const kube::Object& object) {
   return object.name().find("-preflight") != std::string_view::npos &&
          object.annotations().find("helm.sh/hook").value_or("").starts_with("pre-");
 }
 
-// Returns whether the copy passes if its original cannot be read. As a creation it would be refused
-// for errors that the update inherits, and that could block a revocation.
+// Returns whether the copy asks to pass when its original cannot be read. Without the original, old
+// errors would look new and be refused, which could block an update that revokes access.
 [[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {
   return copy.labels().find("tempo-admission.io/only-compare") == "true";
 }

@@ -33,7 +33,8 @@ void restrict_to_key(const std::string& key, TextRule& rule) {
   rule.keys = {key};
 }
 
-// A key that the policy selects as it is stays with the rules that select it.
+// `holder.keys` has the key from which Tempo reads each kind of file. If no rule checks such a key,
+// this points all rules for that kind of file at it.
 void adapt_to_mounted_keys(const Model& model, const Question& question,
                            std::vector<TextRule>& rules) {
   const Review as_written{question, model};
@@ -62,7 +63,8 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
   const bool knows_chart = planned.labels.contains(std::string(helm_chart_label));
   if (!knows_chart) filter.chart.reset();
   auto& requirements = filter.selector.requirements;
-  // A chart of Tempo meets the last requirement in place of the name label.
+  // An object counts as Tempo's by its name label or by its chart label. While either is unknown,
+  // it may still turn out to be Tempo's.
   const bool may_be_tempos = !knows_chart || !planned.knows_label(std::string(name_label));
   if (may_be_tempos) filter.drop_name_requirement();
   std::erase_if(requirements,

@@ -1,5 +1,5 @@
 // Finds the rules for files that are known to be Tempo's, because it mounts them or a chart makes
-// them. Labels and keys only guess at that, so they do not count here.
+// them. Such a file is checked even if its labels and its key match no rule.
 #pragma once
 
 #include <cstddef>

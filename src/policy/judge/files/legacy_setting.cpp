@@ -1,6 +1,7 @@
-// Looks for enable_legacy_overrides, without which Tempo 3 refuses tenants in the flat format. It
-// may be in the setup (the files and flags that Tempo is known to run with), or in the neighbour
-// (the separate ConfigMap with tempo.yaml).
+// Looks for enable_legacy_overrides, without which Tempo 3 refuses overrides in the old, flat
+// format (with names such as ingestion_rate_limit_bytes). The setting may be in the setup (the
+// files and flags that Tempo is known to run with), or in the neighbour (the separate ConfigMap
+// with tempo.yaml).
 #include "policy/judge/files/legacy_setting.hpp"
 
 #include <algorithm>
@@ -34,6 +35,7 @@ bool mentions_legacy(std::string_view config) {
 
 bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   const Setup& setup = config_map.review.setup;
+  // given_to() makes the parser use the review's cache and budget of work.
   tempo::ConfigSettings settings{
       config_map.review.terms.work.given_to(config_map.new_version.process())};
   settings.expand_env = config_map.readings.after.expands_variables();
@@ -49,8 +51,9 @@ bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
 
 bool is_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
   if (config_map.review.neighbour == nullptr) return false;
-  // Helm writes the tenants before their tempo.yaml, and a dry run stores neither. The review of
-  // the workload then decides.
+  // The new tempo.yaml may not be stored yet: Helm creates the overrides first, and a dry run
+  // stores nothing. The setting is then assumed to be on, provided that a later review would refuse
+  // a workload whose two files do not fit together (`is_guarded`).
   const kube::AdmissionRequest& request = config_map.request;
   const bool comes_first = request.operation == kube::Operation::create &&
                            config_map.review.neighbour->stored.is_absent();
@@ -80,7 +83,8 @@ bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                        const Diagnostic& problem) {
   const Review& review = config_map.review;
-  // `check` needs no such advice, because it can be given both files.
+  // The hint is for a webhook that sees the overrides without tempo.yaml, and whose policy leaves
+  // the setting open. A review without a writer comes from a caller that can supply both files.
   if (problem.code != code::overrides_legacy_format.code || !review.has_writer() ||
       review.model.tempo.legacy_overrides.has_value() || has_config_in_same_object(review))
     return std::nullopt;

@@ -1,4 +1,5 @@
-// Finds out whether Tempo 3 accepts tenants in the flat format, if their ConfigMap does not say it.
+// Tempo 3 accepts the old, flat format of overrides only with enable_legacy_overrides. These
+// functions look for that setting outside the ConfigMap with the overrides.
 #pragma once
 
 #include <optional>

@@ -91,14 +91,20 @@ bool has_selected_file(const Review& review, TextFormat format) {
 
 std::optional<NeighbourName> neighbour_of(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
+  // `holder.keys` is set if the caller already knows which files Tempo reads, as from a pod's
+  // mounts.
   if (!request.is_core("ConfigMap") || !review.holder.keys.empty()) return std::nullopt;
   const bool has_config = has_selected_file(review, TextFormat::config);
   const bool has_tenants = has_selected_file(review, TextFormat::overrides) ||
                            (!has_config && removes_only_file_of_tenants(review));
+  // Only a ConfigMap with exactly one of the two files has a neighbour.
   if (has_tenants == has_config) return std::nullopt;
   return name_beside(review, has_tenants ? TextFormat::config : TextFormat::overrides);
 }
 
+// `path` is where tempo.yaml expects the overrides file. A pair that the policy names is always
+// trusted. A pair guessed from the chart's names holds only if the path is empty or a chart's own.
+// A pair from the annotation holds only for any other path.
 bool Neighbour::is_paired_for(const tempo::Setting& path) const {
   if (paired_by == PairedBy::policy) return true;
   const bool is_of_chart = path.text.empty() || is_one_of(path.text, overrides_paths_of_charts);
@@ -138,9 +144,11 @@ NeighbourFile::NeighbourFile(const Review& review, Variables variables)
     : readings(review, review.neighbour->stored.object(), review.neighbour->effort, variables),
       version(choose_version({review.model.tempo, review.setup, review.terms},
                              review.neighbour->rule, review.neighbour->stored.object())) {
-  // Flat tenants that are stored have a retention, whatever tempo.yaml says next.
+  // Stored overrides may be in the legacy format. Their retentions count even if the new tempo.yaml
+  // forbids that format, so it is always accepted here.
   version.enables_legacy = true;
   for (const std::string& key : review.neighbour->rule.keys) {
+    // A file has up to two forms: plain and gzipped.
     const auto& forms = readings.texts(key);
     if (forms.empty()) continue;
     if (!forms.front().fault) text = &forms.front();

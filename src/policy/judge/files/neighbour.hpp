@@ -49,8 +49,8 @@ struct Neighbour {
   // Returns configmap/not-read if the review needed the neighbour's file and did not get it.
   [[nodiscard]] std::optional<Diagnostic> remark() const;
 
-  // Returns whether a tempo.yaml with this path of the overrides file reads either the tenants of
-  // this pair of ConfigMaps or none at all.
+  // Returns whether the two ConfigMaps belong together, given the path of the overrides file in
+  // tempo.yaml. It is false if the path suggests that Tempo gets its overrides from elsewhere.
   [[nodiscard]] bool is_paired_for(const tempo::Setting& path) const;
 
   std::string name;

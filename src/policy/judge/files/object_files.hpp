@@ -30,7 +30,8 @@ struct ObjectFile {
   const ConfigMapText* text = nullptr;  // It is null if the object has no such file.
 };
 
-// Returns the file under the first of the rule's keys that the object has.
+// Returns the file under the first of the rule's keys that the object has. `version` picks the
+// member with Tempo's version for that object: `stored_version` or `new_version`.
 inline ObjectFile file_under(const ConfigMapUnderRule* config_map, Readings& readings,
                              ChosenVersion ConfigMapUnderRule::* version) {
   if (config_map == nullptr) return ObjectFile();
@@ -76,6 +77,7 @@ class ObjectFiles {
     return (has_config() && config() == nullptr) || !is_readable(tenants());
   }
 
+  // Returns whether Tempo is known to reject one of the files.
   [[nodiscard]] bool is_refused() const {
     return tenants().tempo_accepts == false || (has_config() && is_config_refused());
   }
@@ -86,7 +88,8 @@ class ObjectFiles {
            (tenants().tenants.size() * cost_of(model.suppressions));
   }
 
-  // Returns true if Tempo's version is unknown, may be this one, and this one loads tempo.yaml.
+  // Returns whether `version` is among the other versions of Tempo that may be running, and would
+  // load this tempo.yaml.
   [[nodiscard]] bool may_be_read_by(tempo::Version version) const {
     return has_config() && std::ranges::count(chosen_version().others, version) > 0 &&
            config_.readings->config(*config_.text, *config_.version).loaded_by.contains(version);

@@ -20,7 +20,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A file that a container or a chart shows to be Tempo's needs no label to say so.
+// Returns whether the rule selects the object with tempo.yaml. If Tempo is known to read that
+// object (`holder.keys` is set), the object does not need Tempo's name label.
 bool selects_holder(const TextRule& rule, const Review& review, const kube::Object& object) {
   if (review.holder.keys.empty()) return selects(rule.filter, object, review.request);
   ObjectFilter filter = rule.filter;
@@ -29,7 +30,8 @@ bool selects_holder(const TextRule& rule, const Review& review, const kube::Obje
   return selects(filter, object, review.request);
 }
 
-// A neighbour that is not stored yet will have the labels of its release, and its own name.
+// A neighbour that is not stored yet is assumed to get the labels of `object`, because both come
+// from one Helm release.
 bool selects_neighbour(const TextRule& rule, const Review& review, const kube::Object& object) {
   if (review.neighbour == nullptr) return false;
   const kube::Object& stored = review.neighbour->stored.object();
@@ -40,7 +42,8 @@ bool selects_neighbour(const TextRule& rule, const Review& review, const kube::O
   return selects(filter, stored.present() ? stored : object, review.request);
 }
 
-// A rule with a key of its own may be for files that no Tempo reads.
+// Returns whether the rule is for the usual key, or for the file name in `path`. A rule for any
+// other key may be about files that this Tempo never reads.
 bool is_for_file_at(std::string_view path, const TextRule& rule) {
   return is_one_of("overrides.yaml", rule.keys) ||
          is_one_of(path.substr(path.rfind('/') + 1), rule.keys);

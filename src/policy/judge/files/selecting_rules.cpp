@@ -47,6 +47,7 @@ bool was_under(const TextRule& rule, const kube::AdmissionRequest& request) {
 bool is_for_request(const TextRule& rule, const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) return false;
+  // Only some kinds of file are checked in Secrets.
   if (request.is_core("Secret") && kind_of(rule.format).secrets_webhook.name == nullptr)
     return false;
   return request.operation != kube::Operation::remove || judges_deletion(rule);
@@ -63,14 +64,18 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
                                 .readings = readings,
                                 .was_selected = was_selected,
                                 .is_selected = is_selected};
+  // Rules can be limited to some versions of a Helm chart, so an upgrade can move the ConfigMap
+  // from one rule to another.
   for (const TextRule& other_rule : review.rules) {
     if (!is_selected && upgrade_moves(review, rule, other_rule)) {
+      // The ConfigMap leaves this rule, which now checks only who may change tenants, and how.
       if (!protects_tenants(rule)) return std::nullopt;
       config_map.is_selected = holds_any_key(rule, review.request.object);
       config_map.later_rule = &other_rule;
       break;
     }
     if (config_map.was_selected || !upgrade_moves(review, other_rule, rule)) continue;
+    // The ConfigMap enters this rule, which compares it with the stored one as in any update.
     config_map.was_selected = true;
     config_map.earlier_rule = &other_rule;
   }

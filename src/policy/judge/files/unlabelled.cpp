@@ -30,7 +30,8 @@ bool names_other_product(std::string_view name) {
       products, [&](std::string_view product) { return name.find(product) != name.npos; });
 }
 
-// A file that only has the right form may be that of a product in the ConfigMap's name.
+// Returns whether the key holds a Tempo file of this kind. Loki and Mimir have similar files, so an
+// ambiguous file counts only if the ConfigMap's name mentions no such product.
 bool has_file(FileKind kind, const std::string& key, std::string_view name, Readings& readings) {
   constexpr std::size_t steps_per_byte = 8;  // A file with nothing but short keys costs this much.
   return std::ranges::any_of(readings.texts(key), [&](const ConfigMapText& file) {
