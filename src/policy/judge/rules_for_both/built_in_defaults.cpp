@@ -1,5 +1,5 @@
-// Looks up Tempo's built-in limits on ingestion, which --keep-defaults writes into a tenant's
-// entry.
+// Looks up Tempo's built-in limits on ingestion. A tenant's entry in the overrides file replaces
+// these defaults, so the option --keep-defaults copies them into the entry.
 #include "policy/judge/rules_for_both/built_in_defaults.hpp"
 
 #include <algorithm>
@@ -45,7 +45,8 @@ BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const Rea
                                 .layers = {config.layer()}},
                                config_map.review.setup)) {}
 
-// Tempo's own default is known only if all versions that may run have the same.
+// Returns the limit for a tenant without an entry. If the value is unknown, `missing` says why. A
+// built-in default is known only if all versions of Tempo that may be running agree on it.
 tempo::Setting BuiltInDefaults::value_of(std::string_view path) const {
   if (text_ != nullptr && text_->is_secret) return {.missing = "it is in a Secret"};
   tempo::Setting setting = config_.limit(nullptr, path);
@@ -65,8 +66,11 @@ std::vector<WrittenDefault> BuiltInDefaults::for_entry() const {
   if (!config_map_.review.terms.keeps_defaults) return defaults;
   for (const auto& [path, flat_name] : ingestion_defaults) {
     const tempo::Setting setting = value_of(path);
+    // The caller itself copies the defaults that tempo.yaml sets.
     if (setting.origin == tempo::Setting::Origin::file) continue;
+    // The limits are written together or not at all, so that no entry gets a rate without its caps.
     if (!setting.is_known()) return {};
+    // A zero need not be written, because an entry gets zero for a limit that it omits.
     if (setting.number > 0)
       defaults.push_back(
           {.path = path, .flat_name = flat_name, .text = std::to_string(setting.number)});

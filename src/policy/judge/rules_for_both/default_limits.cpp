@@ -47,7 +47,8 @@ namespace {
 
 constexpr std::string_view overrides_api_switch = "overrides.user_configurable_overrides.enabled";
 
-// Of several limits on one field only the first is reported, so that its hint meets them all.
+// Sorts by ascending maximum. Only the first broken limit on a field is reported, and a hint to
+// meet the lowest maximum satisfies the higher ones too.
 std::vector<Limit> strictest_first(std::vector<Limit> limits) {
   std::ranges::stable_sort(limits, {}, [](const Limit& limit) {
     return limit.max ? number_in(*limit.max) : std::nullopt;
@@ -70,8 +71,8 @@ class DefaultsJudge {
       stored_.emplace(*stored, variables_, review_.setup);
   }
 
-  // A rule that the object leaves still counts, or one write could drop a label and raise a
-  // default.
+  // Checks the defaults against the rules that select the new or the stored object. Without the
+  // stored one, a single write could remove a label and raise a default unchecked.
   void check_tenant_rules() {
     const std::string path = written_.settings().value(tempo::overrides_path_field).text;
     std::set<std::size_t> rule_indexes;
@@ -84,6 +85,7 @@ class DefaultsJudge {
 
   void check_flags_under(const ConfigMapUnderRule& config_map) {
     if (review_.setup.containers.empty()) return;
+    // A decision numbers the rules for Services first, and then those for files (`model.texts`).
     const std::size_t rule_index =
         config_map.decision.rules.front().rule - review_.model.services.size();
     for (const Limit& limit : config_map.limits_here(config_map.rule.limits)) {
@@ -143,6 +145,7 @@ class DefaultsJudge {
       if (!breach) continue;
       reported.emplace(mode, limit.path);
       const auto stored = breach_on(Side::stored, limit, spare_effort_);
+      // A rule with a ratchet tolerates a breach that the stored object already had.
       const bool is_old =
           stored && stored->diagnostic.offending_value == breach->diagnostic.offending_value;
       add(rule_index,
@@ -153,8 +156,9 @@ class DefaultsJudge {
     }
   }
 
-  // Returns how the default breaks the limit. A mere warning is dropped if the entries or another
-  // possible version make it harmless. An error stays, so that a later change of those is safe.
+  // Returns how the default breaks the limit. A warning is dropped if entries replace the default
+  // for all tenants, or if Tempo may be a version whose default is fine. An error is kept even
+  // then, because the entries or the version can change later.
   std::optional<LimitBreach> breach_on(Side side, const Limit& limit, Effort& effort) {
     if (side == Side::stored && !stored_) return std::nullopt;
     const EffectiveLimits& limits = side == Side::written ? written_ : *stored_;
@@ -165,7 +169,8 @@ class DefaultsJudge {
     return is_harmless ? std::nullopt : breach;
   }
 
-  // Where the version is not known, the newest one has supplied the default.
+  // If Tempo's version is unknown, the built-in default of the newest one was checked. Returns
+  // whether another possible version loads the file and has a default within the limit.
   [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
     if (!limit.max || written_.settings().value(field).origin != tempo::Setting::Origin::builtin)
       return false;
@@ -187,6 +192,7 @@ class DefaultsJudge {
     finding.rule = rule.name;
     finding.key = states_.key();
     finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
+    // If tempo.yaml is in another object, only a breach that is new with this write is reported.
     if (!states_.holds_config()) {
       if (finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit))
         return;

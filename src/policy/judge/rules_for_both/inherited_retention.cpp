@@ -39,7 +39,9 @@ ConfigMapUnderRule* first_rule_for(TextFormat format,
   return match == evaluations.end() ? nullptr : *match;
 }
 
-// Adds to the decision of `config_map` the findings that none of the `evaluations` has yet.
+// Checks the two files against the policy's limits on retention, and adds the findings to the
+// decision of `config_map`. `evaluations` has the results of all rules that checked the object.
+// Their findings are not repeated.
 class InheritedRetention {
  public:
   InheritedRetention(ConfigMapUnderRule& config_map,
@@ -76,24 +78,30 @@ class InheritedRetention {
  private:
   void check(const ObjectFiles& stored, const ObjectFiles& written, Effort& effort) {
     const auto& model = config_map_.model;
+    // The check is paid for in advance: instructions() estimates its cost in CPU instructions.
     if (!effort.spend(steps_of(stored.instructions(model) + written.instructions(model)),
                       checking_retention))
       return;
     const RetentionAndStorage before = stored.state();
     const RetentionAndStorage after = written.state();
-    if (!after.more_blocks.is_known() ||
-        (fetched_format_ && !config_map_.review.neighbour->is_paired_for(after.overrides_path)))
+    // `more_blocks` is unknown if the overrides may have further entries that could not be read.
+    const bool are_all_entries_known = after.more_blocks.is_known();
+    if (!are_all_entries_known) return;
+    // The path in tempo.yaml may show that Tempo gets its overrides from some other ConfigMap.
+    if (fetched_format_ && !config_map_.review.neighbour->is_paired_for(after.overrides_path))
       return;
     key_ = written.key_of(config_map_.rule.format);
     const RetentionChange change{.before = config_map_.was_selected ? &before : nullptr,
                                  .after = after,
                                  .fetched = fetched_format_};
+    // The limits of this namespace are first narrowed, so that one default can meet them all.
     for (const Limit& limit : with_a_possible_default(config_map_.limits_here(model.retention))) {
       if (!pay_for_limit(limit, after, model, effort)) return;
       findings_of_limit_ = 0;
       check_inherited_retention(limit, change, [&](RetentionFinding violation) {
         return add_finding(limit.mode, std::move(violation));
       });
+      // The check also went through the stored entries, to find the removed ones.
       if (!pay_for_limit(limit, before, model, effort)) return;
     }
   }
@@ -120,6 +128,7 @@ class InheritedRetention {
 
   ConfigMapUnderRule& config_map_;
   std::string key_ = config_map_.rule.keys.front();
+  // This is the kind of file that comes from the neighbour, if any does.
   std::optional<TextFormat> fetched_format_;
   std::set<std::tuple<Mode, std::string, std::string>> reported_;
   std::size_t findings_of_limit_ = 0;  // The count starts again for each limit.

@@ -119,7 +119,9 @@ class UpdateComparison {
   }
 
  private:
-  // Running pods reload the tenants and keep their tempo.yaml, also if one ConfigMap has both.
+  // Running pods reload the overrides at once, but read tempo.yaml only at their start. If an
+  // update changes both files, they run with the old tempo.yaml and the new overrides for a while.
+  // This adds the losses of that mixture.
   void add_losses_until_restart(std::vector<LossCause>& causes) {
     const ObjectFiles running = before_.with_tenants_of(after_);
     if (!before_.has_config() || running.is_same(before_) || running.is_same(after_) ||
@@ -142,8 +144,8 @@ class UpdateComparison {
     }
   }
 
-  // Without a version label, a file for Tempo 3 may be read by the Tempo 2 that read the stored
-  // one.
+  // Tempo 3 moved the retention out of the section `compactor`. Without a version label, the new
+  // file may still be read by Tempo 2, whose compactor ignores the new place. This adds that loss.
   void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
     const bool moves_retention = object_alone_.before.of_process.field.starts_with("compactor.") &&
                                  !object_alone_.after.of_process.field.starts_with("compactor.");
@@ -168,7 +170,9 @@ class UpdateComparison {
     const auto is_unseen = [](const LossCause& cause) {
       return cause.kind == LossCause::Kind::unseen_blocks;
     };
+    // The changed path replaces the vaguer cause that unreadable entries come or go.
     const bool has_unseen_blocks = std::erase_if(causes, is_unseen) > 0;
+    // If the update only turns a known overrides file on or off, its losses are already listed.
     const bool only_switches_own_file =
         !has_unseen_blocks && (before.text.empty() || after.text.empty());
     if (only_switches_own_file) return false;
@@ -181,6 +185,9 @@ class UpdateComparison {
     return true;
   }
 
+  // Returns whether the neighbour is worth reading. It can settle an uncertain loss. Its entries
+  // can also show that no tenant gets a shortened default, but that counts only if it is guarded,
+  // which means that a later harmful change of it would be refused.
   [[nodiscard]] bool may_neighbour_decide(const std::vector<LossCause>& causes) const {
     if (review_.neighbour == nullptr) return false;
     const bool may_refute = review_.neighbour->is_guarded && after_.has_config();
@@ -189,17 +196,18 @@ class UpdateComparison {
     });
   }
 
-  // A webhook that reads ConfigMaps should know what replaces a known retention. If the loss is
-  // still uncertain, it cannot be shown to be harmless.
+  // Returns whether a known retention is replaced, and the webhook may fetch ConfigMaps to learn
+  // the new one. If such a loss is still uncertain, the reason is a neighbour that was not read.
   [[nodiscard]] bool replaces_known_retention(const LossCause& cause) const {
     return review_.fetched.is_allowed && cause.kind == LossCause::Kind::retention &&
            cause.before->is_known();
   }
 
-  // An undo is harmless for a tenant whose retention the object decides alone. For any other, the
-  // neighbour must not have taken something away since.
+  // Returns whether the loss only takes back what the ConfigMap's last change gave. If the
+  // retention also depends on the neighbour, the neighbour must have shortened nothing since.
   [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
     if (review_.history == nullptr || !review_.history->is_undo()) return false;
+    // `more_blocks` is known if all entries of the overrides could be read.
     const bool has_all_files = after_.has_config() && object_alone_.after.more_blocks.is_known();
     const bool is_in_own_block =
         !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
@@ -262,7 +270,9 @@ class UpdateComparison {
   std::optional<RetentionAndStorage> for_tempo_2_;
 };
 
-// If the new file cannot be read, running pods go on with what they have, and no new one starts.
+// Returns whether the files are worth comparing. An unreadable new file loses nothing, because
+// running pods keep the old one and new pods do not start. A first tempo.yaml has nothing to be
+// compared with.
 bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
   return !before.is_same(after) && !after.is_unreadable() &&
          (before.has_config() || !after.has_config());
@@ -283,8 +293,8 @@ std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* con
   return errors;
 }
 
-// A value that cannot be stored loses nothing, and its confirmation would not fit the corrected
-// one.
+// Drops the losses that come from an invalid value. The write is refused for that value anyway, so
+// the user should correct it before being asked to confirm a loss.
 void drop_refused_values(const std::vector<const Diagnostic*>& errors,
                          std::vector<LossCause>& causes) {
   const bool has_invalid_store = std::ranges::any_of(
@@ -297,9 +307,9 @@ void drop_refused_values(const std::vector<const Diagnostic*>& errors,
   });
 }
 
-// Drops the uncertain losses from removing an entry that the policy forbids in this namespace: the
-// policy asks for that removal, and the team that makes it knows nothing of the other tenant. A
-// rule in a weaker mode than that for losses excuses nothing.
+// A rule can forbid a namespace to have entries for other teams' tenants. Removing such an entry
+// obeys the policy, so its uncertain losses are dropped. The rule's mode must be at least as strict
+// as the mode for losses.
 void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> evaluations,
                                        std::vector<LossCause>& causes) {
   for (const ConfigMapUnderRule* evaluation : evaluations) {
@@ -311,7 +321,8 @@ void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> eval
   }
 }
 
-// A write with other errors has no digest, because the corrected one has another.
+// Collects what the messages about losses need. A user can confirm a loss by the digest of the
+// files. A write with other errors gets no digest, because correcting them would change it.
 ChangeContext context_of(const Review& review, const std::vector<const Diagnostic*>& errors) {
   const kube::AdmissionRequest& request = review.request;
   return {.namespace_name = request.namespace_name,

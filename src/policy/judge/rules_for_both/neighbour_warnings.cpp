@@ -32,8 +32,9 @@ namespace {
 
 constexpr std::size_t max_warnings_beside = 20;
 
-// Two ConfigMaps that are created at once may each miss the other. So it is the review of the
-// distributor, which comes after both, that tells a first install of an idle generator.
+// Returns whether the review of the distributor's workload gives this warning instead. That is so
+// for a metrics generator without processors at a first install: the two ConfigMaps are created at
+// once and may not see each other, while the workload comes after both.
 bool is_left_to_workload(const Review& review, const Diagnostic& warning) {
   return warning.detail == Detail::lacks_processors && !review.request.old_object.present() &&
          std::ranges::count(review.model.rollouts, workload_group, &RolloutRule::group) > 0;
@@ -65,6 +66,7 @@ void hide_neighbour(const Review& review, Diagnostic& warning) {
     warning.hint = "for details, run: " + scan_command(review.request.namespace_name).text();
   warning.edits.clear();
   warning.offending_value.clear();
+  // Positions and tenants refer to the overrides file, so they stay if that is the reviewed file.
   if (has_config_elsewhere(review)) return;
   if (warning.position.known())
     warning.message.insert(0,

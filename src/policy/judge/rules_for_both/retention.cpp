@@ -58,6 +58,7 @@ class RetentionFiles {
 
   // Returns whether Tempo refuses the checked file, which other findings already report.
   [[nodiscard]] bool is_refused() const { return is_refused_; }
+  // Returns whether a ${VARIABLE} may add tenants that the file does not show.
   [[nodiscard]] bool hides_tenants() const {
     return sources_.overrides != nullptr && sources_.overrides->hides_tenants;
   }
@@ -70,6 +71,8 @@ class RetentionFiles {
       return std::nullopt;
     tempo::Retentions retentions = effective_config(sources_, setup).retentions();
     if (config_map_.rule.format != TextFormat::config) return retentions;
+    // `blocks` are the tenants' entries, and `more_blocks` is unknown if there may be further ones.
+    // The check of tempo.yaml uses the entries only if it has them all.
     if (!retentions.more_blocks.is_known()) retentions.blocks.clear();
     // An overrides file that is known to be empty leaves no doubt about further tenants.
     if (!setup.files_without_tenants.empty()) retentions.more_blocks = tempo::Setting();
@@ -113,6 +116,7 @@ class RetentionFiles {
   }
 
   void read_from_setup(const Text& text, std::string_view key) {
+    // The file is parsed as tolerantly as any Tempo would, with the review's cache and budget.
     const tempo::TempoProcess process =
         config_map_.review.terms.work.given_to(lenient_process(version_, config_map_.model));
     if (text.format == TextFormat::overrides) {
@@ -170,7 +174,8 @@ class RetentionJudge {
     });
   }
 
-  // With the other file fetched, note_inherited_retention() knows what advice could only suspect.
+  // Advice is a guess about Tempo's other file. If the ConfigMap with that file (the neighbour) was
+  // fetched, the advice is dropped, because note_inherited_retention() checks the real file.
   [[nodiscard]] bool is_other_file_fetched() const {
     const Neighbour* neighbour = config_map_.review.neighbour;
     return neighbour != nullptr && neighbour->stored.object().present();

@@ -47,7 +47,8 @@ std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
                                              units_for_people));
 }
 
-// Returns the clause that says where the retention is set, or "" if that is the tenant's block.
+// Returns the clause that says where the retention is set, or "" if that is the tenant's block. A
+// Setting's `field` is its path in tempo.yaml, and is empty for a value from the overrides file.
 std::string source_of(const Setting& retention) {
   if (!retention.flag.empty()) return ", by the flag -" + std::string(retention.flag);
   if (retention.number == for_ever) return ", because compaction is disabled";
@@ -119,8 +120,10 @@ bool has_min_above_max_of(const Limit& limit, const Limit& other) {
   return limit.min && other.max && nanoseconds_of(*limit.min) > nanoseconds_of(*other.max);
 }
 
-// Narrows a limit for some tenants to those with an entry, if no retention could meet both it and
-// one of `others`. A limit in a weaker mode is only being tried, and so narrows no stricter one.
+// All tenants without an entry share one retention, which cannot be both at least 90d for
+// "archive-*" and at most 30d for others. In such a conflict, the limit for some tenants is
+// narrowed to those with an entry. A limit in a weaker mode, such as warn, never narrows a stricter
+// one.
 void narrow_conflicting_limits(const std::vector<Limit>& others, std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
     const auto rules_it_out = [&](const Limit& other) {
@@ -185,13 +188,15 @@ class RetentionCheck {
         stored_(stored),
         report_(with_scope_of(limit, report)) {}
 
-  // Checks the fallback, if tempo.yaml decides it. Overrides that are not at hand may replace it
-  // with their block "*". It is refused all the same, because no other review would see it, and a
-  // value within the limit then harms nobody.
+  // Checks the fallback, if tempo.yaml decides it. A violation is reported even if an unseen
+  // overrides file might replace the fallback with its block "*", because no other review would
+  // catch it.
   void check_config() const {
     const bool are_blocks_known = retentions_.more_blocks.is_known();
-    if (fallback_.field.empty()) return;
+    const bool is_fallback_from_config = !fallback_.field.empty();
+    if (!is_fallback_from_config) return;
     const bool may_have_blocks = !are_blocks_known || !retentions_.blocks.empty();
+    // A limit for particular tenants is checked with the overrides file, if that may have blocks.
     if (!limit_.tenants.empty() && may_have_blocks) return;
     if (!binds_default(limit_)) return check_named_tenants(TextFormat::config);
     if (auto violation = retention_violation(limit_, fallback_, who_keeps_fallback())) {
@@ -214,6 +219,7 @@ class RetentionCheck {
       if (is_limited && !check_block(block)) return;
     }
     if (!binds_default(limit_)) return check_named_tenants(TextFormat::overrides);
+    // A pattern such as "archive-*" also covers tenants without a block, who get the fallback.
     if (retentions_.block_of(all_unlisted) == nullptr && !limit_.tenants.empty())
       check_block({.tenant = all_unlisted});
   }
@@ -238,8 +244,9 @@ class RetentionCheck {
                                                : "tenants without overrides keep";
   }
 
-  // Warns of the retention of the process. The defaults of tempo.yaml replace it, but not for a
-  // tenant that has a block in the overrides, which are not at hand.
+  // Warns if the retention of the process breaks the limit while overrides.defaults hides it. A
+  // tenant whose block sets no retention skips those defaults and gets it after all. The overrides
+  // are unknown here, so such a tenant may exist.
   void warn_of_process() const {
     const Setting& of_process = retentions_.of_process;
     if (is_fallback(of_process) || retentions_.is_stopped.is_on()) return;
@@ -258,7 +265,8 @@ class RetentionCheck {
     return was_violated_before(limit_, tenant, retention, stored_);
   }
 
-  // An exception without a minimum is there to allow more, so the general limit covers it.
+  // Returns whether a default that meets the limits for all tenants could still break this one. It
+  // cannot break an exception that only raises the maximum.
   [[nodiscard]] bool needs_more_than_default() const {
     return !limit_.tenants.empty() && (!limit_.is_exception || limit_.min);
   }
@@ -267,7 +275,7 @@ class RetentionCheck {
   bool check_block(const TenantBlock& block) const {  // NOLINT(modernize-use-nodiscard)
     const Setting& retention = retentions_.retention_of(block.tenant);
     const bool is_set_in_block = block.retention && &retention == &*block.retention;
-    // tempo.yaml has the finding about what all these tenants inherit.
+    // If the fallback breaks a limit for all tenants, that is reported once, where it is set.
     if (!is_set_in_block && is_fallback(retention) && limit_.tenants.empty()) return true;
     const std::string subject = who_keeps(block.tenant, retentions_);
     auto violation = retention_violation(limit_, retention, subject);
@@ -324,8 +332,8 @@ class InheritanceCheck {
     });
   }
 
-  // A tenant whose entry is removed may be gone for good, so no maximum forces it to keep the
-  // entry. The minimum still protects its stored traces.
+  // Checks what a tenant inherits once its entry is removed. Only the minimum applies, which
+  // protects its stored traces. A maximum would force users to keep the entries of former tenants.
   void check_removed_entries(const tempo::Retentions& before) const {
     for (const TenantBlock& block : before.blocks) {
       if (block.tenant == all_unlisted || after_.block_of(block.tenant) != nullptr ||
@@ -338,7 +346,8 @@ class InheritanceCheck {
     }
   }
 
-  // A new default that breaks a limit for all tenants is one error of tempo.yaml.
+  // Returns whether the check of tempo.yaml already covers this retention: it is a new default, and
+  // the limit is for all tenants.
   [[nodiscard]] bool is_left_to_config(const Setting& retention) const {
     const auto default_of = [](const tempo::Retentions& retentions) -> const Setting& {
       return retentions.retention_with(&retentions.defaults);
@@ -365,7 +374,8 @@ class InheritanceCheck {
     return violation;
   }
 
-  // The tenants are in the other ConfigMap, so only those that the policy names are named.
+  // Words the violation for a write of tempo.yaml. The writer may have no right to read the
+  // ConfigMap with the overrides, so the message names a tenant only if the policy does.
   [[nodiscard]] std::optional<Diagnostic> violation_in_config(std::string_view tenant,
                                                               const Setting& retention) const {
     const bool is_named = is_one_of(tenant, limit_.tenants);

@@ -27,9 +27,9 @@ struct RetentionFinding {
 // Takes one finding; returns false if no more are wanted.
 using RetentionReport = std::function<bool(RetentionFinding)>;
 
-// A glob such as "archive-*" can match a tenant without an entry, so it binds the default
-// retention. Where no default could meet it together with the other limits, it gives way: this
-// sets its `is_for_listed_tenants`.
+// Returns the limits, narrowed so that one default retention can meet them. A limit for "archive-*"
+// normally applies to the default too, because such a tenant may have no entry. If it contradicts
+// another limit, it gets `is_for_listed_tenants`, and no longer applies to the default.
 [[nodiscard]] std::vector<Limit> with_a_possible_default(std::vector<Limit> limits);
 
 // Reports the violations for which `file` is responsible: tempo.yaml for tenants without a block,

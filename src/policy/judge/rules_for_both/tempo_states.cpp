@@ -23,6 +23,8 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Returns the rule's file in the new or the stored object. A stored object that the rule did not
+// select counts as having no file.
 ObjectFile file_on(Side side, const ConfigMapUnderRule& config_map) {
   if (side == Side::written)
     return file_under(&config_map, config_map.readings.after, &ConfigMapUnderRule::new_version);
@@ -38,20 +40,27 @@ ObjectFile file_of_neighbour(const ConfigMapUnderRule& config_map) {
           .text = file.text};
 }
 
+// Returns the parsed tempo.yaml, or null if it is missing, unreadable or rejected by Tempo. The
+// result belongs to `file.readings`, the cache of parsed files, which lasts for the whole review.
 const ReadConfig* config_in(const ObjectFile& file) {
   const ObjectFiles files = ObjectFiles(file, ObjectFile());
   return files.has_config() && !files.is_refused() ? files.config() : nullptr;
 }
 
+// The result outlives the temporary ObjectFiles, which is only a view. It belongs to
+// `file.readings`, or is a static empty list if there is no file.
 const std::vector<tempo::Tenant>& entries_in(const ObjectFile& file) {
   return ObjectFiles(ObjectFile(), file).tenants().tenants;
 }
 
+// Returns the options for parsing a file of the setup. lenient_process() accepts variables and the
+// legacy format of overrides, and given_to() adds the review's parse cache and budget of work.
 tempo::TempoProcess process_for_setup(const ConfigMapUnderRule& config_map) {
   return config_map.review.terms.work.given_to(
       lenient_process(config_map.new_version, config_map.model));
 }
 
+// Returns whether the path of the overrides file in tempo.yaml fits this pair of ConfigMaps.
 bool is_paired_with(const Neighbour& neighbour, const ReadConfig* config) {
   return config != nullptr &&
          neighbour.is_paired_for(config->effective().value(tempo::overrides_path_field));
@@ -59,6 +68,8 @@ bool is_paired_with(const Neighbour& neighbour, const ReadConfig* config) {
 
 }  // namespace
 
+// `under_config_rule_` is set if a rule checks a tempo.yaml in the reviewed object, and
+// `under_tenant_rule_` if one checks an overrides file there. At least one of them is set.
 const ReadConfig* TempoStates::config(Side side) {
   if (under_config_rule_ != nullptr) return config_in(file_on(side, *under_config_rule_));
   if (side == Side::stored && !under_tenant_rule_->was_selected) return nullptr;
@@ -75,6 +86,7 @@ const ReadConfig* TempoStates::config_of_setup() {
     ReadConfig& parsed = config_of_setup_.emplace();
     parsed.contents = tempo::config_contents(text->bytes, {process_for_setup(subject())},
                                              subject().new_version.others);
+    // The checks of limits expect the fields in the shape of a tenant's entry.
     parsed.as_tenant.fields = std::move(parsed.contents.fields);
     parsed.as_tenant.placeholders = std::move(parsed.contents.placeholders);
   }
