@@ -1,5 +1,6 @@
-// Collects the limits that bind one field of a tenant, because a rule's restrictions on changes
-// give way to them. The work is paid from the effort, which is the new object's budget.
+// Collects the policy's limits on one field of a tenant. A change that such a limit demands is
+// allowed even if a rule's `maxChange` would forbid it. The work is paid from the effort, which is
+// the new object's budget. for_tenant and for_finding are costs in CPU instructions.
 #include "policy/judge/tenant_rules/binding_limits.hpp"
 
 #include <algorithm>
@@ -25,6 +26,8 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Returns the path of the limited field in a tenant's entry. A limit on retention has a path of its
+// own in the policy, which is translated here.
 std::string_view field_in_entry(const Limit& limit) {
   return limit.path == retention_path ? retention_field : limit.path;
 }
@@ -52,7 +55,8 @@ std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   return collected;
 }
 
-// Removes the demands whose breach is no error for this tenant, by a suppression or a severity.
+// Returns the limit with only the demands, such as `min` or `max`, that can refuse this tenant. The
+// policy waives a demand by suppressing its finding, or by lowering the finding's severity.
 Limit BindingLimits::without_waived_demands(Limit limit, std::string_view tenant,
                                             std::string_view path) const {
   const FindingCollector& collector = config_map_.findings.collector();
@@ -89,8 +93,9 @@ FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path
     limits.written.push_back(&limit);
     limits.refusing.push_back(
         &refusing_limits_.emplace_back(without_waived_demands(limit, tenant.name, path)));
-    value_count += limit.allowed.size() + 2;
+    value_count += limit.allowed.size() + 2;  // The two are `min` and `max`.
   }
+  // This pays for the caller's work, which may compare each bound or allowed value with each other.
   if (!effort.spend(steps_of(value_count * value_count * instructions_per_value_pair), comparing))
     return FieldLimits();
   return limits;

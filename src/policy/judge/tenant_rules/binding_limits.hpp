@@ -1,6 +1,7 @@
-// A rule's restrictions under `changes` give way to the limits of all rules that check the same
-// file, and to those under `retention`. A limit in a weaker mode is only being tried, and relaxes
-// nothing.
+// Finds the policy's limits on one field of a tenant, for the checks under a rule's `changes`.
+//
+// The two can conflict: a limit may demand that a rate drops from 100 to 10, while `maxChange`
+// allows only 50% in one write. The limit then wins, so that the tenant can be corrected.
 #pragma once
 
 #include <list>
@@ -15,7 +16,9 @@
 
 namespace tempo_admission::policy {
 
-// Looks up those limits. It borrows the ConfigMap, and spends the budget of work for its new files.
+// Collects the limits of all rules that check the same file, and the policy's limits on retention.
+// It skips those in a weaker mode than the current rule's, such as warn beside enforce. It borrows
+// the ConfigMap, and spends the budget of work for its new files.
 class BindingLimits {
  public:
   explicit BindingLimits(const ConfigMapUnderRule& config_map) : config_map_(config_map) {}
@@ -31,6 +34,7 @@ class BindingLimits {
   const ConfigMapUnderRule& config_map_;
   // These are collected on first use, because few writes need them.
   std::optional<std::vector<Limit>> limits_of_file_;
+  // The result of of() points into this list.
   std::list<Limit> refusing_limits_;
 };
 

@@ -40,9 +40,8 @@ bool becomes_immutable(const kube::AdmissionRequest& request) {
          !is_immutable(request.old_object);
 }
 
-// A new owner is judged as the deletion that it can cause, as the same caller would send it. When
-// the owner is gone, the garbage collector deletes the ConfigMap, and then nobody can be asked who
-// wanted that.
+// Kubernetes deletes a ConfigMap once its owner is gone, and that deletion does not show which user
+// caused it. So adding an owner is checked as if the same user deleted the ConfigMap now.
 void check_new_owner(ConfigMapUnderRule& config_map) {
   auto request = config_map.request;
   request.operation = kube::Operation::remove;

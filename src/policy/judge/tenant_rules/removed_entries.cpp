@@ -104,10 +104,11 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
 
 // The warnings get a separate budget of work, so that they cannot use up that of the verdict.
 void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& diff) {
-  if (!config_map.is_selected || config_map.checks_only_changes() ||
-      config_map.rule.limits.empty() || diff.hides_tenants ||
-      std::ranges::none_of(diff.pairs, is_removed_tenant))
+  // Only a rule that applies limits to the new file has anything to warn of.
+  if (!config_map.is_selected || config_map.checks_only_changes() || config_map.rule.limits.empty())
     return;
+  // If the file hides tenants behind a ${VARIABLE}, an entry that seems removed may still be there.
+  if (diff.hides_tenants || std::ranges::none_of(diff.pairs, is_removed_tenant)) return;
   Effort effort = config_map.spare_effort();
   for (const Mode mode : {Mode::enforce, Mode::warn, Mode::audit})
     warn_in_mode(mode, config_map, diff, effort);

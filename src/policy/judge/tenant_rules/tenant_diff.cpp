@@ -96,8 +96,9 @@ class KeyComparison {
     });
   }
 
-  // Each form is compared with what a Tempo that reads this form got before, so that no tenant is
-  // lost or changed on a way through the other form.
+  // Tempo may be set to read either form, so this compares what it gets before and after in both
+  // cases. A form that exists alone stands for both. Thus a switch from plain to gzip hides no
+  // change.
   void compare_forms() {
     std::set<std::pair<const ConfigMapText*, const ConfigMapText*>> compared_forms;
     for (const auto& form : with_twins({key_})) {
@@ -107,15 +108,18 @@ class KeyComparison {
     }
   }
 
+  // Records that `text` replaces `stored_text`, which is null for a new file.
   void add_write(const ConfigMapText* stored_text, const ConfigMapText& text) {
     const bool is_same_text = stored_text && stored_text->is_same(text);
     if (is_same_text && stored_text->key == text.key) return;
     const auto& updated = config_map_.read_new(text);
-    // A broken file that may stay as it is keeps nothing of the form that is removed.
+    // If the update removes one form and leaves only an unchanged, unreadable other form, the
+    // tenants of the removed form are gone.
     if (!config_map_.is_left() && stored_text && !is_same_text && !is_readable(updated) &&
         read_as(text.key, stored_texts_)->is_same(text))
       return add_removal(*stored_text);
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = text.key});
+    // A changer is a user whom the rule allows to change tenants.
     file.needs_changer = !config_map_.is_left() && concerns_tenants();
     if (is_same_text) return;
     diff_.has_new_content = true;
@@ -134,7 +138,8 @@ class KeyComparison {
     if (!is_comparable) mark_unread(updated, file);
   }
 
-  // A new file without tenants removes whatever the stored one has.
+  // Records what happens to a stored file that could not be compared. It counts as removed if the
+  // new file certainly has no tenants, and otherwise as replaced.
   void mark_unread(const OverridesJudgement& updated, FileDiff& file) const {
     if (!is_readable(updated) || !updated.tenants.empty())
       file.unread = FileDiff::Unread::replaced;
@@ -148,6 +153,8 @@ class KeyComparison {
     if (!stored.is_complete) return false;
     const auto stored_steps = steps_for(stored);
     const auto updated_steps = steps_for(updated);
+    // A rule that restricts no changes must not refuse a write for the cost of comparing, so the
+    // stored object's budget pays for it all.
     if (!protects_tenants(config_map_.rule))
       return stored_readings().effort().spend(stored_steps + updated_steps, comparing);
     // Each object pays for the first comparison of its file. The new object pays for any further
@@ -177,8 +184,9 @@ class KeyComparison {
     diff_.lost.insert(diff_.lost.end(), file.removed.begin(), file.removed.end());
   }
 
-  // If both forms stay, Tempo may read the other one: a tenant that this one gains comes from
-  // there.
+  // A tenant that is new in this form may already be stored in the other form, which Tempo may have
+  // been reading. This records it as moved, so that the rule's restrictions on changed fields
+  // apply.
   void find_in_other_form(const OverridesJudgement* stored, FileDiff& file) {
     if (stored_texts_.size() < 2 || new_texts_.size() < 2 || !protects_fields(config_map_.rule) ||
         std::ranges::all_of(file.pairs, &TenantPair::before))
@@ -228,6 +236,7 @@ class KeyComparison {
     }
   }
 
+  // Lists the changes for the audit log, unless the same two files have been compared before.
   void record_changes_once(const OverridesJudgement* stored, const OverridesJudgement* updated,
                            FileDiff& file) {
     if (config_map_.readings.recorded.emplace(stored, updated).second)
