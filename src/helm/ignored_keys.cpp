@@ -175,7 +175,16 @@ std::string advice_on_removing(const IgnoredKey& key, const KeyReader& reader) {
                   : "remove it";
 }
 
+// Such a key does no harm while it is ignored. In its right place it would cut Tempo off.
+bool would_move_a_port(const IgnoredKey& key) {
+  return is_one_of(as_field_of_config(key),
+                   {"server.http_listen_port", "server.grpc_listen_port"}) &&
+         key.member->value.source && !is_one_of(key.member->value.source.text(), {"3200", "9095"});
+}
+
 std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
+  if (would_move_a_port(key))
+    return "remove it, because the chart's Services would not follow this port";
   const ChartRelease& release = *reader.values.release;
   const auto ask = [&](const std::string& path) {
     return "did you mean '" + reader.root + path + "'?";

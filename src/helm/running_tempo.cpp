@@ -189,11 +189,23 @@ void name_versions(RunningTempo& tempo) {
   tempo.label = version_label_of(tempo);
 }
 
-std::string how_to_expand(const ChartContainer& container, const std::string& root) {
+// Returns the key that gives a flag to this container, and to as many others of Tempo as possible.
+// The global one also reaches some other programs, which do not know Tempo's flags. Source:
+// _helpers-memcached.tpl and deployment-query-frontend.yaml of tempo-distributed 3.3.0.
+std::string_view widest_key_for_flags(const ChartContainer& container, const ChartValues& values) {
+  const bool reaches_other_programs = values.hold({"memcachedBloom.enabled"}) ||
+                                      values.hold({"memcachedFrontendSearch.enabled"}) ||
+                                      values.hold({"memcachedParquetFooter.enabled"}) ||
+                                      values.hold({"queryFrontend.query.enabled"});
+  if (!reaches_other_programs && is_one_of(global_args, container.arguments)) return global_args;
+  return container.takes_defaults() ? "defaults.extraArgs" : container.arguments.front();
+}
+
+std::string how_to_expand(const ChartContainer& container, const ChartValues& values,
+                          const std::string& root) {
   if (container.name == "tempo")
     return "add config.expand-env: true to '" + root + "tempo.extraArgs'";
-  const auto key =
-      is_one_of(global_args, container.arguments) ? global_args : container.arguments.front();
+  const std::string_view key = widest_key_for_flags(container, values);
   return "add -config.expand-env=true to " + in_quotes(root + std::string(key));
 }
 
@@ -234,7 +246,7 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
     if (!values.hold(container.conditions) || is_doubtful(container, installation)) continue;
     auto& one = tempo.containers.emplace_back(described(container, installation, values, texts));
     const bool expands_env = one.enables("config.expand-env");
-    if (!expands_env) tempo.how_to_expand = how_to_expand(container, installation.root);
+    if (!expands_env) tempo.how_to_expand = how_to_expand(container, values, installation.root);
     tempo.expands_env = tempo.expands_env && expands_env;
     tempo.some_expand_env = tempo.some_expand_env || expands_env;
     if (const auto target = one.value_of("target"); !target.empty())

@@ -38,6 +38,9 @@ bool may_stop_tempo(const ReportedFinding& found) {
 // For a hint that names no path, and whose finding is not at the key that it is about.
 void add_own_key(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
+  // The remedy for these is in the pod, not in the field that the finding is about.
+  if (what.code == code::config_closed_port.code || what.code == code::config_unwritable_path.code)
+    return;
   const bool needs_other_chart = is_rejection(found) && what.code != code::config_dies_on_null.code;
   if (what.hint.empty() || needs_other_chart || !is_in_config(what.path) || what.path == "target")
     return;

@@ -29,7 +29,7 @@ def followed(hint, tree):
     def with_value(holder, names):
         return holder | {names[0]: with_value(holder.get(names[0], {}), names[1:]) if names[1:] else yaml.safe_load(value)}
 
-    path, value = re.search(r"set '(.*?)' to (\w+)", hint).groups()
+    path, value = re.search(r"set '(.*?)' to ([\w.:]+)", hint).groups()
     return with_value(tree, path.split("."))
 
 
@@ -57,6 +57,46 @@ def test_a_chart_is_led_back_to_its_port(chart, values):
     hint = hints_on_values(values, chart)["config/closed-port"]
     assert re.findall(r"\d+", hint) == ["3200"]
     assert hints_on_values(followed(hint, values), chart) == {}
+
+
+@pytest.mark.parametrize(("beside", "key"), [({}, "global"), ({"memcachedBloom": {"enabled": True}}, "defaults"),
+                                             ({"queryFrontend": {"query": {"enabled": True}}}, "defaults")])
+def test_a_flag_for_tempo_reaches_no_other_program(beside, key):
+    values = VALUES | beside | {"storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "${BUCKET}"}}}}
+    assert f"'{key}.extraArgs'" in hints_on_values(values)["config/unexpanded-env"]
+    assert hints_on_values(values | {key: {"extraArgs": ["-config.expand-env=true"]}}) == {}
+
+
+@pytest.mark.parametrize("server", [{"grpcListenPort": 9096}, {"http_listen_port": 3100}])
+def test_an_ignored_port_is_not_put_into_effect(server):
+    assert hints_on_values(VALUES | {"server": server})["values/ignored-key"].startswith("remove it")
+
+
+@pytest.mark.parametrize(("values", "hint"), [
+    ({"tempo": {"extraArgs": {"server.http-listen-port": 8080}}}, "set the flag -server.http-listen-port to 3200"),
+    ({"tempo": {"extraArgs": {"config.expand-env": False}}}, "write -config.expand-env=true, or remove the flag"),
+    ({"tempo": {"readinessProbe": {"httpGet": {"port": 3100}}}}, "give every probe the port 3200"),
+    ({"tempo": {"receivers": {"otlp": {"protocols": {"http": {"endpoint": "0.0.0.0:4317"}}}}}}, "write its usual port 4318 here"),
+    ({"persistence": {"enabled": True}, "securityContext": {"fsGroup": None}}, "set fsGroup: 10001 in the securityContext of the pod")])
+def test_a_hint_offers_no_key_that_would_not_help(values, hint):
+    assert hint in hints_on_values(values, "tempo@2.2.4").values()
+
+
+def test_a_moved_receiver_is_led_back_to_the_port_of_its_service():
+    values = VALUES | {"traces": {"otlp": {"grpc": {"enabled": True, "receiverConfig": {"endpoint": "0.0.0.0:5317"}}}}}
+    assert hints_on_values(followed(hints_on_values(values)["config/closed-port"], values)) == {}
+
+
+def test_a_receiver_of_ones_own_is_told_how_to_get_a_port():
+    receivers = {"distributor": {"receivers": {"otlp": {"protocols": {"http": {}}}}}}
+    assert "below 'traces'" in hints_on_values(VALUES | {"tempo": {"structuredConfig": receivers}})["config/unreachable-receiver"]
+
+
+def test_the_hint_for_remote_write_shows_an_item():
+    values = VALUES | {"overrides": {"defaults": {"metrics_generator": {"processors": ["span-metrics"]}}}}
+    hint = hints_on_values(values | {"metricsGenerator": {"enabled": True}})["config/idle-generator"]
+    item = yaml.safe_load(re.search("{.*}", hint)[0].replace("URL", "http://metrics/write"))
+    assert hints_on_values(values | {"metricsGenerator": {"enabled": True, "config": {"storage": {"remote_write": [item]}}}}) == {}
 
 
 def test_a_service_of_ones_own_is_led_to_tempo():

@@ -165,7 +165,8 @@ bool swallows_a_flag(const PassedFlag& flag, Version version) {
 
 // Only a number is shown: any other value may be a misplaced credential.
 std::string advice_on_value(const PassedFlag& flag) {
-  if (only_looks_boolean(flag)) return "write -" + std::string(flag.name) + "=true";
+  if (only_looks_boolean(flag))
+    return "write -" + std::string(flag.name) + "=true, or remove the flag";
   const bool takes_whole =
       flag.type == FlagType::integer || flag.type == FlagType::unsigned_integer;
   const bool is_number = yaml::parse_go_float(flag.value).has_value();

@@ -68,7 +68,8 @@ constexpr auto idle_rows = std::to_array<IdleRow>({
      traces_path},
     {setup::started | setup::path, setup::series, setup::remote_write, generator_path,
      "the metrics-generator sends its metrics nowhere: it has no remote_write",
-     "add the url of Prometheus to 'metrics_generator.storage.remote_write'", remote_write_path},
+     "add {url: URL} for Prometheus to 'metrics_generator.storage.remote_write'",
+     remote_write_path},
 });
 
 // A variable in place of a list may have any items.

@@ -88,7 +88,8 @@ std::string steps_to_port(std::int64_t goal, std::int64_t http, const TempoConta
   std::vector<std::string> steps;
   if (http != goal)
     steps.push_back("set " +
-                    in_quotes(container.may_set(http_port_flag) ? http_port_flag : http_port_path) +
+                    (container.may_set(http_port_flag) ? "the flag -" + std::string(http_port_flag)
+                                                       : in_quotes(http_port_path)) +
                     " to " + number);
   const auto service = std::ranges::find_if(container.ports, is_astray);
   if (service != container.ports.end())
@@ -194,10 +195,15 @@ class PortCheck {
     const auto is_any = [](std::string_view host) { return host.empty() || host == "0.0.0.0"; };
     const auto host = other->second.host;
     if (is_new || (host != address.host && !is_any(host) && !is_any(address.host))) return;
+    // Services target the usual ports, so the receiver that has left its own should go back.
+    const bool has_free_default =
+        listener.default_port != 0 && !taken_.contains(listener.default_port);
     add(code::config_invalid_receiver, listener,
         Message{
             "port " + std::to_string(address.port) + " is taken: the distributor does not start",
-            "write another port here, or in '" + other->second.path + "'"}
+            has_free_default
+                ? "write its usual port " + std::to_string(listener.default_port) + " here"
+                : "write another port here, or in '" + other->second.path + "'"}
             .about({other->second.path}));
   }
 
@@ -213,6 +219,14 @@ class PortCheck {
                   "write endpoint: " + open};
     words.fix = {std::string(listener.endpoint.as_string()), '"' + open + '"'};
     add(code::config_unreachable_receiver, listener, words);
+  }
+
+  [[nodiscard]] bool has_services_of_chart() const {
+    return std::ranges::any_of(
+        reading_.settings().containers, [&](const TempoContainer& container) {
+          return target_of(container, reading_) == "distributor" &&
+                 std::ranges::any_of(container.ports, &ExposedPort::is_of_chart);
+        });
   }
 
   // Whoever writes "localhost", or gives a single binary no receiver, may mean it, unless clients
@@ -232,6 +246,8 @@ class PortCheck {
     if (!listener.key) {
       words.hint = "add the receiver to 'distributor.receivers', with endpoint: " + open;
       words.hint_paths = {"distributor.receivers"};
+    } else if (!is_exposed && has_services_of_chart()) {
+      words.hint += ", and turn the receiver on below 'traces', so that the Service gets its port";
     } else if (!is_exposed) {
       words.hint += ", or localhost:" + port + " if the senders run beside Tempo";
     } else if (listener.endpoint) {
@@ -338,13 +354,15 @@ class PortCheck {
     if (port.number != default_otlp_grpc_port && port.number != default_otlp_http_port) return;
     if (!knows_receivers_ || taken_.contains(port.number)) return;
     const auto number = std::to_string(port.number);
+    const std::string endpoint = std::string("distributor.receivers.otlp.protocols.") +
+                                 (port.number == default_otlp_grpc_port ? "grpc" : "http") +
+                                 ".endpoint";
     report_at(code::config_closed_port, "distributor.receivers",
-              {port.by + " targets port " + number +
-                   ", where no receiver listens: traces sent there are refused",
-               std::string("add otlp.protocols.") +
-                   (port.number == default_otlp_grpc_port ? "grpc" : "http") +
-                   " with endpoint: 0.0.0.0:" + number +
-                   (port.is_of_chart ? "" : ", or remove the port")},
+              Message{port.by + " targets port " + number +
+                          ", where no receiver listens: traces sent there are refused",
+                      "set " + in_quotes(endpoint) + " to 0.0.0.0:" + number +
+                          (port.is_of_chart ? "" : ", or remove the port")}
+                  .about({endpoint}),
               report_);
   }
 
