@@ -24,6 +24,8 @@
 
 namespace tempo_admission::policy {
 
+// Each rule for tempo.yaml may name its own version of Tempo. Otherwise the images in `setup` or
+// the caller's wishes in `terms` decide. The object is only planned, so it has no label to ask.
 std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
                                            const Terms& terms, const kube::PlannedObject& object,
                                            std::string_view namespace_name) {
@@ -32,6 +34,7 @@ std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& se
   std::vector<ChosenVersion> choices;
   for (const std::size_t rule : rules_selecting(model, TextFormat::config, object, namespace_name))
     choices.push_back(choose_version(facts, model.texts[rule], kube::Object()));
+  // An empty rule stands for none: it names no version.
   if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), kube::Object()));
   return choices;
 }

@@ -32,8 +32,10 @@ struct RetentionAndStorage : tempo::Retentions {
   bool deletes_spare_claims = false;
   std::string bundled_store = {};  // This store holds the bucket, and is removed with Tempo.
   Setting multitenancy = {};
-  std::map<std::string, Setting> tenant_ids = {};  // A gateway replaces these names with IDs.
-  std::set<std::string> replaced_names = {};       // These replaced names are no tenant's ID.
+  // The gateway of tempo-operator replaces a tenant's name with an ID. This maps names to IDs.
+  std::map<std::string, Setting> tenant_ids = {};
+  // Tempo never sees these keys of `tenant_ids`, because no tenant has one of them as its ID.
+  std::set<std::string> replaced_names = {};
 };
 
 // Returns what a Tempo with these files runs with, given the setup's flags and what it leaves

@@ -65,6 +65,7 @@ VersionSet warn_of_earlier_places(const Location& location, const Limit& limit,
   VersionSet earlier;
   for (const std::string& place : tempo::earlier_places_of(limit.path)) {
     const VersionSet with_place = tempo::versions_with(place);
+    // The limit already holds if each version with the older path has its path too.
     if ((with_place & ~tempo::versions_with(limit.path)).empty()) continue;
     earlier = earlier | with_place;
     if (std::ranges::count(rule.limits, place, &Limit::path) == 0)
@@ -90,20 +91,21 @@ void follow_moved_fields(const TempoSettings& settings, const Location& location
         tempo::versions_with((is_config ? "" : "overrides.defaults.") + limit.path);
     if (with_field.empty()) continue;  // The path names the key of a map.
     rule.limits[i].versions = with_field;
-    VersionSet covered = with_field;
+    // These versions have the limit, or have been warned of.
+    VersionSet handled = with_field;
     if (is_config) {
       for (Limit& moved_limit : limits_at_later_places(limit, with_field)) {
-        covered = covered | moved_limit.versions;
+        handled = handled | moved_limit.versions;
         rule.limits.push_back(std::move(moved_limit));
       }
-      covered = covered | warn_of_earlier_places(locations[i], limit, rule,
+      handled = handled | warn_of_earlier_places(locations[i], limit, rule,
                                                  named.empty() ? VersionSet::all() : named);
     }
     // A forbidden setting cannot be set in a version that lacks it.
     if (limit.forbidden) continue;
     // A new setting needs no limit in older versions, unless the policy names them.
     const VersionSet wanted = named.empty() ? VersionSet::since(with_field.first()) : named;
-    warn_of_lapse(locations[i], limit, wanted & ~covered, "where this setting does not exist",
+    warn_of_lapse(locations[i], limit, wanted & ~handled, "where this setting does not exist",
                   "list the versions that you run in tempo.versions, or remove the limit");
   }
 }

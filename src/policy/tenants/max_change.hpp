@@ -15,7 +15,7 @@ namespace tempo_admission::policy {
 // Holds the limits of one tenant that concern one field.
 struct FieldLimits {
   std::vector<const Limit*> written;
-  // These are the same limits without the demands that a suppression or a severity waives.
+  // These can refuse a write. A bound cannot if its finding is suppressed, or only a warning.
   std::vector<const Limit*> refusing;
 };
 

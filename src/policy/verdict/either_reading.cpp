@@ -138,14 +138,16 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
 Decision for_either_reading(Decision literal, Decision expanded, Search search,
                             const FindingCollector& collector) {
   Decision unconditional = take_unconditional_findings(expanded);
-  // Joining lowers an error that only one reading has to a warning. A search that was cut short may
-  // have missed the expanded reading's error, so errors of the literal reading then stand unjoined.
-  if (search == Search::complete || !finds_an_error(literal))
-    literal = joined_readings(std::move(literal), std::move(expanded), collector);
-  std::ranges::move(unconditional.findings, std::back_inserter(literal.findings));
-  std::ranges::move(unconditional.suppressed, std::back_inserter(literal.suppressed));
-  literal.suppressed_count += unconditional.suppressed.size();
-  return literal;
+  // Joining lowers an error that only one reading has to a warning. That is wrong after a search
+  // that was cut short, which may have missed the same error in the expanded reading.
+  const bool keeps_literal_errors = search != Search::complete && finds_an_error(literal);
+  Decision result = keeps_literal_errors
+                        ? std::move(literal)
+                        : joined_readings(std::move(literal), std::move(expanded), collector);
+  std::ranges::move(unconditional.findings, std::back_inserter(result.findings));
+  std::ranges::move(unconditional.suppressed, std::back_inserter(result.suppressed));
+  result.suppressed_count += unconditional.suppressed.size();
+  return result;
 }
 
 }  // namespace tempo_admission::policy

@@ -11,8 +11,9 @@ namespace tempo_admission::policy {
 enum class Search : bool { complete, cut_short };
 
 // Joins what the same rules found in the same object with and without -config.expand-env. The
-// result has an error if and only if both have one, for the same reason or for different ones; any
+// result has an error if both have one, for the same reason or for different ones; any
 // other error becomes a warning. A finding of only one reading names that reading and has no edits.
+// The errors of one reading stand if they hold with either flag, or if the search was cut short.
 [[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded, Search search,
                                           const FindingCollector& collector);
 

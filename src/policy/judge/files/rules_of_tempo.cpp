@@ -54,8 +54,12 @@ bool is_for_file_at(std::string_view path, const TextRule& rule) {
 std::vector<std::size_t> tenant_rules_of_tempo(const Review& review, const kube::Object& object,
                                                std::string_view overrides_path) {
   std::vector<std::size_t> rule_indexes;
+  // A file in a repository may have no namespace, and a guessed one must not exempt it.
   if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request))
     return rule_indexes;
+  // `check` and the review of a workload know which object has the overrides file, and say so in
+  // the
+  // setup. The review of a ConfigMap can only look for its neighbour.
   std::vector<std::size_t> rules_of_overrides_file;
   if (const auto& overrides_object = review.setup.overrides_object)
     rules_of_overrides_file =

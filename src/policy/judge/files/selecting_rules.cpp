@@ -69,6 +69,7 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
   for (const TextRule& other_rule : review.rules) {
     if (!is_selected && upgrade_moves(review, rule, other_rule)) {
       // The ConfigMap leaves this rule, which now checks only who may change tenants, and how.
+      // For that check it still counts as selected, as long as it has the rule's file.
       if (!protects_tenants(rule)) return std::nullopt;
       config_map.is_selected = holds_any_key(rule, review.request.object);
       config_map.later_rule = &other_rule;

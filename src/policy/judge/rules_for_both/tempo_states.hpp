@@ -14,9 +14,11 @@ namespace tempo_admission::policy {
 
 enum class Side : bool { stored, written };
 
-// Reads each file on demand: from the reviewed object, else from the ConfigMap with Tempo's other
-// file, else from the setup, which has the files that the caller has supplied. It borrows the two
-// rules' views of the object, of which one may be null.
+// Reads each file when it is first needed. It looks in the reviewed object, and then in the
+// ConfigMap with Tempo's other file. Last, it tries the files that the caller has supplied.
+//
+// The object is under a rule for tempo.yaml, a rule for tenants, or both. The class borrows what
+// each of those rules has read of it. The argument for a missing rule is null.
 class TempoStates {
  public:
   TempoStates(const ConfigMapUnderRule* under_config_rule,

@@ -43,6 +43,8 @@ bool is_foreign_entry(const ConfigMapUnderRule& config_map, std::string_view ten
     return false;
   const auto owner = owning_namespace(config_map.review);
   const FindingCollector& collector = config_map.findings.collector();
+  // Matching the name and searching the suppressions are paid from the review's budget of work.
+  // A foreign entry is easier to remove, so without budget the safe answer is no.
   const auto steps =
       steps_for_names(rule, owner, {TenantName{.name = tenant, .position = Position()}}) +
       steps_of(for_finding + collector.instructions());
