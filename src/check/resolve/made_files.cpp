@@ -64,6 +64,14 @@ std::vector<policy::Text> overrides_of(const helm::TenantFiles& made) {
   return texts;
 }
 
+void set_overrides_object(const helm::TenantFiles& made, policy::Setup& setup) {
+  if (made.unwritten_overrides) setup.overrides_object = made.unwritten_overrides->object;
+  for (const TenantFile& tenants : made.files)
+    if (format_of(tenants) == TextFormat::overrides && !tenants.is_replaced &&
+        !tenants.is_of_operator)
+      setup.overrides_object = tenants.object;
+}
+
 // Variables are expanded if any component does it: the others often lack the flag because they do
 // not use the fields that have variables.
 policy::Setup setup_of_config(const TenantFile& file, const helm::TenantFiles& made) {
@@ -77,11 +85,7 @@ policy::Setup setup_of_config(const TenantFile& file, const helm::TenantFiles& m
     setup.files_without_tenants = {overrides_paths_of_charts.begin(),
                                    overrides_paths_of_charts.end()};
   setup.texts = overrides_of(made);
-  if (made.unwritten_overrides) setup.overrides_object = made.unwritten_overrides->object;
-  for (const TenantFile& tenants : made.files)
-    if (format_of(tenants) == TextFormat::overrides && !tenants.is_replaced &&
-        !tenants.is_of_operator)
-      setup.overrides_object = tenants.object;
+  set_overrides_object(made, setup);
   return setup;
 }
 

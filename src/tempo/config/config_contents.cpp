@@ -308,6 +308,10 @@ void add_default(std::string_view path, GoNode node, const ConfigSettings& setti
     contents.defaults.try_emplace(std::string(spec->path), spec->legacy_path, text);
 }
 
+bool is_flat_default(std::string_view path, const std::vector<std::string_view>& names) {
+  return path.starts_with(defaults_prefix) && is_one_of(legacy_overrides, names);
+}
+
 void add_fields(const std::vector<Stored>& stored, const ConfigSettings& settings,
                 ConfigContents& contents) {
   Effort& effort = *settings.yaml.effort;
@@ -318,8 +322,7 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
     if (found == values.end() || effort.is_spent()) return;
     const GoType& type = config_fields().type_of(row);
     auto path = path_of(names);
-    contents.has_flat_defaults |=
-        path.starts_with(defaults_prefix) && is_one_of(legacy_overrides, names);
+    contents.has_flat_defaults |= is_flat_default(path, names);
     const GoNode node = found->second;
     auto value = has_env_reference(node)
                      ? hidden_value(std::string(node.as_string()), position_of(node))

@@ -17,6 +17,13 @@
 #include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
+namespace {
+
+bool asks_whether_set(const Limit& limit) {
+  return limit.is_section || limit.required || limit.forbidden;
+}
+
+}  // namespace
 
 ConfigFields fields_at(const tempo::Tenant& contents, std::string_view path) {
   ConfigFields fields;
@@ -61,8 +68,7 @@ tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables
   for (auto& placeholder : part.placeholders)
     if (limit.is_section && is_at_or_below(placeholder.path, limit.path))
       placeholder.path = limit.path;
-  const bool asks_whether_set = limit.is_section || limit.required || limit.forbidden;
-  if (part.fields.empty() && part.placeholders.empty() && !asks_whether_set)
+  if (part.fields.empty() && part.placeholders.empty() && !asks_whether_set(limit))
     if (auto field = implied_field(config.contents, limit.path))
       part.fields.push_back(*std::move(field));
   return part;

@@ -49,6 +49,10 @@ bool is_for_file_at(std::string_view path, const TextRule& rule) {
          is_one_of(path.substr(path.rfind('/') + 1), rule.keys);
 }
 
+bool limits_tenants(const TextRule& rule) {
+  return rule.format == TextFormat::overrides && rule.mode != Mode::off && !rule.limits.empty();
+}
+
 }  // namespace
 
 std::vector<std::size_t> tenant_rules_of_tempo(const Review& review, const kube::Object& object,
@@ -67,9 +71,7 @@ std::vector<std::size_t> tenant_rules_of_tempo(const Review& review, const kube:
                         review.known_namespace().value_or(""));
   for (std::size_t index = 0; index < review.model.texts.size(); ++index) {
     const TextRule& rule = review.model.texts[index];
-    if (rule.format != TextFormat::overrides || rule.mode == Mode::off || rule.limits.empty() ||
-        !review.is_covered_by(rule.filter))
-      continue;
+    if (!limits_tenants(rule) || !review.is_covered_by(rule.filter)) continue;
     const bool selects_an_object =
         selects_holder(rule, review, object) || selects_neighbour(rule, review, object);
     if (std::ranges::count(rules_of_overrides_file, index) > 0 ||

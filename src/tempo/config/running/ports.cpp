@@ -246,10 +246,11 @@ class PortCheck {
     if (!listener.key) {
       words.hint = "add the receiver to 'distributor.receivers', with endpoint: " + open;
       words.hint_paths = {"distributor.receivers"};
-    } else if (!is_exposed && has_services_of_chart()) {
-      words.hint += ", and turn the receiver on below 'traces', so that the Service gets its port";
     } else if (!is_exposed) {
-      words.hint += ", or localhost:" + port + " if the senders run beside Tempo";
+      words.hint +=
+          has_services_of_chart()
+              ? ", and turn the receiver on below 'traces', so that the Service gets its port"
+              : ", or localhost:" + port + " if the senders run beside Tempo";
     } else if (listener.endpoint) {
       words.fix = {std::string(listener.endpoint.as_string()), '"' + open + '"'};
     } else {
