@@ -158,9 +158,11 @@ std::string reason_or(const TextRule& rule, const std::string& advice) {
   return rule.reason.empty() ? advice + " in the policy's rule '" + rule.name + "'" : rule.reason;
 }
 
-// Only the API server knows who writes the ConfigMap.
+// Only the API server knows who writes the ConfigMap. It always says so, but a review that was
+// written by hand may have no user to compare.
 bool is_allowed_changer(const TextRule& rule, const kube::AdmissionRequest& request, Asker asker) {
-  return asker != Asker::api_server || is_made_by(rule.allowed_changers, request);
+  return asker != Asker::api_server || request.username.empty() ||
+         is_made_by(rule.allowed_changers, request);
 }
 
 bool may_leave(const TextRule& rule, const std::optional<std::vector<std::string>>& tenants,
