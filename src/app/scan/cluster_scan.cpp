@@ -14,7 +14,6 @@
 #include "app/policy_source.hpp"
 #include "app/report/report.hpp"
 #include "tempo_admission/admission/kinds.hpp"
-#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/stored_objects.hpp"

@@ -1,6 +1,5 @@
 #include "check/judge/provisioning.hpp"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <string>

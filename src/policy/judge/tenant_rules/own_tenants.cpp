@@ -12,7 +12,6 @@
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/tenant_names.hpp"
-#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
