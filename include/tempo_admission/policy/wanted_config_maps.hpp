@@ -1,6 +1,11 @@
-// This header names the stored ConfigMaps that the review of a ConfigMap can use. Tempo has two
-// files, tempo.yaml and the overrides, so one is the ConfigMap with the other file. If the reviewed
-// ConfigMap is a copy of a stored one, that original is wanted too.
+// The review of a ConfigMap may need up to two stored ConfigMaps, which the server fetches first.
+//
+// The neighbour: tempo.yaml and the overrides file are often in two ConfigMaps, and some checks
+// need both files. The review of "tempo-config" then needs "tempo-runtime", and vice versa.
+//
+// The original: before an upgrade changes anything, a Helm hook can try out the new contents of
+// "tempo-config" by creating a copy called "tempo-config-preflight". The copy is checked as an
+// update of its original, so the review needs the stored "tempo-config".
 #pragma once
 
 #include <string>
@@ -11,8 +16,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns at most two names in the request's namespace, and none unless the object is a ConfigMap.
-// It reads no file.
+// Returns the names of the ConfigMaps to fetch from the request's namespace, and none unless the
+// request is for a ConfigMap. Parses none of the files in that ConfigMap.
 [[nodiscard]] std::vector<std::string> wanted_config_maps(const Policy& policy,
                                                           const kube::AdmissionRequest& request);
 

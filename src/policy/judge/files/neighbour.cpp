@@ -1,5 +1,6 @@
-// Finds and reads the neighbour of a ConfigMap. If tempo.yaml and the overrides file are in two
-// ConfigMaps, each is the neighbour of the other.
+// Some checks need both of Tempo's files, tempo.yaml (the config) and the overrides file, which are
+// often in two ConfigMaps such as "tempo-config" and "tempo-runtime". When either ConfigMap is
+// under review, this file finds and reads the other, which is called the neighbour.
 #include "policy/judge/files/neighbour.hpp"
 
 #include <algorithm>
@@ -34,7 +35,8 @@ namespace {
 // The neighbour's budget of work is that of the reviewed files, divided by this.
 constexpr std::uint64_t neighbour_budget_divisor = 4;
 
-// The file is looked for under the keys of all rules for its kind, and under the charts' key.
+// Makes up a rule that only says under which keys the neighbour's file may be: the keys of all the
+// policy's rules for that kind of file, and last the key that Tempo's charts use.
 TextRule rule_for_neighbour(const Review& review, TextFormat format) {
   TextRule joint_rule;
   joint_rule.format = format;
@@ -45,9 +47,10 @@ TextRule rule_for_neighbour(const Review& review, TextFormat format) {
   return joint_rule;
 }
 
-// Returns the name of the ConfigMap with the wanted file. The endings "-config" and "-runtime" come
-// from values.yaml of the chart tempo-distributed.
-std::optional<NeighbourName> name_beside(const Review& review, TextFormat wanted) {
+// Returns the name of the ConfigMap with the wanted file. The name comes from the policy, else from
+// an annotation that the chart tempo-tenants puts on its overrides, else from the names NAME-config
+// and NAME-runtime of the chart tempo-distributed.
+std::optional<NeighbourName> find_neighbour_name(const Review& review, TextFormat wanted) {
   std::string_view reviewed_name = review.request.name;
   const bool wants_config = wanted == TextFormat::config;
   for (const auto& [config, overrides] : review.model.tempo.neighbours)
@@ -68,6 +71,7 @@ std::optional<NeighbourName> name_beside(const Review& review, TextFormat wanted
                        .paired_by = PairedBy::chart_names};
 }
 
+// Returns whether the object has a file of this kind that a rule of the policy checks.
 bool holds_selected_file(const Review& review, const kube::Object& object, TextFormat format) {
   const auto is_held = [&](const std::string& key) { return holds_key(object, key); };
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
@@ -76,7 +80,7 @@ bool holds_selected_file(const Review& review, const kube::Object& object, TextF
   });
 }
 
-bool removes_only_file_of_tenants(const Review& review) {
+bool stored_object_has_overrides_without_config(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   return request.operation == kube::Operation::update &&
          holds_selected_file(review, request.old_object, TextFormat::overrides) &&
@@ -91,24 +95,31 @@ bool has_selected_file(const Review& review, TextFormat format) {
 
 std::optional<NeighbourName> neighbour_of(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
-  // `holder.keys` is set if the caller already knows which files Tempo reads, as from a pod's
-  // mounts.
-  if (!request.is_core("ConfigMap") || !review.holder.keys.empty()) return std::nullopt;
+  // No search is needed if the caller already knows Tempo's files, as from a pod's mounts.
+  const bool are_files_known = !review.holder.keys.empty();
+  if (!request.is_core("ConfigMap") || are_files_known) return std::nullopt;
   const bool has_config = has_selected_file(review, TextFormat::config);
-  const bool has_tenants = has_selected_file(review, TextFormat::overrides) ||
-                           (!has_config && removes_only_file_of_tenants(review));
-  // Only a ConfigMap with exactly one of the two files has a neighbour.
-  if (has_tenants == has_config) return std::nullopt;
-  return name_beside(review, has_tenants ? TextFormat::config : TextFormat::overrides);
+  const bool has_overrides = has_selected_file(review, TextFormat::overrides);
+  if (has_config && has_overrides) return std::nullopt;
+  if (has_config) return find_neighbour_name(review, TextFormat::overrides);
+  // An update that removes the overrides needs tempo.yaml too, which has the defaults that the
+  // tenants then get.
+  if (has_overrides || stored_object_has_overrides_without_config(review))
+    return find_neighbour_name(review, TextFormat::config);
+  return std::nullopt;
 }
 
-// `path` is where tempo.yaml expects the overrides file. A pair that the policy names is always
-// trusted. A pair guessed from the chart's names holds only if the path is empty or a chart's own.
-// A pair from the annotation holds only for any other path.
-bool Neighbour::is_paired_for(const tempo::Setting& path) const {
+// Returns whether the two ConfigMaps really belong together, given the path at which tempo.yaml
+// expects the overrides file.
+bool Neighbour::is_paired_for(const tempo::Setting& overrides_path) const {
   if (paired_by == PairedBy::policy) return true;
-  const bool is_of_chart = path.text.empty() || is_one_of(path.text, overrides_paths_of_charts);
-  return is_of_chart == (paired_by == PairedBy::chart_names);
+  const bool has_custom_path =
+      !overrides_path.text.empty() && !is_one_of(overrides_path.text, overrides_paths_of_charts);
+  // An annotated ConfigMap is not part of Tempo's chart. Tempo reads it only once the user has
+  // mounted it and pointed tempo.yaml at that mount.
+  if (paired_by == PairedBy::annotation) return has_custom_path;
+  // The chart mounts NAME-runtime at its own path, so a custom path leads to some other ConfigMap.
+  return !has_custom_path;
 }
 
 Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
@@ -117,14 +128,15 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
       stored(review.fetched, name),
       rule(rule_for_neighbour(review, identity.format)),
       effort(review.model.text_steps / neighbour_budget_divisor),
-      is_guarded(review.model.has_strict_updates) {
-  const auto fetched_entry = review.fetched.config_maps.find(name);
-  is_absent = fetched_entry != review.fetched.config_maps.end() && fetched_entry->second.is_absent;
-}
+      // `strictUpdates` in the policy guards the neighbour against harmful later writes.
+      is_guarded(review.model.has_strict_updates) {}
 
+// Returns a finding that tells the user why the neighbour's file was not read. The user is told
+// only if some check needed the file, and has therefore set `is_missed`.
 std::optional<Diagnostic> Neighbour::remark() const {
   if (!is_missed) return std::nullopt;
-  if (rule.format == TextFormat::config && is_absent)
+  // is_absent() means that the ConfigMap does not exist, rather than that fetching it failed.
+  if (rule.format == TextFormat::config && stored.is_absent())
     return diagnostic(code::configmap_not_read, Position(),
                       "tempo.yaml was not compared: it may be in a Secret, or in another ConfigMap "
                       "than " +
@@ -140,6 +152,9 @@ std::optional<Diagnostic> Neighbour::remark() const {
                     "tempo.neighbours of the policy");
 }
 
+// Points `text` to the file under the first possible key that the neighbour has. `text` stays null
+// if there is no such file, or if unpacking it fails. `readings` unpacks and parses the neighbour's
+// files on demand, and `version` is the version of Tempo to parse them for.
 NeighbourFile::NeighbourFile(const Review& review, Variables variables)
     : readings(review, review.neighbour->stored.object(), review.neighbour->effort, variables),
       version(choose_version({review.model.tempo, review.setup, review.terms},
@@ -148,7 +163,7 @@ NeighbourFile::NeighbourFile(const Review& review, Variables variables)
   // forbids that format, so it is always accepted here.
   version.enables_legacy = true;
   for (const std::string& key : review.neighbour->rule.keys) {
-    // A file has up to two forms: plain and gzipped.
+    // The file may be plain under KEY, or gzipped under KEY.gz. The plain form comes first.
     const auto& forms = readings.texts(key);
     if (forms.empty()) continue;
     if (!forms.front().fault) text = &forms.front();
@@ -157,8 +172,10 @@ NeighbourFile::NeighbourFile(const Review& review, Variables variables)
   review.neighbour->is_unread = text == nullptr;
 }
 
-NeighbourFile& neighbour_file(const Review& review, const Readings& read_like) {
-  const auto variables = read_like.expands_variables() ? Variables::expanded : Variables::literal;
+// Returns the neighbour's file, in which ${VARIABLES} are treated as in the reviewed object's
+// files. A review may try both treatments, so the file is cached once for each.
+NeighbourFile& neighbour_file(const Review& review, const Readings& reviewed_files) {
+  const Variables variables = reviewed_files.variables();
   std::unique_ptr<NeighbourFile>& file = review.neighbour->files[variables];
   if (!file) file = std::make_unique<NeighbourFile>(review, variables);
   return *file;

@@ -1,5 +1,6 @@
-// If tempo.yaml and the overrides file are in two ConfigMaps, the neighbour is the stored one that
-// is not under review.
+// Some checks need both of Tempo's files, tempo.yaml and the overrides file, which are often in two
+// ConfigMaps such as "tempo-config" and "tempo-runtime". When either ConfigMap is under review, the
+// webhook fetches the other, which is called the neighbour.
 #pragma once
 
 #include <cstdint>
@@ -22,8 +23,12 @@
 
 namespace tempo_admission::policy {
 
-// Names the source which says that the two ConfigMaps belong together.
-enum class PairedBy : std::uint8_t { policy, annotation, chart_names };
+// Says how the two ConfigMaps are known to belong together, in order of precedence.
+enum class PairedBy : std::uint8_t {
+  policy,      // The policy lists the pair in tempo.neighbours.
+  annotation,  // An annotation on the ConfigMap with the overrides names the other ConfigMap.
+  chart_names  // The names are NAME-config and NAME-runtime, as in the chart tempo-distributed.
+};
 
 struct NeighbourName {
   std::string name;
@@ -31,59 +36,64 @@ struct NeighbourName {
   PairedBy paired_by = PairedBy::policy;
 };
 
-// Returns whether a rule selects a file of this kind in the new object.
+// Returns whether the new object has a file of this kind that a rule of the policy checks.
 [[nodiscard]] bool has_selected_file(const Review& review, TextFormat format);
 
-// Returns the neighbour's name from tempo.neighbours of the policy, else from the annotation of the
-// chart tempo-tenants, else by the names that tempo-distributed uses. Returns nullopt if none of
-// them applies, or if the review needs no neighbour.
+// Returns which ConfigMap to fetch, or nullopt if the review needs no neighbour or none is known.
 [[nodiscard]] std::optional<NeighbourName> neighbour_of(const Review& review);
 
-struct NeighbourFile;
+// Holds the file that is in the neighbour. Borrows the review, which must have a neighbour.
+struct NeighbourFile {
+  // `variables` says whether ${NAME} in the file is expanded, as Tempo does if it runs with
+  // -config.expand-env.
+  NeighbourFile(const Review& review, Variables variables);
 
-// Holds the fetched neighbour during one review. It has its own budget of work, `effort`, so that
-// reading it cannot keep any rule from checking the reviewed object.
+  Readings readings;                    // Parses the file on demand, and keeps the results.
+  ChosenVersion version;                // Tempo's version, going by the neighbour's own label.
+  const ConfigMapText* text = nullptr;  // Null if the file is missing or cannot be unpacked.
+};
+
+// Holds the fetched neighbour during one review, and what the checks have learned from it.
 struct Neighbour {
   Neighbour(const Review& review, const NeighbourName& identity);
 
-  // Returns configmap/not-read if the review needed the neighbour's file and did not get it.
+  // Returns the finding configmap/not-read if a check needed the neighbour's file in vain.
   [[nodiscard]] std::optional<Diagnostic> remark() const;
 
-  // Returns whether the two ConfigMaps belong together, given the path of the overrides file in
-  // tempo.yaml. It is false if the path suggests that Tempo gets its overrides from elsewhere.
-  [[nodiscard]] bool is_paired_for(const tempo::Setting& path) const;
+  // Returns whether the two ConfigMaps really belong together. `overrides_path` is where tempo.yaml
+  // expects the overrides file, and may show that Tempo mounts a third ConfigMap instead.
+  [[nodiscard]] bool is_paired_for(const tempo::Setting& overrides_path) const;
 
   std::string name;
   PairedBy paired_by;
-  FetchedObject stored;
-  TextRule rule;  // It has only the format and the keys of the neighbour's file.
+  FetchedObject stored;  // The ConfigMap, or the reason why it could not be fetched.
+  TextRule rule;  // A made-up rule that only gives the format and the possible keys of the file.
+  // The neighbour has its own budget of work, so that a huge neighbour cannot keep the reviewed
+  // object from being checked.
   Effort effort;
-  // If this is set, a later write of the neighbour, or of a workload that mounts it, is refused if
-  // it does harm together with the reviewed object.
+  // True if the policy has `strictUpdates`. A check may then rely on the neighbour's contents,
+  // because the webhook would refuse a later write that makes the pair harmful.
   bool is_guarded;
-  bool is_absent = false;  // The API server has no such ConfigMap.
-  bool is_unread = false;  // The ConfigMap has no file that can be read.
-  bool is_missed = false;  // With the file, the verdict might have been different.
-  // These are about both files together, and hold whether or not Tempo expands variables.
+
+  // neighbour_file() caches its results here, and sets `is_unread` if a result has no text.
+  std::map<Variables, std::unique_ptr<NeighbourFile>> files;
+  bool is_unread = false;
+
+  // A check sets this flag if its verdict depends on the file, and it could not read all of the
+  // file. Only then does remark() tell the user.
+  bool is_missed = false;
+  // Collects the warnings that only both files together reveal. Its findings are appended to the
+  // review's decision at the end.
   Decision warnings;
-  std::map<Variables, std::unique_ptr<NeighbourFile>> files;  // neighbour_file() fills this.
 };
 
+// Returns whether the review has a neighbour that should hold tempo.yaml.
 [[nodiscard]] inline bool has_config_elsewhere(const Review& review) {
   return review.neighbour != nullptr && review.neighbour->rule.format == TextFormat::config;
 }
 
-// Holds the neighbour's file, parsed with or without expanding variables. It borrows the review,
-// which must have a neighbour.
-struct NeighbourFile {
-  NeighbourFile(const Review& review, Variables variables);
-
-  Readings readings;
-  ChosenVersion version;                // It is chosen by the neighbour's own label.
-  const ConfigMapText* text = nullptr;  // It is null if no file can be read.
-};
-
-// Reads the file once for each way of treating variables. It lives as long as the neighbour.
-[[nodiscard]] NeighbourFile& neighbour_file(const Review& review, const Readings& read_like);
+// Returns the neighbour's file, in which variables are expanded only if they are expanded in
+// `reviewed_files`. The result belongs to `review.neighbour`, which must not be null.
+[[nodiscard]] NeighbourFile& neighbour_file(const Review& review, const Readings& reviewed_files);
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,9 @@
-// Gives access to tempo.yaml and the overrides file as they are before or after an update. They
-// come from the review's readings, which parse an object's files on demand and keep the results.
+// Whether an update shortens a tenant's retention depends on two files together: tempo.yaml (the
+// config) and the overrides file (the tenants). This header pairs the two files as they are before
+// the update, and as they are after it.
+//
+// Nothing here owns a file. Each object has a Readings, which parses the object's files on demand
+// within a budget of work (its effort), and keeps the results for the whole review.
 #pragma once
 
 #include <algorithm>
@@ -18,26 +22,31 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 
 // Points to one of Tempo's two files, and to what is needed to parse it.
 struct ObjectFile {
-  const TextRule* rule = nullptr;  // It is null if no rule is for the file, which is then unknown.
+  // The policy's rule that checks the file. Without a rule, the file is unknown.
+  const TextRule* rule = nullptr;
   Readings* readings = nullptr;
-  const ChosenVersion* version = nullptr;
-  const ConfigMapText* text = nullptr;  // It is null if the object has no such file.
+  const ChosenVersion* version = nullptr;  // The version of Tempo that reads the file.
+  const ConfigMapText* text = nullptr;     // Null if the object has no such file.
 };
 
-// Returns the file under the first of the rule's keys that the object has. `version` picks the
-// member with Tempo's version for that object: `stored_version` or `new_version`.
+// Returns the file under the first key of `config_map->rule` that an object has. For the stored
+// object, pass its readings and the member `stored_version`. For the new object, pass its readings
+// and `new_version`.
 inline ObjectFile file_under(const ConfigMapUnderRule* config_map, Readings& readings,
                              ChosenVersion ConfigMapUnderRule::* version) {
   if (config_map == nullptr) return ObjectFile();
   ObjectFile file{
       .rule = &config_map->rule, .readings = &readings, .version = &(config_map->*version)};
   for (const std::string& key : config_map->rule.keys) {
+    // The file may be plain under KEY, or gzipped under KEY.gz. The plain form comes first, and is
+    // used if the object has both.
     const auto& forms = readings.texts(key);
     if (forms.empty()) continue;
     file.text = &forms.front();
@@ -64,68 +73,18 @@ class ObjectFiles {
   [[nodiscard]] bool has_tenants() const { return tenants_.text != nullptr; }
   [[nodiscard]] bool has_config() const { return config_.text != nullptr; }
 
-  [[nodiscard]] bool is_same(const ObjectFiles& other) const {
-    const auto are_same = [](const ConfigMapText* a, const ConfigMapText* b) {
-      return a == nullptr || b == nullptr ? a == b : a->is_same(*b);
-    };
-    return are_same(config_.text, other.config_.text) &&
-           are_same(tenants_.text, other.tenants_.text) &&
-           chosen_version().is_same_release(other.chosen_version());
-  }
-
-  [[nodiscard]] bool is_unreadable() const {
-    return (has_config() && config() == nullptr) || !is_readable(tenants());
-  }
-
-  // Returns whether Tempo is known to reject one of the files.
-  [[nodiscard]] bool is_refused() const {
-    return tenants().tempo_accepts == false || (has_config() && is_config_refused());
-  }
-
-  // Estimates the CPU instructions for working out and checking the tenants' retentions.
-  [[nodiscard]] std::uint64_t instructions(const Model& model) const {
-    return instructions_for_retentions(&tenants(), unknown_setup) +
-           (tenants().tenants.size() * cost_of(model.suppressions));
-  }
-
-  // Returns whether `version` is among the other versions of Tempo that may be running, and would
-  // load this tempo.yaml.
-  [[nodiscard]] bool may_be_read_by(tempo::Version version) const {
-    return has_config() && std::ranges::count(chosen_version().others, version) > 0 &&
-           config_.readings->config(*config_.text, *config_.version).loaded_by.contains(version);
-  }
-
-  // Returns how long and where the version `reader` keeps traces with these files. The default is
-  // the newest version that tempo.yaml fits.
-  [[nodiscard]] RetentionAndStorage state(
-      std::optional<tempo::Version> reader = std::nullopt) const {
-    tempo::ConfigSources files{.version = chosen_version().version,
-                               .why_no_layers = has_config()
-                                                    ? "the stored tempo.yaml cannot be read"
-                                                    : "tempo.yaml is in another object"};
-    if (const ReadConfig* parsed = has_config() ? config() : nullptr) {
-      files.layers = {parsed->layer()};
-      files.version = reader.value_or(parsed->contents.version);
-    }
-    if (tenants_.rule != nullptr && is_readable(tenants())) {
-      files.overrides = &tenants();
-      files.overrides_name = key_of(TextFormat::overrides);
-    }
-    return retention_and_storage(std::move(files), unknown_setup);
-  }
-
-  [[nodiscard]] std::string_view key_of(TextFormat format) const {
-    const ObjectFile& file = format == TextFormat::config ? config_ : tenants_;
-    return file.text != nullptr ? file.text->key : file.rule->keys.front();
-  }
-
-  // Returns the parsed tempo.yaml, or null if nothing of it can be read. Requires has_config().
+  // Returns what tempo.yaml sets. Returns null if the file cannot be unpacked, if the budget of
+  // work has run out, or if Tempo rejects the file and no field was decoded. Requires has_config().
   [[nodiscard]] const ReadConfig* config() const {
     if (config_.text->fault) return nullptr;
     Readings& readings = *config_.readings;
     const ReadConfig& parsed = readings.config_contents(*config_.text, *config_.version);
-    const bool is_empty = parsed.as_tenant.fields.empty() && parsed.as_tenant.placeholders.empty();
-    return readings.effort().is_spent() || (is_empty && is_config_refused()) ? nullptr : &parsed;
+    if (readings.effort().is_spent()) return nullptr;
+    // The settings are kept in the same type as a tenant's, so that the same checks work on both. A
+    // placeholder is a field whose value depends on a ${VARIABLE}.
+    const auto& settings = parsed.as_tenant;
+    const bool sets_nothing = settings.fields.empty() && settings.placeholders.empty();
+    return sets_nothing && is_config_refused() ? nullptr : &parsed;
   }
 
   // Returns the parsed overrides file. A missing file counts as a valid one without tenants.
@@ -139,13 +98,81 @@ class ObjectFiles {
     return tenants_.readings->overrides(*tenants_.text, *tenants_.rule, *tenants_.version);
   }
 
+  // Returns whether both pairs have the same texts, and are for the same release of Tempo.
+  [[nodiscard]] bool is_same(const ObjectFiles& other) const {
+    const auto are_same = [](const ConfigMapText* a, const ConfigMapText* b) {
+      return a == nullptr || b == nullptr ? a == b : a->is_same(*b);
+    };
+    return are_same(config_.text, other.config_.text) &&
+           are_same(tenants_.text, other.tenants_.text) &&
+           chosen_version().is_same_release(other.chosen_version());
+  }
+
+  // Returns whether a file is present whose contents could not be determined.
+  [[nodiscard]] bool is_unreadable() const {
+    return (has_config() && config() == nullptr) || !is_readable(tenants());
+  }
+
+  // Returns whether Tempo is known to reject one of the files.
+  [[nodiscard]] bool is_refused() const {
+    return tenants().tempo_accepts == false || (has_config() && is_config_refused());
+  }
+
+  // Estimates the CPU instructions for working out and checking the tenants' retentions, so that
+  // the caller can charge its budget first. A setup would add facts from outside the files, such as
+  // Tempo's flags. This class goes by the files alone, and so passes the empty `unknown_setup`.
+  [[nodiscard]] std::uint64_t instructions(const Model& model) const {
+    return instructions_for_retentions(&tenants(), unknown_setup) +
+           (tenants().tenants.size() * cost_of(model.suppressions));
+  }
+
+  // If Tempo's version is unknown, the newest candidate is chosen. Returns whether `version` is one
+  // of the other candidates, and would load this tempo.yaml.
+  [[nodiscard]] bool may_be_read_by(tempo::Version version) const {
+    return has_config() && std::ranges::count(chosen_version().others, version) > 0 &&
+           config_verdict().loaded_by.contains(version);
+  }
+
+  // Returns how long and where Tempo keeps traces with these files. `reader` is the version of
+  // Tempo to assume, by default the newest version that tempo.yaml fits.
+  [[nodiscard]] RetentionAndStorage state(
+      std::optional<tempo::Version> reader = std::nullopt) const {
+    tempo::ConfigSources sources{.version = chosen_version().version};
+    // Settings can come from a stack of files, the layers. Here tempo.yaml is the only layer.
+    if (!has_config()) {
+      sources.why_no_layers = "tempo.yaml is in another object";
+    } else if (const ReadConfig* parsed = config()) {
+      sources.layers = {parsed->layer()};
+      sources.version = reader.value_or(parsed->contents.version);
+    } else {
+      // Callers do not ask for the state of a new file that is unreadable.
+      sources.why_no_layers = "the stored tempo.yaml cannot be read";
+    }
+    if (tenants_.rule != nullptr && is_readable(tenants())) {
+      sources.overrides = &tenants();
+      sources.overrides_name = key_of(TextFormat::overrides);
+    }
+    return retention_and_storage(std::move(sources), unknown_setup);
+  }
+
+  // Returns the file's key in its ConfigMap, or the rule's first key if the file is missing.
+  [[nodiscard]] std::string_view key_of(TextFormat format) const {
+    const ObjectFile& file = format == TextFormat::config ? config_ : tenants_;
+    return file.text != nullptr ? file.text->key : file.rule->keys.front();
+  }
+
  private:
   [[nodiscard]] const ChosenVersion& chosen_version() const {
     return *(config_.rule != nullptr ? config_ : tenants_).version;
   }
 
+  // Returns the result of validating tempo.yaml, which says whether Tempo would load the file.
+  [[nodiscard]] const tempo::FileResult& config_verdict() const {
+    return config_.readings->config(*config_.text, *config_.version);
+  }
+
   [[nodiscard]] bool is_config_refused() const {
-    return accepted_by_tempo(config_.readings->config(*config_.text, *config_.version)) == false;
+    return accepted_by_tempo(config_verdict()) == false;
   }
 
   ObjectFile config_;
@@ -157,7 +184,8 @@ struct FilesOfWrite {
   ObjectFiles after;
 };
 
-// Returns the files of the stored and of the new object. One of the two pointers may be null.
+// Returns the files of the stored and of the new object. The pointers are the reviewed ConfigMap as
+// a rule for tempo.yaml sees it, and as a rule for overrides sees it. One of the two may be null.
 inline FilesOfWrite files_of_write(const ConfigMapUnderRule* under_config_rule,
                                    const ConfigMapUnderRule* under_tenant_rule,
                                    ReviewReadings& readings) {

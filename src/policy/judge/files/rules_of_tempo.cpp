@@ -1,5 +1,7 @@
-// Finds the rules with limits for tenants that concern one Tempo. Such a rule selects the object
-// with its tempo.yaml (the holder), or the separate ConfigMap with its overrides (the neighbour).
+// A tenant rule of the policy limits the values in Tempo's overrides file, such as the ingestion
+// rate. A tenant without overrides gets the defaults of tempo.yaml, so those defaults must meet the
+// same limits, even if tempo.yaml is in another ConfigMap. This file finds the tenant rules that a
+// tempo.yaml must meet.
 #include "policy/judge/files/rules_of_tempo.hpp"
 
 #include <algorithm>
@@ -20,21 +22,27 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the rule selects the object with tempo.yaml. If Tempo is known to read that
-// object (`holder.keys` is set), the object does not need Tempo's name label.
-bool selects_holder(const TextRule& rule, const Review& review, const kube::Object& object) {
-  if (review.holder.keys.empty()) return selects(rule.filter, object, review.request);
+// Returns whether the rule selects the reviewed object. `review.holder` has what the caller knows
+// about that object, such as the data keys from which Tempo reads its files.
+bool selects_reviewed_object(const TextRule& rule, const Review& review,
+                             const kube::Object& object) {
+  const bool is_known_to_be_read_by_tempo = !review.holder.keys.empty();
+  if (!is_known_to_be_read_by_tempo) return selects(rule.filter, object, review.request);
   ObjectFilter filter = rule.filter;
+  // The object need not prove by the label app.kubernetes.io/name that it is Tempo's.
   filter.drop_name_requirement();
+  // A manifest in a repository may name no namespace, and could then be deployed to any.
   if (!review.holder.has_namespace) filter.namespaces.clear();
   return selects(filter, object, review.request);
 }
 
-// A neighbour that is not stored yet is assumed to get the labels of `object`, because both come
-// from one Helm release.
+// Returns whether the rule selects the neighbour, which is the ConfigMap with Tempo's other file. A
+// neighbour that is not stored yet is assumed to get the labels of the reviewed `object`, because
+// both come from one Helm release.
 bool selects_neighbour(const TextRule& rule, const Review& review, const kube::Object& object) {
   if (review.neighbour == nullptr) return false;
   const kube::Object& stored = review.neighbour->stored.object();
+  // The neighbour's name is matched here, because selects() would match the name in the request.
   if (!rule.filter.names.empty() && !matches_any(rule.filter.names, review.neighbour->name))
     return false;
   ObjectFilter filter = rule.filter;
@@ -53,29 +61,35 @@ bool limits_tenants(const TextRule& rule) {
   return rule.format == TextFormat::overrides && rule.mode != Mode::off && !rule.limits.empty();
 }
 
+// Returns the indexes of the rules that select the object with the overrides file, if the caller
+// has named that object. The offline command `check` and the review of a workload can name it,
+// because they see how Tempo is set up. The review of a ConfigMap cannot.
+std::vector<std::size_t> rules_of_known_overrides_object(const Review& review) {
+  const auto& overrides_object = review.setup.overrides_object;
+  if (!overrides_object) return {};
+  return rules_selecting(review.model, TextFormat::overrides, *overrides_object,
+                         review.known_namespace().value_or(""));
+}
+
 }  // namespace
 
+// Returns indexes in `review.model.texts`, the list of the policy's rules for files.
+// `overrides_path` is where tempo.yaml expects the overrides file.
 std::vector<std::size_t> tenant_rules_of_tempo(const Review& review, const kube::Object& object,
                                                std::string_view overrides_path) {
+  // If a manifest names no namespace, the request has a guessed one, which must not exempt it.
+  if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request)) return {};
+  const std::vector<std::size_t> known_indexes = rules_of_known_overrides_object(review);
   std::vector<std::size_t> rule_indexes;
-  // A file in a repository may have no namespace, and a guessed one must not exempt it.
-  if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request))
-    return rule_indexes;
-  // `check` and the review of a workload know which object has the overrides file, and say so in
-  // the
-  // setup. The review of a ConfigMap can only look for its neighbour.
-  std::vector<std::size_t> rules_of_overrides_file;
-  if (const auto& overrides_object = review.setup.overrides_object)
-    rules_of_overrides_file =
-        rules_selecting(review.model, TextFormat::overrides, *overrides_object,
-                        review.known_namespace().value_or(""));
   for (std::size_t index = 0; index < review.model.texts.size(); ++index) {
     const TextRule& rule = review.model.texts[index];
-    if (!limits_tenants(rule) || !review.is_covered_by(rule.filter)) continue;
-    const bool selects_an_object =
-        selects_holder(rule, review, object) || selects_neighbour(rule, review, object);
-    if (std::ranges::count(rules_of_overrides_file, index) > 0 ||
-        (selects_an_object && is_for_file_at(overrides_path, rule)))
+    if (!limits_tenants(rule)) continue;
+    const bool is_for_this_operation = review.is_covered_by(rule.filter);
+    if (!is_for_this_operation) continue;
+    const bool selects_either_object =
+        selects_reviewed_object(rule, review, object) || selects_neighbour(rule, review, object);
+    if (std::ranges::count(known_indexes, index) > 0 ||
+        (selects_either_object && is_for_file_at(overrides_path, rule)))
       rule_indexes.push_back(index);
   }
   return rule_indexes;

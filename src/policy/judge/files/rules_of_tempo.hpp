@@ -1,4 +1,7 @@
-// Finds the rules for tenants that concern a whole Tempo, from the object that has its tempo.yaml.
+// A tenant rule of the policy limits the values in Tempo's overrides file, such as the ingestion
+// rate. A tenant without overrides gets the defaults of tempo.yaml, so those defaults must meet the
+// same limits, even if tempo.yaml is in another ConfigMap. This header finds the tenant rules that
+// a tempo.yaml must meet.
 #pragma once
 
 #include <cstddef>
@@ -10,8 +13,10 @@
 
 namespace tempo_admission::policy {
 
-// Returns the indexes in Model::texts of the rules for overrides that select one of this Tempo's
-// files. `overrides_path` is what its tempo.yaml names, and may be empty.
+// Returns the tenant rules that select `object`, which holds one of Tempo's two files, or the
+// ConfigMap with the other file. Each rule is given by its index in `review.model.texts`, the list
+// of the policy's rules for files. `overrides_path` is where tempo.yaml expects the overrides file,
+// and may be empty.
 [[nodiscard]] std::vector<std::size_t> tenant_rules_of_tempo(const Review& review,
                                                              const kube::Object& object,
                                                              std::string_view overrides_path);

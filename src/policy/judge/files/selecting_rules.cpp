@@ -1,5 +1,6 @@
-// Decides whether a rule of the policy applies to a request. An object is "under" a rule if the
-// rule's filter selects it, and it has a file with one of the rule's keys.
+// Decides whether a rule of the policy applies to a request. A rule has a filter, which selects
+// objects by their labels, namespace and name, and a list of data keys such as "tempo.yaml". An
+// object is "under" the rule if the filter selects it and one of those keys holds a file to check.
 #include "policy/judge/files/selecting_rules.hpp"
 
 #include <algorithm>
@@ -22,41 +23,62 @@
 namespace tempo_admission::policy {
 namespace {
 
-bool holds_any_key(const TextRule& rule, const kube::Object& object) {
+// Returns whether the object has a file for the rule to check. A Grafana data source does not
+// count, although its key is often tempo.yaml too.
+bool holds_file_of_rule(const TextRule& rule, const kube::Object& object) {
   return std::ranges::any_of(rule.keys, [&](const std::string& key) {
     return holds_key(object, key) && !holds_data_source(object, key);
   });
 }
 
-bool is_under(const TextRule& rule, const kube::AdmissionRequest& request) {
+bool is_new_object_under(const TextRule& rule, const kube::AdmissionRequest& request) {
   return request.operation != kube::Operation::remove && request.object.present() &&
-         selects(rule.filter, request.object, request) && holds_any_key(rule, request.object);
+         selects(rule.filter, request.object, request) && holds_file_of_rule(rule, request.object);
 }
 
-// A stored object without the key counts as under the rule if this update adds the key. Otherwise
-// one update could remove the key, and the next could add it back and drop the label.
-bool was_under(const TextRule& rule, const kube::AdmissionRequest& request) {
+// The filter must select the stored object, but the file may be in either object. Otherwise an
+// update could add a file and remove the selected label at once, and the file would go unchecked.
+// Tempo would still read it, because pods mount a ConfigMap by name.
+bool is_stored_object_under(const TextRule& rule, const kube::AdmissionRequest& request) {
   const auto& stored = request.old_object;
   if (!stored.present() || !selects(rule.filter, stored, request)) return false;
-  const bool gets_text = request.object.present() && holds_any_key(rule, request.object);
-  return gets_text || holds_any_key(rule, stored);
+  const bool new_object_has_file =
+      request.object.present() && holds_file_of_rule(rule, request.object);
+  return new_object_has_file || holds_file_of_rule(rule, stored);
+}
+
+// A filter can be limited to some versions of a Helm chart, so an upgrade of the chart can move a
+// ConfigMap between rules. Returns the rule to which this request moves it from `rule`, or null.
+const TextRule* rule_after_upgrade(const Review& review, const TextRule& rule) {
+  for (const TextRule& later_rule : review.rules)
+    if (upgrade_moves(review, rule, later_rule)) return &later_rule;
+  return nullptr;
+}
+
+// Returns the rule from which this request moves the ConfigMap to `rule`, or null.
+const TextRule* rule_before_upgrade(const Review& review, const TextRule& rule) {
+  for (const TextRule& earlier_rule : review.rules)
+    if (upgrade_moves(review, earlier_rule, rule)) return &earlier_rule;
+  return nullptr;
 }
 
 }  // namespace
 
+// Returns whether the rule is on, and is for the request's operation and kind of object.
 bool is_for_request(const TextRule& rule, const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) return false;
-  // Only some kinds of file are checked in Secrets.
+  // A kind of file is checked in Secrets only if it has a webhook for Secrets.
   if (request.is_core("Secret") && kind_of(rule.format).secrets_webhook.name == nullptr)
     return false;
   return request.operation != kube::Operation::remove || judges_deletion(rule);
 }
 
+// Returns the ConfigMap as the rule sees it, or nullopt if the rule has nothing to check.
 std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRule& rule,
                                              ReviewReadings& readings) {
-  const bool was_selected = was_under(rule, review.request);
-  const bool is_selected = is_under(rule, review.request);
+  const bool was_selected = is_stored_object_under(rule, review.request);
+  const bool is_selected = is_new_object_under(rule, review.request);
   if (!was_selected && !is_selected) return std::nullopt;
   ConfigMapUnderRule config_map{.review = review,
                                 .rule = rule,
@@ -64,21 +86,19 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
                                 .readings = readings,
                                 .was_selected = was_selected,
                                 .is_selected = is_selected};
-  // Rules can be limited to some versions of a Helm chart, so an upgrade can move the ConfigMap
-  // from one rule to another.
-  for (const TextRule& other_rule : review.rules) {
-    if (!is_selected && upgrade_moves(review, rule, other_rule)) {
-      // The ConfigMap leaves this rule, which now checks only who may change tenants, and how.
-      // For that check it still counts as selected, as long as it has the rule's file.
-      if (!protects_tenants(rule)) return std::nullopt;
-      config_map.is_selected = holds_any_key(rule, review.request.object);
-      config_map.later_rule = &other_rule;
-      break;
-    }
-    if (config_map.was_selected || !upgrade_moves(review, other_rule, rule)) continue;
-    // The ConfigMap enters this rule, which compares it with the stored one as in any update.
+  if (const TextRule* earlier_rule = was_selected ? nullptr : rule_before_upgrade(review, rule)) {
+    // An upgrade brings the ConfigMap under this rule. The stored object counts as selected too, so
+    // that the two objects are compared as in any update.
+    config_map.earlier_rule = earlier_rule;
     config_map.was_selected = true;
-    config_map.earlier_rule = &other_rule;
+  }
+  if (const TextRule* later_rule = is_selected ? nullptr : rule_after_upgrade(review, rule)) {
+    // An upgrade takes the ConfigMap to a later rule, which validates the new files. This rule
+    // still applies if it restricts who may change tenants, or how. For that check the new object
+    // counts as selected, as long as it has the file.
+    if (!protects_tenants(rule)) return std::nullopt;
+    config_map.later_rule = later_rule;
+    config_map.is_selected = holds_file_of_rule(rule, review.request.object);
   }
   return config_map;
 }

@@ -1,5 +1,6 @@
-// Tells Tempo's ConfigMaps from those of similar products by their names and contents, if they lack
-// Tempo's name label. The `readings` provide an object's files, and the budget of work for them.
+// Rules usually select Tempo's ConfigMaps by the name label, app.kubernetes.io/name: tempo, which a
+// hand-written ConfigMap may lack. This file recognizes such an "unlabelled" ConfigMap by its name
+// and contents, without mistaking the overrides.yaml of Loki or Mimir for Tempo's.
 #include "policy/judge/files/unlabelled.hpp"
 
 #include <algorithm>
@@ -30,10 +31,12 @@ bool names_other_product(std::string_view name) {
       products, [&](std::string_view product) { return name.find(product) != name.npos; });
 }
 
-// Returns whether the key holds a Tempo file of this kind. Loki and Mimir have similar files, so an
-// ambiguous file counts only if the ConfigMap's name mentions no such product.
-bool has_file(FileKind kind, const std::string& key, std::string_view name, Readings& readings) {
-  constexpr std::size_t steps_per_byte = 8;  // A file with nothing but short keys costs this much.
+// Returns whether the key holds a Tempo file of this kind. A file that could also be another
+// product's counts only if the ConfigMap's `name` mentions no such product. `readings` provides the
+// ConfigMap's files, and the budget of work for reading them.
+bool holds_recognized_file(FileKind kind, const std::string& key, std::string_view name,
+                           Readings& readings) {
+  constexpr std::size_t steps_per_byte = 8;  // The cost for a file full of short keys.
   return std::ranges::any_of(readings.texts(key), [&](const ConfigMapText& file) {
     const auto bytes = std::min(file.text().size(), tempo::recognized_bytes);
     if (!readings.effort().spend(bytes * steps_per_byte, "recognizing a file")) return false;
@@ -44,30 +47,39 @@ bool has_file(FileKind kind, const std::string& key, std::string_view name, Read
 
 }  // namespace
 
+// Returns whether the labels name another product, or the memcached that Tempo's charts install.
 bool is_of_other_product(const kube::Object& object) {
   const auto& labels = object.labels();
   return labels.find("app.kubernetes.io/component").value_or("").starts_with("memcached") ||
          names_other_product(labels.find(name_label).value_or(""));
 }
 
-// No budget of work limits this, so only the start of the file is read.
+// Returns whether the text is another product's file: it has `top_level_key`, such as
+// "datasources:", and its keys fit neither tempo.yaml nor Tempo's overrides file.
 bool is_foreign_file(std::string_view text, std::string_view top_level_key) {
+  // No budget of work limits this function, so only the start of the file is read.
   text = text.substr(0, 2048);
   const bool has_key =
       text.starts_with(top_level_key) || text.find('\n' + std::string(top_level_key)) != text.npos;
   return has_key && tempo::recognize(text).kind == FileKind::other;
 }
 
+// Returns whether the key holds a Grafana data source. The data source for Tempo is often called
+// tempo.yaml or tempo.yml, like Tempo's own configuration.
 bool holds_data_source(const kube::Object& object, std::string_view key) {
   return key.starts_with("tempo.y") && object.labels().find(name_label) != "tempo" &&
          is_foreign_file(object.data().find(key).value_or(""), "datasources:");
 }
 
+// Returns whether the rule also checks unlabelled ConfigMaps. The policy must have the option
+// `recognize.unlabelled`, and the rule must ask for the name label and be for a recognizable file.
 bool takes_unlabelled(const Model& model, const TextRule& rule) {
   return model.recognizes_unlabelled && rule.filter.asks_for_tempo &&
          (rule.format == TextFormat::overrides || rule.format == TextFormat::config);
 }
 
+// Returns whether the rule applies to the request's ConfigMap although the name label is missing.
+// Both the ConfigMap as a whole and the file under one of the rule's keys must look like Tempo's.
 bool is_unlabelled_under(const Model& model, const TextRule& rule,
                          const kube::AdmissionRequest& request, Readings& readings) {
   const auto& object = request.object;
@@ -77,10 +89,11 @@ bool is_unlabelled_under(const Model& model, const TextRule& rule,
   const auto name = object.name().empty() ? object.generate_name() : object.name();
   const auto kind = rule.format == TextFormat::config ? FileKind::config : FileKind::overrides;
   const auto is_file_of_tempo = [&](const std::string& key) {
-    return has_file(kind, key, name, readings);
+    return holds_recognized_file(kind, key, name, readings);
   };
   const bool is_config_map_of_tempo =
-      name.find("tempo") != name.npos || has_file(FileKind::config, "tempo.yaml", name, readings);
+      name.find("tempo") != name.npos ||
+      holds_recognized_file(FileKind::config, "tempo.yaml", name, readings);
   return is_config_map_of_tempo && std::ranges::any_of(rule.keys, is_file_of_tempo);
 }
 

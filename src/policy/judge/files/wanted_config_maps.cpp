@@ -1,5 +1,4 @@
-// Lists the ConfigMaps to fetch before a request is checked: the original, if the request creates a
-// preflight copy to be checked in its place, and the neighbour, which holds Tempo's other file.
+// Lists the stored ConfigMaps that the server must fetch before a ConfigMap can be reviewed.
 #include "tempo_admission/policy/wanted_config_maps.hpp"
 
 #include <string>
@@ -24,12 +23,17 @@ std::vector<std::string> wanted_config_maps(const Policy& policy,
       is_exempt(model.exempt, request))
     return {};
   const Review review{{.request = request}, model};
+  // Before an upgrade changes the ConfigMap NAME (the original), a Helm hook can try out the new
+  // contents by creating the copy NAME-preflight. That creation is checked as if it were an update
+  // of the original, so the original must be fetched.
   const bool creates_copy =
       request.operation == kube::Operation::create && !original_of(review, request.object).empty();
   const auto effective_request =
       creates_copy ? for_original(review, kube::Operation::update) : request;
   std::vector<std::string> names;
   if (creates_copy) names.emplace_back(effective_request.name);
+  // If the ConfigMap has only one of tempo.yaml and the overrides file, its neighbour has the
+  // other.
   if (auto neighbour = neighbour_of({{.request = effective_request}, model}))
     names.push_back(std::move(neighbour->name));
   return names;
