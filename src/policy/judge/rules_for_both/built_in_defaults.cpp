@@ -36,9 +36,9 @@ std::string below_defaults(std::string_view path) {
 }  // namespace
 
 BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const ReadConfig& config,
-                                 const tempo::Text* text)
+                                 const tempo::Text* config_source)
     : config_map_(config_map),
-      text_(text),
+      config_source_(config_source),
       config_(effective_config({.version = config.contents.version,
                                 .has_known_defaults = !config_map.new_version.is_newer &&
                                                       !config_map.new_version.is_older,
@@ -48,7 +48,8 @@ BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const Rea
 // Returns the limit for a tenant without an entry. If the value is unknown, `missing` says why. A
 // built-in default is known only if all versions of Tempo that may be running agree on it.
 tempo::Setting BuiltInDefaults::value_of(std::string_view path) const {
-  if (text_ != nullptr && text_->is_secret) return {.missing = "it is in a Secret"};
+  if (config_source_ != nullptr && config_source_->is_secret)
+    return {.missing = "it is in a Secret"};
   tempo::Setting setting = config_.limit(nullptr, path);
   if (setting.origin != tempo::Setting::Origin::builtin) return setting;
   const auto differs = [&](tempo::Version version) {

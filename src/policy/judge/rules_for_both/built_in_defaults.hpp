@@ -1,4 +1,6 @@
-// Provides Tempo's own defaults, which --keep-defaults writes into an entry that has no rate.
+// A tenant's entry in the overrides file replaces Tempo's defaults, so Tempo refuses all spans of a
+// tenant whose entry omits the ingestion rate. The option --keep-defaults repairs such an entry by
+// writing the defaults into it. This header provides the defaults that are built into Tempo.
 #pragma once
 
 #include <string>
@@ -15,27 +17,30 @@ namespace tempo_admission::policy {
 
 // Holds a limit as --keep-defaults writes it into an entry.
 struct WrittenDefault {
-  std::string_view path;
-  std::string_view flat_name;
-  std::string text;
+  std::string_view path;       // For example "ingestion.rate_limit_bytes".
+  std::string_view flat_name;  // The name in Tempo's legacy format: "ingestion_rate_limit_bytes".
+  std::string text;            // The value, as a decimal number.
 };
 
-// Looks up the defaults for one tempo.yaml, and borrows its arguments. `text` is null if that file
-// is in the reviewed object.
+// Looks up the built-in defaults that one tempo.yaml leaves in effect. Borrows its arguments.
 class BuiltInDefaults {
  public:
+  // `config_map` is the reviewed object, and `config` is the parsed tempo.yaml. If that file comes
+  // from outside the reviewed object, `config_source` says whether it is in a Secret, of which
+  // nothing may be revealed.
   BuiltInDefaults(const ConfigMapUnderRule& config_map, const ReadConfig& config,
-                  const tempo::Text* text = nullptr);
+                  const tempo::Text* config_source = nullptr);
 
-  // Returns Tempo's own rate, burst and caps, as far as tempo.yaml does not set them. Returns
-  // nothing without --keep-defaults, or if one of them is not known.
+  // Returns the defaults for the rate, the burst, the number of live traces and the size of a
+  // trace, except those that tempo.yaml sets. Returns nothing without --keep-defaults, or if any of
+  // the values is unknown or secret.
   [[nodiscard]] std::vector<WrittenDefault> for_entry() const;
 
  private:
   [[nodiscard]] tempo::Setting value_of(std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
-  const tempo::Text* text_;
+  const tempo::Text* config_source_;
   tempo::EffectiveConfig config_;
 };
 

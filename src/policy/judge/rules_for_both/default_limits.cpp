@@ -1,7 +1,14 @@
-// Applies the policy's limits to what tenants get from outside their entries: the defaults of
-// tempo.yaml, flags, and Tempo's API for overrides. A finding's evidence is the set of facts that
-// decide its severity, for example that the stored object had the same error. An Effort is a budget
-// of work.
+// A policy can limit what a tenant's entry in the overrides file sets, such as the ingestion rate.
+// This file checks the ways around the policy's limits: the defaults in tempo.yaml, which a tenant
+// without an entry gets, Tempo's flags, and Tempo's API for overrides.
+//
+// A config rule of the policy checks tempo.yaml, and a tenant rule checks the overrides file.
+// `model.texts` lists both kinds. An evaluation (ConfigMapUnderRule) is the reviewed ConfigMap as
+// one rule sees it. If that ConfigMap has only one of the two files, the webhook may have fetched
+// the ConfigMap with the other file, the neighbour.
+//
+// A finding can carry evidence that softens it. `Evidence::advice` makes the finding a warning.
+// `Evidence::old` does so too, and says that the problem was there before this write.
 #include "policy/judge/rules_for_both/default_limits.hpp"
 
 #include <algorithm>
@@ -55,40 +62,64 @@ std::vector<Limit> strictest_first(std::vector<Limit> limits) {
   return limits;
 }
 
+// If the namespace is unknown, as for some manifests in a repository, every namespace matches.
 bool is_on_in_namespace(const TextRule& rule, const Review& review) {
   const auto name = review.known_namespace();
   return rule.mode != Mode::off &&
          (!name || rule.filter.namespaces.empty() || matches_any(rule.filter.namespaces, *name));
 }
 
+// Returns the evidence for a breach that was there before this write. A rule with the option
+// `ratchet` tolerates such a breach. With `kept_by_edit`, an error stays an error.
+Evidence evidence_of_old_breach(const TextRule& rule) {
+  return rule.ratchet ? Evidence::old : Evidence::kept_by_edit;
+}
+
 // Checks one tempo.yaml, and collects a part of the decision for each rule that has a finding.
 class DefaultsJudge {
  public:
-  DefaultsJudge(TempoStates& states, const ReadConfig& config)
-      : states_(states), written_(config, variables_, review_.setup) {
-    if (const ReadConfig* stored = states.config(Side::stored))
-      stored_.emplace(*stored, variables_, review_.setup);
+  // `states` provides both of Tempo's files, wherever they are, before the write (Side::stored) and
+  // after it (Side::written). Its subject is the evaluation by a config rule if there is one, and
+  // else by a tenant rule.
+  DefaultsJudge(TempoStates& states, const ReadConfig& written_config)
+      : states_(states),
+        evaluation_(states.subject()),
+        review_(evaluation_.review),
+        collector_(review_.collector()),
+        is_config_in_neighbour_(has_config_elsewhere(review_)),
+        // A write of the overrides is never refused for defaults that are in the neighbour.
+        is_breach_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
+                            !is_config_in_neighbour_),
+        variables_(evaluation_.readings.after.variables()),
+        spare_effort_(evaluation_.spare_effort()),
+        written_(written_config, variables_, review_.setup) {
+    if (const ReadConfig* stored_config = states.config(Side::stored))
+      stored_.emplace(*stored_config, variables_, review_.setup);
   }
 
   // Checks the defaults against the rules that select the new or the stored object. Without the
   // stored one, a single write could remove a label and raise a default unchecked.
   void check_tenant_rules() {
-    const std::string path = written_.settings().value(tempo::overrides_path_field).text;
+    const std::string overrides_path = written_.settings().value(tempo::overrides_path_field).text;
     std::set<std::size_t> rule_indexes;
     for (const auto* object : {&review_.request.object, &review_.request.old_object})
       if (object->present())
-        for (const std::size_t rule_index : tenant_rules_of_tempo(review_, *object, path))
+        for (const std::size_t rule_index : tenant_rules_of_tempo(review_, *object, overrides_path))
           rule_indexes.insert(rule_index);
     for (const std::size_t rule_index : rule_indexes) check_defaults(rule_index);
   }
 
-  void check_flags_under(const ConfigMapUnderRule& config_map) {
+  // Checks the flags of Tempo's containers, if they are known, against the limits of a config rule.
+  // A flag wins over tempo.yaml, so a file within the limits is not enough.
+  void check_flags_under(const ConfigMapUnderRule& evaluation) {
     if (review_.setup.containers.empty()) return;
     // A decision numbers the rules for Services first, and then those for files (`model.texts`).
     const std::size_t rule_index =
-        config_map.decision.rules.front().rule - review_.model.services.size();
-    for (const Limit& limit : config_map.limits_here(config_map.rule.limits)) {
-      const Mode mode = under_ceiling(limit.mode, config_map.rule.mode);
+        evaluation.decision.rules.front().rule - review_.model.services.size();
+    // limits_here() keeps the limits that hold in this namespace today. Each limit has its own mode
+    // (such as warn or enforce), which the rule's mode caps.
+    for (const Limit& limit : evaluation.limits_here(evaluation.rule.limits)) {
+      const Mode mode = under_ceiling(limit.mode, evaluation.rule.mode);
       if (auto breach = written_.check_flags(limit, effort_for(mode)))
         add(rule_index, {.mode = mode,
                          .what = std::move(breach->diagnostic),
@@ -96,7 +127,8 @@ class DefaultsJudge {
     }
   }
 
-  // The API reaches every tenant, so the limits of all rules in the namespace count.
+  // Warns once if Tempo's API for overrides is on and can replace a limited value. The API reaches
+  // every tenant, so the limits of all tenant rules in the namespace count.
   void check_overrides_api() {
     const tempo::Setting api_switch = written_.settings().value(overrides_api_switch);
     if (!api_switch.is_on()) return;
@@ -104,7 +136,7 @@ class DefaultsJudge {
     for (std::size_t rule_index = 0; rule_index < review_.model.texts.size(); ++rule_index) {
       const TextRule& rule = review_.model.texts[rule_index];
       if (rule.format != TextFormat::overrides || !is_on_in_namespace(rule, review_)) continue;
-      for (const Limit& limit : config_map_.limits_here(rule.limits))
+      for (const Limit& limit : evaluation_.limits_here(rule.limits))
         if (tempo::EffectiveConfig::is_user_configurable(limit.path))
           return add(rule_index, {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
                                   .what = replaceable_limit(limit, api_switch),
@@ -129,13 +161,15 @@ class DefaultsJudge {
         limit.path);
   }
 
+  // Reports the defaults that break a limit of this tenant rule, once for each field and mode. Only
+  // a maximum or a list of allowed values that is meant for all tenants binds the defaults.
   void check_defaults(std::size_t rule_index) {
     const TextRule& rule = review_.model.texts[rule_index];
     std::set<std::pair<Mode, std::string>> reported;
-    for (const Limit& limit : strictest_first(config_map_.limits_here(rule.limits))) {
+    for (const Limit& limit : strictest_first(evaluation_.limits_here(rule.limits))) {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (!binds_defaults(limit) || reported.contains({mode, limit.path})) continue;
-      Effort& effort = effort_for(mode);
+      Effort& effort = effort_for(mode);  // The budget of work.
       auto breach = breach_on(Side::written, limit, effort);
       if (effort.is_spent())
         return add(rule_index, {.mode = mode,
@@ -144,14 +178,12 @@ class DefaultsJudge {
       if (!breach) continue;
       reported.emplace(mode, limit.path);
       const auto stored = breach_on(Side::stored, limit, spare_effort_);
-      // A rule with a ratchet tolerates a breach that the stored object already had.
       const bool is_old =
           stored && stored->diagnostic.offending_value == breach->diagnostic.offending_value;
-      add(rule_index,
-          {.mode = mode,
-           .what = std::move(breach->diagnostic),
-           .evidence = evidence_if(is_old, rule.ratchet ? Evidence::old : Evidence::kept_by_edit),
-           .broken_limit = std::move(breach->limit)});
+      add(rule_index, {.mode = mode,
+                       .what = std::move(breach->diagnostic),
+                       .evidence = evidence_if(is_old, evidence_of_old_breach(rule)),
+                       .broken_limit = std::move(breach->limit)});
     }
   }
 
@@ -173,16 +205,17 @@ class DefaultsJudge {
   [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
     if (!limit.max || written_.settings().value(field).origin != tempo::Setting::Origin::builtin)
       return false;
-    return std::ranges::any_of(config_map_.new_version.others, [&](tempo::Version version) {
+    return std::ranges::any_of(evaluation_.new_version.others, [&](tempo::Version version) {
       const auto built_in = tempo::config_default(field, version);
-      return config_map_.verdict.loaded_by.contains(version) && built_in &&
+      // A default of 0 means "unlimited", which meets no maximum.
+      return evaluation_.verdict.loaded_by.contains(version) && built_in &&
              number_in(built_in->value) > 0 && compare(built_in->value, *limit.max) <= 0;
     });
   }
 
   // A check that cannot refuse the write must not use up the budget that the verdict needs.
   Effort& effort_for(Mode mode) {
-    return is_breach_an_error_ && mode == Mode::enforce ? config_map_.readings.after.effort()
+    return is_breach_an_error_ && mode == Mode::enforce ? evaluation_.readings.after.effort()
                                                         : spare_effort_;
   }
 
@@ -190,12 +223,15 @@ class DefaultsJudge {
     const TextRule& rule = review_.model.texts[rule_index];
     finding.rule = rule.name;
     finding.key = states_.key();
-    finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
-    // If tempo.yaml is in another object, only a breach that is new with this write is reported.
+    // A ConfigMap that lacks Tempo's label, and only looks like Tempo's, is never refused.
+    finding.evidence.add(evidence_if(evaluation_.is_unlabelled, Evidence::unlabelled));
+    // Without a config rule, tempo.yaml came from the neighbour or from the caller. The writer of
+    // the overrides is then told only of new breaches, and is shown nothing of that file.
     if (!states_.holds_config()) {
       if (finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit))
         return;
       hide_config(finding);
+      finding.evidence.add(evidence_if(is_config_in_neighbour_, Evidence::advice));
     }
     Decision& part = parts_by_rule_index_[rule_index];
     part.rules = {{.rule = review_.model.services.size() + rule_index, .mode = rule.mode}};
@@ -204,47 +240,53 @@ class DefaultsJudge {
 
   // Removes the values and positions of a tempo.yaml that is outside the reviewed object. The
   // finding is then reported at the overrides file, in the policy's words.
-  void hide_config(Finding& finding) const {
+  static void hide_config(Finding& finding) {
     Diagnostic& diagnostic = finding.what;
     if (const auto& limit = finding.broken_limit)
       diagnostic.message = "tenants without an entry get too much: " + limit->demand;
     diagnostic.position = Position();
     diagnostic.path.clear();
-    finding.evidence.add(evidence_if(has_config_elsewhere(review_), Evidence::advice));
   }
 
   TempoStates& states_;
-  const ConfigMapUnderRule& config_map_ = states_.subject();
-  const Review& review_ = config_map_.review;
-  const FindingCollector collector_ = review_.collector();
-  // A write of the tenants is never refused for defaults that are in another ConfigMap.
-  const bool is_breach_an_error_ =
-      collector_.is_error(code::configmap_defaults_above_limit) && !has_config_elsewhere(review_);
-  const Variables variables_ = config_map_.readings.after.variables();
-  Effort spare_effort_ = config_map_.spare_effort();
+  const ConfigMapUnderRule& evaluation_;
+  const Review& review_;
+  const FindingCollector collector_;
+  const bool is_config_in_neighbour_;
+  const bool is_breach_an_error_;
+  const Variables variables_;  // Whether Tempo expands ${NAME} in its files.
+  Effort spare_effort_;
   EffectiveLimits written_;
   std::optional<EffectiveLimits> stored_;
   std::map<std::size_t, Decision> parts_by_rule_index_;
 };
 
-// The defaults are usually checked when tempo.yaml is written. A write of the tenants checks them
-// only if it may expose them by removing an entry, or if no rule checks tempo.yaml.
+// The defaults are usually checked when tempo.yaml is written. Returns whether this write of the
+// overrides must check them too.
 bool must_check_defaults_with_tenants(const ConfigMapUnderRule& under_tenant_rule) {
   const Review& review = under_tenant_rule.review;
-  if (has_config_elsewhere(review))
+  const bool is_config_in_neighbour = has_config_elsewhere(review);
+  // A tenant whose entry is removed may fall back to the neighbour's defaults.
+  if (is_config_in_neighbour)
     return std::ranges::count(under_tenant_rule.decision.changes, TenantChange::What::removed,
                               &TenantChange::what) > 0;
+  // Files that are checked outside any Kubernetes object, such as in Helm values, need no rule to
+  // select them. Their tempo.yaml thus always gets a check of its own.
+  const bool is_in_kubernetes_object = review.holder.is == Holder::Is::object;
+  if (!is_in_kubernetes_object) return false;
+  // If the policy has no config rule here, this is the only chance to check the defaults.
   const auto reviews_config = [&](const TextRule& rule) {
     return rule.format == TextFormat::config && is_on_in_namespace(rule, review);
   };
-  return review.holder.is == Holder::Is::object &&
-         std::ranges::none_of(review.model.texts, reviews_config);
+  return std::ranges::none_of(review.model.texts, reviews_config);
 }
 
+// Returns the first evaluation that checks this kind of file in the new object, or null. A
+// deletion, for example, has no new object.
 const ConfigMapUnderRule* first_with_file(TextFormat format,
                                           std::span<ConfigMapUnderRule* const> evaluations) {
-  for (const ConfigMapUnderRule* config_map : evaluations)
-    if (config_map->rule.format == format && config_map->judges_new()) return config_map;
+  for (const ConfigMapUnderRule* evaluation : evaluations)
+    if (evaluation->rule.format == format && evaluation->judges_new()) return evaluation;
   return nullptr;
 }
 
@@ -264,8 +306,8 @@ std::vector<Decision> check_default_limits(std::span<ConfigMapUnderRule* const> 
   DefaultsJudge judge(states, *config);
   judge.check_tenant_rules();
   judge.check_overrides_api();
-  for (const ConfigMapUnderRule* config_map : evaluations)
-    if (config_map->rule.format == TextFormat::config) judge.check_flags_under(*config_map);
+  for (const ConfigMapUnderRule* evaluation : evaluations)
+    if (evaluation->rule.format == TextFormat::config) judge.check_flags_under(*evaluation);
   return judge.take_parts();
 }
 

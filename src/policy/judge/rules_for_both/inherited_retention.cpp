@@ -1,7 +1,11 @@
-// Checks the retention that tenants inherit, which only tempo.yaml and the overrides file together
-// show. Both are in the reviewed object, or one is in its neighbour, a ConfigMap that was fetched
-// and must not be quoted. An Effort is a budget of work, and a rule's ratchet excuses the errors
-// that the stored object already had.
+// The policy can limit how long tenants keep their traces, as in `retention: [{min: 30d}]`. A
+// tenant without a retention in the overrides file inherits one, usually from tempo.yaml, so only
+// both files together show whether that tenant meets the limit.
+//
+// This check runs after the policy's rules have checked each file. Each rule has left an evaluation
+// (ConfigMapUnderRule), which is the reviewed ConfigMap with that rule's findings. An evaluation's
+// `readings` parse the files of the stored object (`before`) and of the new object (`after`), each
+// within a budget of work, an Effort.
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 
 #include <algorithm>
@@ -31,53 +35,72 @@
 namespace tempo_admission::policy {
 namespace {
 
-ConfigMapUnderRule* first_rule_for(TextFormat format,
-                                   std::span<ConfigMapUnderRule* const> evaluations) {
+ConfigMapUnderRule* first_evaluation_of_format(TextFormat format,
+                                               std::span<ConfigMapUnderRule* const> evaluations) {
   const auto match = std::ranges::find(
       evaluations, format,
       [](const ConfigMapUnderRule* evaluation) { return evaluation->rule.format; });
   return match == evaluations.end() ? nullptr : *match;
 }
 
-// Checks the two files against the policy's limits on retention, and adds the findings to the
-// decision of `config_map`. `evaluations` has the results of all rules that checked the object.
-// Their findings are not repeated.
+// Returns false for a creation, and for an update of an object that the rule did not select before.
+bool has_stored_files_to_compare(const ConfigMapUnderRule& evaluation) {
+  return evaluation.was_selected;
+}
+
+// Checks the two files against the policy's limits on retention, and adds the findings to
+// `evaluation`. A finding that any of `evaluations` already has is not repeated.
 class InheritedRetention {
  public:
-  InheritedRetention(ConfigMapUnderRule& config_map,
+  InheritedRetention(ConfigMapUnderRule& evaluation,
                      std::span<ConfigMapUnderRule* const> evaluations)
-      : config_map_(config_map) {
-    for (const ConfigMapUnderRule* evaluation : evaluations)
-      for (const Finding& finding : evaluation->decision.findings)
+      : evaluation_(evaluation) {
+    for (const ConfigMapUnderRule* finished : evaluations)
+      for (const Finding& finding : finished->decision.findings)
         if (finding.evidence.has(Evidence::retention_limit)) remember_if_new(finding);
   }
 
+  // Checks a ConfigMap that holds both files. The rules have already seen the two new files
+  // together, so this check only adds what a change causes, such as the removal of a tenant's
+  // entry.
   void check_in_one_object(const ObjectFiles& before, const ObjectFiles& after) {
-    Effort& effort = config_map_.readings.after.effort();
-    if (!config_map_.was_selected || !after.has_config() || effort.is_spent()) return;
+    Effort& effort = evaluation_.readings.after.effort();
+    if (!has_stored_files_to_compare(evaluation_) || !after.has_config() || effort.is_spent())
+      return;
     check(before, after, effort);
     if (effort.is_spent())
-      add_finding(config_map_.rule.mode, {.diagnostic = yaml::too_costly(effort, Position())});
+      add_finding(evaluation_.rule.mode, {.diagnostic = yaml::too_costly(effort, Position())});
   }
 
-  void check_beside(Neighbour& neighbour, const ObjectFiles& before, const ObjectFiles& after) {
+  // Checks a ConfigMap that holds only one of the files. The other file is in the neighbour, a
+  // ConfigMap that the webhook has fetched, and that the writer may have no right to read.
+  void check_with_neighbour(Neighbour& neighbour, const ObjectFiles& before,
+                            const ObjectFiles& after) {
     if (!neighbour.stored.object().present()) return;
     // All rules have run, so the stored object no longer needs its budget.
-    neighbour.effort.take_rest_of(config_map_.readings.before.effort());
-    NeighbourFile& file = neighbour_file(config_map_.review, config_map_.readings.after);
-    const ObjectFile fetched_file{.rule = &neighbour.rule,
-                                  .readings = &file.readings,
-                                  .version = &file.version,
-                                  .text = file.text};
-    const bool is_read = file.text != nullptr && !after.beside(fetched_file).is_unreadable();
+    neighbour.effort.take_rest_of(evaluation_.readings.before.effort());
+    const ObjectFile fetched_file = read_file_of(neighbour);
+    const ObjectFiles both_before = before.beside(fetched_file);
+    const ObjectFiles both_after = after.beside(fetched_file);
+    const bool is_read = fetched_file.text != nullptr && !both_after.is_unreadable();
     fetched_format_ = neighbour.rule.format;
-    if (is_read) check(before.beside(fetched_file), after.beside(fetched_file), neighbour.effort);
-    neighbour.is_missed |= !is_read || neighbour.effort.is_spent();
+    if (is_read) check(both_before, both_after, neighbour.effort);
+    // This flag makes the review tell the writer that the neighbour could not be read.
+    if (!is_read || neighbour.effort.is_spent()) neighbour.is_missed = true;
   }
 
  private:
+  // Returns the neighbour's file, with its parser and the version of Tempo to parse it for.
+  [[nodiscard]] ObjectFile read_file_of(const Neighbour& neighbour) const {
+    NeighbourFile& file = neighbour_file(evaluation_.review, evaluation_.readings.after);
+    return {.rule = &neighbour.rule,
+            .readings = &file.readings,
+            .version = &file.version,
+            .text = file.text};
+  }
+
   void check(const ObjectFiles& stored, const ObjectFiles& written, Effort& effort) {
-    const auto& model = config_map_.model;
+    const auto& model = evaluation_.model;
     // The check is paid for in advance: instructions() estimates its cost in CPU instructions.
     if (!effort.spend(steps_of(stored.instructions(model) + written.instructions(model)),
                       checking_retention))
@@ -88,14 +111,17 @@ class InheritedRetention {
     const bool are_all_entries_known = after.more_blocks.is_known();
     if (!are_all_entries_known) return;
     // The path in tempo.yaml may show that Tempo gets its overrides from some other ConfigMap.
-    if (fetched_format_ && !config_map_.review.neighbour->is_paired_for(after.overrides_path))
+    if (fetched_format_ && !evaluation_.review.neighbour->is_paired_for(after.overrides_path))
       return;
-    key_ = written.key_of(config_map_.rule.format);
-    const RetentionChange change{.before = config_map_.was_selected ? &before : nullptr,
-                                 .after = after,
-                                 .fetched = fetched_format_};
-    // The limits of this namespace are first narrowed, so that one default can meet them all.
-    for (const Limit& limit : with_a_possible_default(config_map_.limits_here(model.retention))) {
+    key_ = written.key_of(evaluation_.rule.format);
+    const RetentionChange change{
+        .before = has_stored_files_to_compare(evaluation_) ? &before : nullptr,
+        .after = after,
+        .fetched = fetched_format_};
+    // A limit for tenants such as "archive-*" also applies to the default retention, because such a
+    // tenant may have no entry. If no default could then meet all limits of this namespace,
+    // with_a_possible_default() exempts the default from that limit.
+    for (const Limit& limit : with_a_possible_default(evaluation_.limits_here(model.retention))) {
       if (!pay_for_limit(limit, after, model, effort)) return;
       findings_of_limit_ = 0;
       check_inherited_retention(limit, change, [&](RetentionFinding violation) {
@@ -106,17 +132,19 @@ class InheritedRetention {
     }
   }
 
-  // Returns whether more findings are wanted. Fetched tenants get only one for each limit, because
-  // the number of findings would reveal something about them.
+  // Returns whether more findings are wanted. Overrides from the neighbour get only one finding for
+  // each limit, because the number of findings would reveal something about their tenants.
   bool add_finding(Mode mode, RetentionFinding violation) {
-    if (violation.is_old && config_map_.has_ratchet_in(mode)) return true;
+    // A rule with a ratchet tolerates a violation that was there before this write.
+    if (violation.is_old && evaluation_.has_ratchet_in(mode)) return true;
+    // The evidence says what the finding rests on, from which the collector derives its severity.
     EvidenceSet evidence{Evidence::retention_limit, Evidence::inherited};
     evidence.add(evidence_if(fetched_format_.has_value(), Evidence::stored_file));
     violation.diagnostic.tenant_name = violation.tenant;
     Finding finding =
-        config_map_.findings.finding(mode, key_, std::move(violation.diagnostic), evidence);
+        evaluation_.findings.finding(mode, key_, std::move(violation.diagnostic), evidence);
     if (remember_if_new(finding) &&
-        config_map_.findings.collector().add(std::move(finding), config_map_.decision,
+        evaluation_.findings.collector().add(std::move(finding), evaluation_.decision,
                                              {.path = retention_path}))
       ++findings_of_limit_;
     return findings_of_limit_ < (fetched_format_ == TextFormat::overrides ? 1 : max_findings);
@@ -126,10 +154,11 @@ class InheritedRetention {
     return reported_.emplace(finding.mode, finding.what.code, finding.what.tenant_name).second;
   }
 
-  ConfigMapUnderRule& config_map_;
-  std::string key_ = config_map_.rule.keys.front();
+  ConfigMapUnderRule& evaluation_;
+  std::string key_ = evaluation_.rule.keys.front();  // Findings are reported at this data key.
   // This is the kind of file that comes from the neighbour, if any does.
   std::optional<TextFormat> fetched_format_;
+  // The mode, the code and the tenant of each finding so far.
   std::set<std::tuple<Mode, std::string, std::string>> reported_;
   std::size_t findings_of_limit_ = 0;  // The count starts again for each limit.
 };
@@ -137,21 +166,25 @@ class InheritedRetention {
 }  // namespace
 
 void note_inherited_retention(std::span<ConfigMapUnderRule* const> evaluations) {
-  ConfigMapUnderRule* under_config_rule = first_rule_for(TextFormat::config, evaluations);
-  ConfigMapUnderRule* under_tenant_rule = first_rule_for(TextFormat::overrides, evaluations);
-  ConfigMapUnderRule* config_map =
-      under_tenant_rule != nullptr ? under_tenant_rule : under_config_rule;
-  if (config_map == nullptr || !config_map->judges_new() ||
-      config_map->limits_here(config_map->model.retention).empty())
+  ConfigMapUnderRule* config_evaluation =
+      first_evaluation_of_format(TextFormat::config, evaluations);
+  ConfigMapUnderRule* overrides_evaluation =
+      first_evaluation_of_format(TextFormat::overrides, evaluations);
+  // The findings point at tenants' entries, so they go to the overrides file if the object has it.
+  ConfigMapUnderRule* evaluation =
+      overrides_evaluation != nullptr ? overrides_evaluation : config_evaluation;
+  const bool has_new_object_to_check = evaluation != nullptr && evaluation->judges_new();
+  if (!has_new_object_to_check || evaluation->limits_here(evaluation->model.retention).empty())
     return;
   const auto [before, after] =
-      files_of_write(under_config_rule, under_tenant_rule, config_map->readings);
-  const bool keeps_files =
-      config_map->was_selected && config_map->has_ratchet() && before.is_same(after);
-  if (keeps_files || after.is_unreadable()) return;
-  InheritedRetention retention(*config_map, evaluations);
-  if (Neighbour* neighbour = config_map->review.neighbour)
-    retention.check_beside(*neighbour, before, after);
+      files_of_write(config_evaluation, overrides_evaluation, evaluation->readings);
+  // Unchanged files can have only old violations, which a ratchet tolerates.
+  const bool is_all_tolerated = has_stored_files_to_compare(*evaluation) &&
+                                evaluation->has_ratchet() && before.is_same(after);
+  if (is_all_tolerated || after.is_unreadable()) return;
+  InheritedRetention retention(*evaluation, evaluations);
+  if (Neighbour* neighbour = evaluation->review.neighbour)
+    retention.check_with_neighbour(*neighbour, before, after);
   else
     retention.check_in_one_object(before, after);
 }

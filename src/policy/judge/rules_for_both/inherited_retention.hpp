@@ -1,4 +1,6 @@
-// Applies `retention` to what each tenant ends up with, if a review has both of Tempo's files.
+// The policy can limit how long tenants keep their traces, as in `retention: [{min: 30d}]`. A
+// tenant without a retention in the overrides file inherits one, usually from tempo.yaml, so only
+// both files together show whether that tenant meets the limit.
 #pragma once
 
 #include <span>
@@ -7,8 +9,11 @@
 
 namespace tempo_admission::policy {
 
-// `evaluations` has the object once for each rule that has checked it, in policy order. This adds
-// only what those rules have not reported, and never quotes a file of another ConfigMap.
+// Checks the inherited retentions against the policy's limits, if both files are at hand.
+//
+// An evaluation is the reviewed ConfigMap with the findings of one rule. `evaluations` has one for
+// each rule that has checked the ConfigMap, in policy order. Violations that no rule has reported
+// yet are added to one of the evaluations. They never quote a file of another ConfigMap.
 void note_inherited_retention(std::span<ConfigMapUnderRule* const> evaluations);
 
 }  // namespace tempo_admission::policy
