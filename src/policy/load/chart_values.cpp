@@ -1,6 +1,13 @@
-// Builds the policy that the Helm chart tempo-admission would render from its values. The values
-// below `policy` are added either to the text of `policy.inline`, or to a policy that only extends
-// a preset (a built-in policy).
+// A user who installs the Helm chart tempo-admission writes the policy as Helm values:
+//
+//   mode: warn             # The "chart values" are the whole file.
+//   policy:                # The "policy values" are the entries below this key.
+//     preset: recommended
+//     lossMode: enforce
+//
+// This file builds the policy that the chart would render, so that the policy can be checked
+// without Helm. The chart starts from the policy file whose text is in `policy.inline`, or else
+// from a preset (a built-in policy), and adds the other policy values.
 #include "policy/load/chart_values.hpp"
 
 #include <algorithm>
@@ -26,6 +33,11 @@
 namespace tempo_admission::policy {
 namespace {
 
+// A PolicyTree is an editable YAML node. Its member `from` decides where an error in the node is
+// reported: at the node's own position, or, for a node without positions, at that of its parent.
+constexpr PolicyTree::From with_positions = PolicyTree::From::file;
+constexpr PolicyTree::From without_positions = PolicyTree::From::preset;
+
 // Returns a piece of YAML that the chart's template writes itself.
 const PolicyTree& chart_constant(std::string_view key) {
   static const auto document =
@@ -34,22 +46,28 @@ const PolicyTree& chart_constant(std::string_view key) {
           "refuseLosses: {lossMode: enforce, severity: {change/loses-traces: error}}\n"
           "'true': true\n'false': false\n'off': 'off'\n")
           .value();
-  static const PolicyTree tree = tree_of(document.root(), PolicyTree::From::preset);
+  static const PolicyTree tree = tree_of(document.root(), without_positions);
   return *tree.find(key);
 }
 
+// Returns the text that the chart writes for a boolean under this key. Helm reads an unquoted `off`
+// as false, so for a mode the chart turns false back into "off".
+yaml::Node rendered_boolean(std::string_view key, bool is_true) {
+  if (is_true) return chart_constant("true").value;
+  const bool is_mode_key = key == "mode" || key.ends_with("Mode");
+  return chart_constant(is_mode_key ? "off" : "false").value;
+}
+
 // Returns the value as Helm reads it: with YAML's merge keys (<<) applied, and with words such as
-// yes and off as booleans. For a mode, the chart turns false back into "off". `from` says whether
-// errors may point at the value's own position (`file`) or not (`preset`).
+// yes and no as booleans. `key` is empty for the root and for an item of a list.
 PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
   PolicyTree tree{.key = key, .value = value.source, .from = from, .children = {}};
   if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
-    const bool is_mode_key = tree.name() == "mode" || tree.name().ends_with("Mode");
-    const char* word_for_false = is_mode_key ? "off" : "false";
-    // The replacement is not in the user's file, so `rewritten_at` keeps the position for errors.
-    tree.value = chart_constant(*is_true ? "true" : word_for_false).value;
-    if (from == PolicyTree::From::file) tree.rewritten_at = (key ? key : value.source).written_at();
-    tree.from = PolicyTree::From::preset;
+    // A constant replaces the user's word. The constant has no position in the user's file, so the
+    // position of the replaced word is kept separately.
+    tree.value = rendered_boolean(tree.name(), *is_true);
+    tree.from = without_positions;
+    if (from == with_positions) tree.replaced_word_at = (key ? key : value.source).written_at();
   }
   for (const yaml::Value& item : value.items)
     tree.children.push_back(as_helm_reads(item, yaml::Node(), from));
@@ -67,9 +85,9 @@ bool has_content(const PolicyTree* value) {
          (!is_left_empty(value->value) && !is_one_of(value->value.text(), {"", "false"}));
 }
 
-// Returns the chart's values in a values file, a Flux HelmRelease or an Argo CD Application.
+// Returns the chart values in a values file, a Flux HelmRelease or an Argo CD Application.
 // Returns null unless they have the mapping `policy`.
-const yaml::Value* values_in(const yaml::Value& root) {
+const yaml::Value* chart_values_in(const yaml::Value& root) {
   using Path = std::initializer_list<const char*>;
   for (const Path& path :
        {Path{}, Path{"spec", "values"}, Path{"spec", "source", "helm", "valuesObject"}}) {
@@ -84,9 +102,9 @@ const yaml::Value* values_in(const yaml::Value& root) {
 
 // Returns a warning for each key, such as `tenants`, that belongs below `policy` but is written at
 // the top of the values. `mode` is valid there, because the chart has a value of that name.
-Diagnostics keys_beside_policy(const yaml::Value& values) {
+Diagnostics keys_beside_policy(const yaml::Value& chart_values) {
   Diagnostics warnings;
-  for (const yaml::Member& member : values.members) {
+  for (const yaml::Member& member : chart_values.members) {
     const std::string key(member.written.text());
     if (key == "mode" || !is_one_of(key, policy_keys)) continue;
     warnings.push_back(diagnostic(code::policy_no_effect, member.written.position(),
@@ -98,8 +116,8 @@ Diagnostics keys_beside_policy(const yaml::Value& values) {
 
 // Reads the `mode` at the top of the values. Helm turns an unquoted `off` into false, so false
 // means off.
-void read_chart_mode(const yaml::Value& values, PolicyOfValues& rendered) {
-  const yaml::Value* written = find_member(values, "mode");
+void read_chart_mode(const yaml::Value& chart_values, PolicyOfValues& rendered) {
+  const yaml::Value* written = find_member(chart_values, "mode");
   if (written == nullptr) return;
   const bool* flag = std::get_if<bool>(&written->scalar);
   const std::string_view word = flag != nullptr && !*flag ? "off" : written->source.text();
@@ -113,21 +131,22 @@ void read_chart_mode(const yaml::Value& values, PolicyOfValues& rendered) {
                    "write enforce, warn, audit or off", "mode"));
 }
 
-std::optional<bool> written_read_config_maps(const yaml::Value& values) {
-  const yaml::Value* section = find_member(values, "readConfigMaps");
+// Returns `readConfigMaps.enabled`, or nullopt unless the user set it to a boolean.
+std::optional<bool> written_read_config_maps(const yaml::Value& chart_values) {
+  const yaml::Value* section = find_member(chart_values, "readConfigMaps");
   const yaml::Value* enabled = section == nullptr ? nullptr : find_member(*section, "enabled");
   const bool* is_enabled = enabled == nullptr ? nullptr : std::get_if<bool>(&enabled->scalar);
   return is_enabled == nullptr ? std::nullopt : std::optional(*is_enabled);
 }
 
 // Returns the names of the webhook's selectors for which the values set a requirement.
-std::vector<std::string> written_selectors(const yaml::Value& values) {
+std::vector<std::string> written_selectors(const yaml::Value& chart_values) {
   const auto has_requirements = [](const yaml::Member& member) {
     return !member.value.members.empty() || !member.value.items.empty();
   };
   std::vector<std::string> names;
   for (const char* name : {"namespaceSelector", "objectSelector"})
-    if (const yaml::Value* selector = find_member(values, name);
+    if (const yaml::Value* selector = find_member(chart_values, name);
         selector != nullptr && std::ranges::any_of(selector->members, has_requirements))
       names.emplace_back(name);
   return names;
@@ -151,88 +170,100 @@ bool add_settings(const PolicyTree& settings, PolicyTree& policy) {
   return true;
 }
 
-// Copies one value into the policy. If `policy.inline` has the same key, the two must be equal.
-// Only `ownersConfirm` may differ, and then the inline text wins.
+// Copies one policy value into the policy, or fails if the value cannot be used.
 Result<void, Diagnostic> add_value(const PolicyTree& value, PolicyTree& policy) {
   if (value.name() == "existingConfigMap")
     return bad_chart_value(value, "has the policy; give its policy.yaml instead");
   if (value.name() == "extends")
     return bad_chart_value(value, "is not a value of the chart; write policy.preset");
-  if (policy.find(value.name()) == nullptr)
+  const PolicyTree* existing = policy.find(value.name());
+  if (existing == nullptr) {
     policy.children.push_back(value);
-  else if (value.name() != "ownersConfirm" &&
-           sorted_text(value) != sorted_text(*policy.find(value.name())))
+    return {};
+  }
+  // The chart treats its value `ownersConfirm` as a default, which `policy.inline` may override.
+  // Any other key that is in both places must be equal, apart from layout and the order of keys.
+  if (value.name() != "ownersConfirm" && sorted_text(value) != sorted_text(*existing))
     return bad_chart_value(value, "differs from that key in policy.inline; remove one of them");
   return {};
 }
 
-// Copies the values below `policy` into the policy. Four of them instruct the chart and are not
-// copied. Among those, `refuseLosses` is short for the two settings in chart_constant().
-Result<void, Diagnostic> add_values(const PolicyTree& values, PolicyTree& policy) {
-  for (const PolicyTree& value : values.children) {
+// Copies the policy values into the policy, except for the four that only instruct the chart. One
+// of the four, `refuseLosses`, is short for `lossMode: enforce` with lost traces as an error.
+Result<void, Diagnostic> add_values(const PolicyTree& policy_values, PolicyTree& policy) {
+  for (const PolicyTree& value : policy_values.children) {
     if (!has_content(&value) ||
         is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"}))
       continue;
     if (auto added = add_value(value, policy); !added) return added;
   }
-  if (const PolicyTree* value = values.find("refuseLosses");
+  if (const PolicyTree* value = policy_values.find("refuseLosses");
       has_content(value) && !add_settings(chart_constant("refuseLosses"), policy))
     return bad_chart_value(
         *value, "contradicts the policy's lossMode or its severity of change/loses-traces");
-  if (values.text_of("preset") == "recommended" && policy.text_of("extends") != "recommended")
-    return bad_chart_value(*values.find("preset"),
+  if (policy_values.text_of("preset") == "recommended" &&
+      policy.text_of("extends") != "recommended")
+    return bad_chart_value(*policy_values.find("preset"),
                            "is recommended, so policy.inline must have extends: recommended");
   return {};
 }
 
-Result<PolicyOfValues, Diagnostic> policy_from_preset(const PolicyTree& values,
+// Adds the policy values to a policy that only extends `policy.preset`. The result is written out
+// as one YAML text, a FlatPolicy, whose positions map back to the values file.
+Result<PolicyOfValues, Diagnostic> policy_from_preset(const PolicyTree& policy_values,
                                                       const yaml::Limits& limits) {
   PolicyTree policy = chart_constant("head");
-  if (const PolicyTree* preset = values.find("preset"); has_content(preset))
+  if (const PolicyTree* preset = policy_values.find("preset"); has_content(preset))
     policy.find("extends")->value = preset->value;
-  return add_values(values, policy).map([&] {
-    return PolicyOfValues{.flat = FlatPolicy(policy, values.value.position(), limits.max_bytes)};
+  return add_values(policy_values, policy).map([&] {
+    return PolicyOfValues{.flat =
+                              FlatPolicy(policy, policy_values.value.position(), limits.max_bytes)};
   });
 }
 
-Result<PolicyOfValues, Diagnostic> policy_from_inline(const PolicyTree& values,
+// Adds the policy values to the policy file in `policy.inline`. The positions of the result count
+// from the start of that inline text.
+Result<PolicyOfValues, Diagnostic> policy_from_inline(const PolicyTree& policy_values,
                                                       const yaml::Limits& limits) {
-  const PolicyTree& file = *values.find("inline");
-  const auto document = yaml::read(file.value.text(), limits);
+  const PolicyTree& inline_entry = *policy_values.find("inline");
+  const auto document = yaml::read(inline_entry.value.text(), limits);
   if (!document)
-    return bad_chart_value(file, "is not valid YAML in its line " +
-                                     std::to_string(document.error().position.line) + ": " +
-                                     document.error().message);
+    return bad_chart_value(inline_entry, "is not valid YAML in its line " +
+                                             std::to_string(document.error().position.line) + ": " +
+                                             document.error().message);
   if (!document->root() || document->root().kind() != yaml::NodeKind::mapping ||
       document->more_documents())
-    return bad_chart_value(file, "must be the text of one policy file");
-  PolicyTree policy = tree_of(document->root(), PolicyTree::From::file);
-  return add_values(values, policy).map([&] {
+    return bad_chart_value(inline_entry, "must be the text of one policy file");
+  PolicyTree policy = tree_of(document->root(), with_positions);
+  return add_values(policy_values, policy).map([&] {
     return PolicyOfValues{.flat = FlatPolicy(policy, {.line = 1, .column = 1}, limits.max_bytes),
-                          .lines_before = file.key.position().line};
+                          .lines_before = inline_entry.key.position().line};
   });
+}
+
+Result<PolicyOfValues, Diagnostic> policy_from_inline_or_preset(const yaml::Value& policy_values,
+                                                                const yaml::Limits& limits) {
+  const PolicyTree tree = as_helm_reads(policy_values, yaml::Node(), with_positions);
+  if (!has_content(tree.find("inline"))) return policy_from_preset(tree, limits);
+  // A position in the values file would be mistaken for a position in the inline text, so the
+  // policy values are read again without positions.
+  return policy_from_inline(as_helm_reads(policy_values, yaml::Node(), without_positions), limits);
 }
 
 }  // namespace
 
+// Returns nullopt if the document has no policy values.
 std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::Node& root,
                                                                    const yaml::Limits& limits) {
   const auto root_value = yaml::to_value(root);
-  const yaml::Value* values = root_value ? values_in(*root_value) : nullptr;
-  if (values == nullptr) return std::nullopt;
-  const yaml::Value& policy = *find_member(*values, "policy");
-  const PolicyTree tree = as_helm_reads(policy, yaml::Node(), PolicyTree::From::file);
-  // With `policy.inline`, positions refer to its text. The other values are then marked as coming
-  // from a preset, so that their positions are not used.
-  auto rendered = has_content(tree.find("inline"))
-                      ? policy_from_inline(
-                            as_helm_reads(policy, yaml::Node(), PolicyTree::From::preset), limits)
-                      : policy_from_preset(tree, limits);
+  const yaml::Value* chart_values = root_value ? chart_values_in(*root_value) : nullptr;
+  if (chart_values == nullptr) return std::nullopt;
+  auto rendered = policy_from_inline_or_preset(*find_member(*chart_values, "policy"), limits);
   if (!rendered) return rendered;
-  rendered->warnings = keys_beside_policy(*values);
-  read_chart_mode(*values, *rendered);
-  rendered->chart.reads_config_maps = written_read_config_maps(*values);
-  rendered->chart.selectors = written_selectors(*values);
+  rendered->warnings = keys_beside_policy(*chart_values);
+  read_chart_mode(*chart_values, *rendered);
+  rendered->chart.reads_config_maps = written_read_config_maps(*chart_values);
+  rendered->chart.selectors = written_selectors(*chart_values);
   return rendered;
 }
 

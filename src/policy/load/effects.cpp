@@ -1,10 +1,16 @@
-// Summarizes all that a policy can refuse or patch, in rows such as "tenants/overrides: enforce in
-// all: refuses a bad overrides.yaml".
+// Tells a user what a policy will really do: which Helm charts it recognizes as Tempo's, and all
+// that it can refuse or patch. The latter is a list of rows, each with a name, a mode, namespaces
+// and an action:
+//
+//   tenants/overrides: enforce in all: refuses a bad overrides.yaml
+//
+// A Model is the loaded policy. Its service rules annotate Services. Its text rules (`texts`) check
+// a file in a ConfigMap, and may set limits on the file's fields.
 //
 // The modes, from the weakest, are off, audit, warn and enforce. A "ceiling" caps a mode, and
 // under_ceiling() returns the weaker of the two. A policy can weaken its own rule, for example by
-// suppressing its findings. A Weakening has the resulting ceiling, and the words that explain it. A
-// "text rule" (in `model.texts`) checks a file in a ConfigMap.
+// suppressing its findings. A Weakening has the resulting ceiling, and words for the end of the
+// row, such as ", only on CREATE".
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -42,15 +48,20 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A row starts with one of these verbs, indexed by its Mode.
+// A row's action starts with a verb that depends on the mode: off, audit, warn or enforce.
 using Verbs = std::array<std::string_view, mode_count>;
 constexpr Verbs refusing{"ignores", "records", "warns of", "refuses"};
 constexpr Verbs adding{"does not add", "records that it would add", "warns that it would add",
                        "adds"};
+constexpr Verbs only_checking{"ignores", "checks", "checks", "checks"};
+// A limit with an end date is a temporary exception to another limit. After that date its mode is
+// always off, so it needs only the first verb.
+constexpr Verbs having_ended{"has ended: the exception for"};
 
 const std::vector<kube::Operation> writes{kube::Operation::create, kube::Operation::update};
 
-// Returns a text such as "ingestion.rate_limit_bytes max 50MB, for shop".
+// Returns a text such as "ingestion.rate_limit_bytes max 50MB, for shop". A limit with
+// `allowed_fields` has no path or bounds; it forbids every field that it does not list.
 std::string bounds_of(const Limit& limit) {
   if (!limit.allowed_fields.empty())
     return "allowedFields " + first_few(limit.allowed_fields, shown_names);
@@ -67,7 +78,7 @@ struct RefusalGroup {
 // Says where the rules check one kind of file: tempo.yaml, or the file of per-tenant overrides.
 struct FileCoverage {
   Globs namespaces = {};   // An empty list stands for all namespaces.
-  std::string words = {};  // These words are appended to a row.
+  std::string words = {};  // These words end a row, as ", in tempo.yaml" does.
 
   friend bool operator==(const FileCoverage&, const FileCoverage&) = default;
 };
@@ -82,7 +93,7 @@ bool leaves_updates_out(const ObjectFilter& filter) {
 // Returns the namespaces in which some rule checks files of this format, or nullopt if none does.
 std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
   Globs checked;
-  Globs partly_checked;
+  Globs partly_checked;  // In these namespaces, a rule checks only some updates.
   for (const TextRule& rule : model.texts) {
     if (rule.format != format || rule.mode == Mode::off) continue;
     const ObjectFilter& filter = rule.filter;
@@ -95,6 +106,22 @@ std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
   return FileCoverage{
       .namespaces = is_one_of("*", checked) ? Globs() : checked,
       .words = partly_checked.empty() ? "" : ", only where a rule selects the file"};
+}
+
+// Returns where the overrides file and tempo.yaml are checked, as one entry if that is the same for
+// both. Retentions and losses of traces are looked for only there.
+std::vector<FileCoverage> coverages_of_files(const Model& model) {
+  const auto tenants = coverage_of(TextFormat::overrides, model);
+  const auto config = coverage_of(TextFormat::config, model);
+  if (tenants && tenants == config) return {*tenants};
+  std::vector<FileCoverage> coverages;
+  if (tenants)
+    coverages.push_back(
+        {.namespaces = tenants->namespaces, .words = ", in the tenants" + tenants->words});
+  if (config)
+    coverages.push_back(
+        {.namespaces = config->namespaces, .words = ", in tempo.yaml" + config->words});
+  return coverages;
 }
 
 // Returns globs for the names that match both lists, or nullopt if there are none. An empty list
@@ -110,27 +137,62 @@ std::optional<Globs> common_globs(const Globs& outer, const Globs& inner) {
   return common.empty() ? std::nullopt : std::optional(std::move(common));
 }
 
+// Returns the ceilings that the policy's `namespaceModes` sets, as entries of one glob each. The
+// first match decides, so a glob that earlier globs cover is dropped. A last entry "*" leaves all
+// other namespaces uncapped.
+std::vector<NamespaceMode> namespace_ceilings_of(const Model& model) {
+  std::vector<NamespaceMode> ceilings;
+  Globs earlier_globs;
+  for (const NamespaceMode& entry : model.namespace_modes)
+    for (const std::string& glob : entry.namespaces) {
+      if (earlier_globs.empty() || !includes(earlier_globs, {glob}))
+        ceilings.push_back({.namespaces = {glob}, .mode = entry.mode});
+      earlier_globs.push_back(glob);
+    }
+  ceilings.push_back({.namespaces = {"*"}, .mode = Mode::enforce});
+  return ceilings;
+}
+
+// Holds the namespaces of each mode as a row names them, with the strictest mode first.
+using NamespacesByMode = std::map<Mode, Globs, std::greater<>>;
+
+// Splits the namespaces that match `glob` by what the ceilings leave of `mode`, and adds each part
+// to `namespaces_by_mode`. If "*-dev" is capped at audit, a rule in enforce is split like this:
+//
+//   glob       in audit              in enforce
+//   shop                             shop
+//   *          *-dev                 all others
+//   team-*     *-dev within team-*   other team-*
+void split_by_mode(const std::string& glob, Mode mode, const std::vector<NamespaceMode>& ceilings,
+                   NamespacesByMode& namespaces_by_mode) {
+  const Globs selected{glob};
+  std::string remainder = glob;  // This names the namespaces that no ceiling has taken yet.
+  for (const NamespaceMode& ceiling : ceilings) {
+    if (!may_overlap(ceiling.namespaces, selected)) continue;
+    Globs& parts = namespaces_by_mode[under_ceiling(mode, ceiling.mode)];
+    const bool takes_whole_remainder = includes(ceiling.namespaces, selected);
+    if (takes_whole_remainder) {
+      parts.push_back(remainder);
+      return;
+    }
+    const bool reaches_beyond_glob = !includes(selected, ceiling.namespaces);
+    parts.push_back(ceiling.namespaces.front() + (reaches_beyond_glob ? " within " + glob : ""));
+    remainder = glob == "*" ? "all others" : "other " + glob;
+  }
+}
+
 // Collects the rows of one policy. A rule gets a row for each mode that it has in some namespace.
 class EffectList {
  public:
-  EffectList(const Model& model, std::chrono::sys_seconds now) : model_(model), now_(now) {
-    // The first match in `namespaceModes` decides, so a glob that earlier ones cover is dropped.
-    Globs earlier_globs;
-    for (const NamespaceMode& entry : model.namespace_modes)
-      for (const std::string& glob : entry.namespaces) {
-        if (earlier_globs.empty() || !includes(earlier_globs, {glob}))
-          ceilings_.push_back({.namespaces = {glob}, .mode = entry.mode});
-        earlier_globs.push_back(glob);
-      }
-    ceilings_.push_back({.namespaces = {"*"}, .mode = Mode::enforce});
-  }
+  EffectList(const Model& model, std::chrono::sys_seconds now)
+      : model_(model), now_(now), ceilings_(namespace_ceilings_of(model)) {}
 
   std::vector<PolicyEffect> rows() && {
     for (const ServiceRule& rule : model_.services) add_service_rule(rule);
     // `rule_names` lists the rules for Services first, and then the text rules.
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
       add_text_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
-    const std::vector<FileCoverage> coverages = coverages_of_files();
+    const std::vector<FileCoverage> coverages = coverages_of_files(model_);
     for (const Limit& limit : model_.retention)
       for (const FileCoverage& coverage : coverages)
         add_limit("retention", /*rule=*/nullptr, coverage, limit);
@@ -142,7 +204,35 @@ class EffectList {
   }
 
  private:
-  using NamespacesByMode = std::map<Mode, Globs, std::greater<>>;
+  // Returns whether the policy treats the finding as an error. Only an error can refuse a write.
+  [[nodiscard]] bool is_error(const FindingInfo& info) const {
+    return FindingCollector(model_, now_).severity_of(diagnostic(info, Position(), "")) ==
+           Severity::error;
+  }
+
+  [[nodiscard]] Mode ceiling_by_severity(const FindingInfo& info) const {
+    return is_error(info) ? Mode::enforce : Mode::warn;
+  }
+
+  // Adds one row for each mode that applies among the namespaces. An empty list stands for all.
+  void add_rows(const std::string& name, Mode mode, const Globs& namespaces, const Verbs& verbs,
+                const std::string& description) {
+    NamespacesByMode namespaces_by_mode;
+    for (const std::string& glob : namespaces.empty() ? Globs{"*"} : namespaces) {
+      const Globs& exempt = model_.exempt.namespaces;
+      const bool is_glob_exempt = !exempt.empty() && includes(exempt, {glob});
+      split_by_mode(glob, is_glob_exempt ? Mode::off : mode, ceilings_, namespaces_by_mode);
+    }
+    // If the mode is the same everywhere, the row names the namespaces without splitting them.
+    if (namespaces_by_mode.size() == 1)
+      namespaces_by_mode.begin()->second = namespaces.empty() ? Globs{"all"} : namespaces;
+    for (const auto& [local_mode, names] : namespaces_by_mode)
+      effects_.push_back({.name = name,
+                          .mode = local_mode,
+                          .namespaces = first_few(names, shown_names),
+                          .action = std::string(verbs.at(static_cast<std::size_t>(local_mode))) +
+                                    ' ' + description});
+  }
 
   void add_service_rule(const ServiceRule& rule) {
     const std::string name = "services/" + rule.name;
@@ -151,13 +241,16 @@ class EffectList {
     for (const auto* annotations : {&rule.annotations, &model_.common_annotations})
       for (const AnnotationRule& annotation : *annotations)
         if (!is_one_of(annotation.key, keys)) keys.push_back(annotation.key);
-    const std::string when = by_operations(writes, rule.filter).words;
+    // A service rule always covers CREATE or UPDATE, so its operations never lower its mode.
+    const std::string when = weakening_by_operations(writes, rule.filter).words;
+    // Every selected Service is checked for mistakes in well-known annotations, such as those of
+    // Prometheus. For a rule that adds no annotation, that check is the only effect.
     if (keys.empty())
-      return add(name, rule.mode, namespaces, {"ignores", "checks", "checks", "checks"},
-                 "well-known annotations" + when);
-    add(name, rule.mode, namespaces, adding, first_few(keys, shown_names) + when);
+      return add_rows(name, rule.mode, namespaces, only_checking, "well-known annotations" + when);
+    add_rows(name, rule.mode, namespaces, adding, first_few(keys, shown_names) + when);
     std::vector<Refusal> refusals = refusals_of(rule);
-    // A rule without `exact` or `required` refuses too, if the policy makes the finding an error.
+    // `refusals` has these two findings only if the rule is `exact` or `required`. Any other rule
+    // refuses them too if the policy raises their severity to error.
     if (!rule.is_exact && is_error(code::service_different_value))
       refusals.push_back({.finding = &code::service_different_value,
                           .what = "a Service with another value",
@@ -172,8 +265,10 @@ class EffectList {
   void add_text_rule(const TextRule& rule, std::string_view section) {
     const std::string name = std::string(section) + '/' + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
-    const auto [ceiling, when] = by_operations(writes, rule.filter);
-    add(name, under_ceiling(rule.mode, ceiling), namespaces, refusing,
+    // A text rule may cover only DELETE. It then sees no written file, and the ceiling is off.
+    const auto [ceiling, when] = weakening_by_operations(writes, rule.filter);
+    add_rows(
+        name, under_ceiling(rule.mode, ceiling), namespaces, refusing,
         "a bad " + first_few(rule.keys, shown_names) +
             (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names, shown_names)) +
             when);
@@ -184,8 +279,8 @@ class EffectList {
     add_refusals(name, rule, refusals_of_changes(rule));
   }
 
-  // Adds rows for the limits on tenants that also bind the defaults in tempo.yaml. Limits with the
-  // same mode and namespaces share a row.
+  // Tenants get default settings from tempo.yaml, so a limit on all tenants can bind those defaults
+  // too. Adds the rows for such limits. Limits with the same mode and namespaces share a row.
   void add_defaults(const std::string& name, const TextRule& rule) {
     std::map<std::pair<Mode, Globs>, std::vector<std::string>> fields_by_scope;
     for (const Limit& limit : rule.limits) {
@@ -196,16 +291,16 @@ class EffectList {
     }
     const FindingInfo& breach = code::configmap_defaults_above_limit;
     const auto coverage = coverage_of(TextFormat::config, model_);
-    const Mode ceiling = !coverage ? Mode::off : is_error(breach) ? Mode::enforce : Mode::warn;
+    const Mode ceiling = coverage ? ceiling_by_severity(breach) : Mode::off;
     for (const auto& [scope, fields] : fields_by_scope) {
       const auto& [mode, namespaces] = scope;
       const Weakening weakening =
           weakening_of({.finding = &breach, .what = "", .operations = writes},
                        {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
-      add(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
-          "defaults beyond the limit on " + first_few(fields, shown_names) +
-              (coverage ? coverage->words : ", because no rule checks tempo.yaml") +
-              weakening.words);
+      add_rows(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
+               "defaults beyond the limit on " + first_few(fields, shown_names) +
+                   (coverage ? coverage->words : ", because no rule checks tempo.yaml") +
+                   weakening.words);
     }
   }
 
@@ -214,8 +309,8 @@ class EffectList {
     const RefusalScope scope{.filter = &rule.filter, .namespaces = rule.filter.namespaces};
     for (const Refusal& refusal : refusals) {
       const auto [ceiling, words] = weakening_of(refusal, scope, model_, now_);
-      add(name, under_ceiling(rule.mode, ceiling), scope.namespaces, refusing,
-          refusal.what + words);
+      add_rows(name, under_ceiling(rule.mode, ceiling), scope.namespaces, refusing,
+               refusal.what + words);
     }
   }
 
@@ -227,7 +322,8 @@ class EffectList {
     Weakening previous;
     for (const Refusal& refusal : refusals) {
       const Weakening weakening = weakening_of(refusal, scope, model_, now_);
-      const bool is_like_previous = std::exchange(previous, weakening) == weakening;
+      const bool is_like_previous = weakening == previous;
+      previous = weakening;
       if (is_like_previous && refusal.is_implied) continue;
       auto group = std::ranges::find(groups, weakening, &RefusalGroup::weakening);
       if (group == groups.end())
@@ -243,110 +339,61 @@ class EffectList {
                  const Limit& limit) {
     const auto namespaces = common_globs(coverage.namespaces, limit.namespaces);
     const bool has_ended = is_past(limit.until, now_);
-    // The limit is off if none of its namespaces is checked, or if its last day has passed.
-    const Mode mode = !namespaces || has_ended ? Mode::off
-                      : rule != nullptr        ? under_ceiling(limit.mode, rule->mode)
-                                               : limit.mode;
+    const Mode written_mode = rule != nullptr ? under_ceiling(limit.mode, rule->mode) : limit.mode;
+    // The limit is off if none of its namespaces is checked, or if its end date has passed.
+    const Mode mode = !namespaces || has_ended ? Mode::off : written_mode;
     const RefusalScope scope{.filter = rule != nullptr ? &rule->filter : nullptr,
                              .namespaces = namespaces.value_or(limit.namespaces),
                              .tenants = limit.tenants,
                              .path = limit.path};
-    const std::size_t first_row = effects_.size();
+    const std::size_t first_new_row = effects_.size();
     for (const auto& [weakening, descriptions] : grouped(refusals_of(limit), scope))
-      add(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
-          has_ended ? Verbs{"has ended: the exception for"} : refusing,
-          (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' +
-              joined(descriptions, " or ") + scope_of(limit) + coverage.words + weakening.words);
-    for (PolicyEffect& row : std::span(effects_).subspan(first_row))
+      add_rows(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
+               has_ended ? having_ended : refusing,
+               (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' +
+                   joined(descriptions, " or ") + scope_of(limit) + coverage.words +
+                   weakening.words);
+    // The new rows that are in force also carry the limit in short form.
+    for (PolicyEffect& row : std::span(effects_).subspan(first_new_row))
       if (row.mode != Mode::off) row.limit = bounds_of(limit);
-  }
-
-  // Returns where the overrides file and tempo.yaml are checked, as one entry if that is the same
-  // for both. Retentions and losses of traces are looked for only there.
-  [[nodiscard]] std::vector<FileCoverage> coverages_of_files() const {
-    const auto tenants = coverage_of(TextFormat::overrides, model_);
-    const auto config = coverage_of(TextFormat::config, model_);
-    if (tenants && tenants == config) return {*tenants};
-    std::vector<FileCoverage> coverages;
-    if (tenants) coverages.emplace_back(*tenants).words.insert(0, ", in the tenants");
-    if (config) coverages.emplace_back(*config).words.insert(0, ", in tempo.yaml");
-    return coverages;
   }
 
   // Adds the rows for updates that would make Tempo lose traces. Updates with an unknown effect get
   // rows too, if the policy makes them an error.
   void add_losses(Mode mode, const FileCoverage& coverage) {
-    const auto suppressed = [&](const FindingInfo& info) {
+    const auto weakening_for = [&](const FindingInfo& info) {
       return by_suppressions(info, {.namespaces = coverage.namespaces}, model_, now_);
     };
-    const Weakening loss_weakening = suppressed(code::change_loses_traces);
-    const Mode ceiling = is_error(code::change_loses_traces) ? Mode::enforce : Mode::warn;
-    add("losses", std::min({mode, ceiling, loss_weakening.ceiling}), coverage.namespaces, refusing,
-        std::string("an update that loses traces") +
-            (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") +
-            coverage.words + loss_weakening.words);
+    const Weakening loss_weakening = weakening_for(code::change_loses_traces);
+    const Mode ceiling = ceiling_by_severity(code::change_loses_traces);
+    add_rows("losses", std::min({mode, ceiling, loss_weakening.ceiling}), coverage.namespaces,
+             refusing,
+             std::string("an update that loses traces") +
+                 (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") +
+                 coverage.words + loss_weakening.words);
     if (!is_error(code::change_not_known)) return;
-    const Weakening unknown_weakening = suppressed(code::change_not_known);
-    add("losses", under_ceiling(mode, unknown_weakening.ceiling), coverage.namespaces, refusing,
-        "an update whose effect is not known" + coverage.words + unknown_weakening.words);
+    const Weakening unknown_weakening = weakening_for(code::change_not_known);
+    add_rows("losses", under_ceiling(mode, unknown_weakening.ceiling), coverage.namespaces,
+             refusing,
+             "an update whose effect is not known" + coverage.words + unknown_weakening.words);
   }
 
   // Adds the rows of the built-in rule for workloads, or for the Tempo Operator's resources.
   void add_rollouts(const std::string& name, const std::string& description) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
     const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
-    // In off or audit, the rule also silences the losses of traces that its objects cause. The row
-    // says so if `lossMode` is stricter.
+    // An update of such an object can lose traces too. In off or audit, this rule's mode applies to
+    // those losses in place of a stricter `lossMode`, and the row says so. Without text rules,
+    // `lossMode` does not count.
     const bool lowers_losses =
         mode < Mode::warn && mode < model_.loss_mode && !model_.texts.empty();
-    add("rollouts/" + name, mode, /*namespaces=*/Globs(), refusing,
-        description + (lowers_losses ? ", and also its losses" : ""));
-  }
-
-  // Adds one row for each mode that applies among the namespaces. An empty list stands for all.
-  void add(const std::string& name, Mode mode, const Globs& namespaces, const Verbs& verbs,
-           const std::string& description) {
-    NamespacesByMode namespaces_by_mode;
-    for (const std::string& glob : namespaces.empty() ? Globs{"*"} : namespaces)
-      split_by_mode(glob, mode, namespaces_by_mode);
-    // If the mode is the same everywhere, the row names the namespaces without splitting them.
-    if (namespaces_by_mode.size() == 1)
-      namespaces_by_mode.begin()->second = namespaces.empty() ? Globs{"all"} : namespaces;
-    for (const auto& [local_mode, names] : namespaces_by_mode)
-      effects_.push_back({.name = name,
-                          .mode = local_mode,
-                          .namespaces = first_few(names, shown_names),
-                          .action = std::string(verbs.at(static_cast<std::size_t>(local_mode))) +
-                                    ' ' + description});
-  }
-
-  // Files the namespaces of one glob under the modes that `namespaceModes` leaves them. For
-  // example, if "dev" is capped at audit, "*" in enforce becomes "dev" in audit and "all others" in
-  // enforce.
-  void split_by_mode(const std::string& glob, Mode mode,
-                     NamespacesByMode& namespaces_by_mode) const {
-    const Globs selected{glob};
-    if (!model_.exempt.namespaces.empty() && includes(model_.exempt.namespaces, selected))
-      mode = Mode::off;
-    std::string name_of_rest = glob;
-    for (const NamespaceMode& entry : ceilings_) {
-      if (!may_overlap(entry.namespaces, selected)) continue;
-      Globs& names = namespaces_by_mode[under_ceiling(mode, entry.mode)];
-      if (includes(entry.namespaces, selected)) return names.push_back(name_of_rest);
-      names.push_back(entry.namespaces.front() +
-                      (includes(selected, entry.namespaces) ? "" : " within " + glob));
-      name_of_rest = glob == "*" ? "all others" : "other " + glob;
-    }
-  }
-
-  [[nodiscard]] bool is_error(const FindingInfo& info) const {
-    return FindingCollector(model_, now_).severity_of(diagnostic(info, Position(), "")) ==
-           Severity::error;
+    add_rows("rollouts/" + name, mode, /*namespaces=*/Globs(), refusing,
+             description + (lowers_losses ? ", and also its losses" : ""));
   }
 
   const Model& model_;
   std::chrono::sys_seconds now_;
-  std::vector<NamespaceMode> ceilings_;  // Each has one glob, and the last one has "*".
+  std::vector<NamespaceMode> ceilings_;
   std::vector<PolicyEffect> effects_;
 };
 
@@ -356,6 +403,8 @@ std::vector<PolicyEffect> effects_of(const Policy& policy, std::chrono::sys_seco
   return EffectList(policy.model(), now).rows();
 }
 
+// Returns the Helm charts whose objects some active rule treats as Tempo's, even if the objects
+// lack the label app.kubernetes.io/name=tempo.
 std::set<std::string> recognized_charts(const Policy& policy) {
   std::set<std::string> charts;
   const auto add_charts = [&](const auto& rule) {

@@ -1,9 +1,15 @@
-// Warns of limits in a policy that no value can meet, or that never apply.
+// Warns of limits in a policy that no value can meet, or that never apply. A limit restricts one
+// field of Tempo's settings, and a value must meet every limit that applies. So the second limit
+// here does not give the tenant shop what its author meant:
 //
-// A limit restricts one field of Tempo's settings, and its "peers" are the limits on that field,
-// itself included. A "bound" is a min or a max, and `limit.*bound` reads the chosen one. An
-// "exception" is a limit that replaces the bounds of a general one for some tenants or namespaces.
-// Modes compare by strictness: off < audit < warn < enforce.
+//   - {path: ingestion.rate_limit_bytes, max: 10MB}
+//   - {path: ingestion.rate_limit_bytes, max: 50MB, tenants: [shop]}
+//
+// The second limit needs `exception: true`. An exception replaces the "bounds" (min and max) of a
+// more general limit for some tenants or namespaces. A Bound is &Limit::min or &Limit::max.
+//
+// A limit belongs to a TextRule, which selects files in ConfigMaps, or to the policy's section
+// `retention`. Tenants and namespaces are lists of globs, and an empty list stands for all.
 #include "policy/load/limit_conflicts.hpp"
 
 #include <re2/re2.h>
@@ -39,21 +45,19 @@
 namespace tempo_admission::policy {
 namespace {
 
-// To bound the work, a limit is compared with at most this many peers. Limits on all tenants are
-// taken first.
-constexpr std::size_t max_compared_limits = 200;
-
 // Ties a limit to its rule and to its place in the policy file.
 struct PlacedLimit {
   const Limit& limit;
   const TextRule* rule;  // This is null for a limit in the policy's section `retention`.
   Location location;
 
+  // Returns the weaker of the limit's mode and its rule's mode: off < audit < warn < enforce.
   [[nodiscard]] Mode mode() const {
     return rule == nullptr ? limit.mode : under_ceiling(limit.mode, rule->mode);
   }
 };
 
+// The peers of a limit are the limits on the same field, including the limit itself.
 using Peers = std::span<const PlacedLimit* const>;
 
 // Says why a limit does not do what it seems to say.
@@ -62,6 +66,7 @@ struct Objection {
   std::string hint;
 };
 
+// Returns whether the label selector of `inner` demands all that the selector of `outer` demands.
 bool has_requirements_of(const ObjectFilter& inner, const ObjectFilter& outer) {
   return std::ranges::all_of(outer.selector.requirements, [&](const auto& wanted) {
     return std::ranges::count(inner.selector.requirements, wanted) > 0;
@@ -86,6 +91,7 @@ bool excepts_all_of(const Limit& limit, const Globs& tenants) {
   return !limit.except.empty() && includes(limit.except, tenants);
 }
 
+// Returns whether some tenant in some namespace may be subject to both limits.
 bool may_apply_together(const Limit& left, const Limit& right) {
   return may_overlap(left.tenants, right.tenants) &&
          may_overlap(left.namespaces, right.namespaces) && !excepts_all_of(left, right.tenants) &&
@@ -102,19 +108,25 @@ bool surrounds(const PlacedLimit& outer, const PlacedLimit& inner) {
          includes(outer.limit.namespaces, inner.limit.namespaces);
 }
 
+// Returns whether `exception` replaces this bound of `general` for some tenant. A limit takes
+// precedence if its mode is at least as strict and it comes later in this order: a plain limit, an
+// exception for namespaces, an exception for tenants, an exception with an end date.
 bool replaces(const PlacedLimit& exception, const PlacedLimit& general, Bound bound) {
-  return exception.rule == general.rule && exception.limit.*bound && general.limit.*bound &&
-         may_replace(exception.limit, general.limit) &&
+  const bool both_have_bound = exception.limit.*bound && general.limit.*bound;
+  return exception.rule == general.rule && both_have_bound &&
+         takes_precedence(exception.limit, general.limit) &&
          may_apply_together(exception.limit, general.limit);
 }
 
-// Returns whether an exception may replace the bound of `general` where `other` applies.
-bool may_be_lifted(const PlacedLimit& general, Bound bound, const PlacedLimit& other, Peers peers) {
-  const auto lifts = [&](const PlacedLimit* exception) {
+// Returns whether the bound of `general` may be replaced where `rival` applies, in which case the
+// two limits need not conflict. The rival may itself be the exception, or a third limit may be.
+bool may_be_replaced_within(const PlacedLimit& general, Bound bound, const PlacedLimit& rival,
+                            Peers peers) {
+  const auto replaces_within_rival = [&](const PlacedLimit* exception) {
     return replaces(*exception, general, bound) &&
-           may_apply_together(exception->limit, other.limit);
+           may_apply_together(exception->limit, rival.limit);
   };
-  return lifts(&other) || std::ranges::any_of(peers, lifts);
+  return replaces_within_rival(&rival) || std::ranges::any_of(peers, replaces_within_rival);
 }
 
 bool is_list(const tempo::FieldValue& value) {
@@ -129,10 +141,10 @@ bool may_admit(const Limit& limit, const tempo::FieldValue& value) {
   const auto* text = std::get_if<std::string>(&value.value);
   if (limit.pattern && text != nullptr && !re2::RE2::FullMatch(*text, *limit.pattern)) return false;
   if (!limit.allowed.empty() && std::ranges::none_of(limit.allowed, equals_value)) return false;
-  // Zero may have a special meaning, such as "no limit", so the bounds do not rule it out.
-  const bool may_be_special = number_in(value) == 0 || is_list(value);
-  return may_be_special || (!(limit.min && compare(value, *limit.min) < 0) &&
-                            !(limit.max && compare(value, *limit.max) > 0));
+  // The bounds rule out neither a list nor zero, which may have a meaning such as "no limit".
+  if (number_in(value) == 0 || is_list(value)) return true;
+  if (limit.min && compare(value, *limit.min) < 0) return false;
+  return !(limit.max && compare(value, *limit.max) > 0);
 }
 
 // Returns how `left` rules out every value of `right`, or "" if it does not. Both may be the same
@@ -143,8 +155,8 @@ std::string contradiction(const PlacedLimit& left, const PlacedLimit& right, Pee
   if (left_limit.required && right_limit.forbidden)
     return "the field is both required and forbidden";
   if (left_limit.min && right_limit.max && compare(*left_limit.min, *right_limit.max) > 0 &&
-      !may_be_lifted(left, &Limit::min, right, peers) &&
-      !may_be_lifted(right, &Limit::max, left, peers))
+      !may_be_replaced_within(left, &Limit::min, right, peers) &&
+      !may_be_replaced_within(right, &Limit::max, left, peers))
     return "min " + left_limit.min->text + " is above max " + right_limit.max->text;
   const auto is_admitted = [&](const tempo::FieldValue& value) {
     return may_admit(right_limit, value);
@@ -191,13 +203,13 @@ std::optional<Objection> contradicts_another(const PlacedLimit& placed, Peers pe
 std::optional<Objection> is_overruled(const PlacedLimit& placed, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
     for (const PlacedLimit* peer : peers) {
-      // A peer with a last day ends, and this limit applies from then on.
+      // A peer with an end date overrules this limit only until that date.
       if (peer->limit.until) continue;
       const bool is_peer_stricter =
           is_stricter(peer->limit, placed.limit, bound) && peer->mode() >= placed.mode();
       if (!is_peer_stricter) continue;
       const bool peer_always_applies =
-          surrounds(*peer, placed) && !may_be_lifted(*peer, bound, placed, peers);
+          surrounds(*peer, placed) && !may_be_replaced_within(*peer, bound, placed, peers);
       if (!peer_always_applies) continue;
       return Objection{.message = std::string(key) + ' ' + (placed.limit.*bound)->text +
                                   " never applies, because " + name_of_limit(*peer) + " has " +
@@ -210,10 +222,20 @@ std::optional<Objection> is_overruled(const PlacedLimit& placed, Peers peers) {
 }
 
 // Returns whether two exceptions of one rule may apply together, and neither replaces the other.
-bool are_rival_exceptions(const PlacedLimit& left, const PlacedLimit& right) {
+bool are_coexisting_exceptions(const PlacedLimit& left, const PlacedLimit& right) {
   return left.limit.is_exception && right.limit.is_exception && left.rule == right.rule &&
-         may_apply_together(left.limit, right.limit) && !may_replace(left.limit, right.limit) &&
-         !may_replace(right.limit, left.limit);
+         may_apply_together(left.limit, right.limit) &&
+         !takes_precedence(left.limit, right.limit) && !takes_precedence(right.limit, left.limit);
+}
+
+// Returns the exception's tenants that `peer` may cover too. For an exception that names no
+// tenants, returns such namespaces instead.
+Globs names_shared_with(const Limit& exception, const Limit& peer) {
+  const bool names_tenants = !exception.tenants.empty();
+  const Globs& peer_names = names_tenants ? peer.tenants : peer.namespaces;
+  Globs shared = names_tenants ? exception.tenants : exception.namespaces;
+  std::erase_if(shared, [&](const std::string& glob) { return !may_overlap({glob}, peer_names); });
+  return shared;
 }
 
 // Objects if a tenant or a namespace of this exception may also be in a stricter exception. Both
@@ -222,13 +244,9 @@ std::optional<Objection> yields_to_another_exception(const PlacedLimit& placed, 
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
     for (const PlacedLimit* peer : peers) {
       if (peer->mode() < placed.mode() || !is_stricter(peer->limit, placed.limit, bound) ||
-          !are_rival_exceptions(placed, *peer))
+          !are_coexisting_exceptions(placed, *peer))
         continue;
-      const auto names = placed.limit.tenants.empty() ? &Limit::namespaces : &Limit::tenants;
-      Globs shared = placed.limit.*names;
-      std::erase_if(shared, [&](const std::string& glob) {
-        return !may_overlap({glob}, peer->limit.*names);
-      });
+      const Globs shared = names_shared_with(placed.limit, peer->limit);
       return Objection{.message = first_few(shared, shown_names) +
                                   " can also be in an exception with " + key + ' ' +
                                   (peer->limit.*bound)->text + ", which wins over " + key + ' ' +
@@ -238,8 +256,10 @@ std::optional<Objection> yields_to_another_exception(const PlacedLimit& placed, 
   return std::nullopt;
 }
 
-// Objects if a stored value that breaks the limit could never be corrected. The only way to correct
-// an immutable value is to remove its tenant's entry, which the rule may forbid too.
+// Objects if a stored value that breaks the limit could never be corrected. If the rule makes the
+// field immutable, the only correction is to remove the tenant's entry from Tempo's overrides file
+// and add it again. A rule can forbid that removal in two ways: it can require the wildcard entry
+// "*", or its `deleteProtection` can keep the last entry of the file.
 std::optional<Objection> traps_a_stored_value(const PlacedLimit& placed) {
   if (placed.rule == nullptr || placed.mode() != Mode::enforce) return std::nullopt;
   const TextRule& rule = *placed.rule;
@@ -247,9 +267,11 @@ std::optional<Objection> traps_a_stored_value(const PlacedLimit& placed) {
       std::ranges::any_of(rule.changes.immutable, [&](const std::string& path) {
         return is_at_or_below(placed.limit.path, path) || is_at_or_below(path, placed.limit.path);
       });
+  if (!is_immutable) return std::nullopt;
+  const bool applies_to_wildcard = is_under_limit(/*tenant=*/"*", placed.limit);
   const bool keeps_wildcard =
-      rule.names.wildcard == WildcardTenant::required && is_under_limit("*", placed.limit);
-  if (!is_immutable || !(keeps_wildcard || keeps_last_entry(rule))) return std::nullopt;
+      applies_to_wildcard && rule.names.wildcard == WildcardTenant::required;
+  if (!keeps_wildcard && !keeps_last_entry(rule)) return std::nullopt;
   return Objection{
       .message = std::string("a stored value that breaks this limit cannot be corrected: the "
                              "field is immutable, and ") +
@@ -259,6 +281,7 @@ std::optional<Objection> traps_a_stored_value(const PlacedLimit& placed) {
                              : "add changes.removalAnnotation"};
 }
 
+// Objects to an exception that replaces no bound of any peer.
 std::optional<Objection> replaces_nothing(const PlacedLimit& placed, Peers peers) {
   const auto is_replaced = [&](const PlacedLimit* general) {
     return replaces(placed, *general, &Limit::min) || replaces(placed, *general, &Limit::max);
@@ -293,7 +316,7 @@ std::optional<Objection> reaches_nobody(const PlacedLimit& placed, const Exempti
 
 // Objects to a useless key: a demand on the value of a forbidden field, or `max: 0` on a field
 // where 0 means "no limit".
-std::optional<Objection> has_idle_key(const Limit& limit) {
+std::optional<Objection> has_useless_key(const Limit& limit) {
   if (limit.forbidden && (limit.min || limit.max || !limit.allowed.empty() || limit.pattern))
     return Objection{
         .message = "forbidden refuses every value, so the other keys of this limit never apply",
@@ -310,7 +333,7 @@ std::optional<Objection> has_idle_key(const Limit& limit) {
 // One objection is enough, because the others often follow from it.
 void warn_of_first_objection(const PlacedLimit& placed, Peers peers, const Model& model) {
   auto objection = reaches_nobody(placed, model.exempt);
-  if (!objection) objection = has_idle_key(placed.limit);
+  if (!objection) objection = has_useless_key(placed.limit);
   if (!objection) objection = replaces_nothing(placed, peers);
   if (!objection) objection = contradicts_another(placed, peers);
   if (!objection) objection = is_overruled(placed, peers);
@@ -320,15 +343,36 @@ void warn_of_first_objection(const PlacedLimit& placed, Peers peers, const Model
     placed.location.warning(code::policy_no_effect, objection->message, objection->hint);
 }
 
-// Returns the kind of file and the field that the limit restricts. The limits under `retention`
-// restrict the same value as those on a tenant's own retention.
-std::pair<TextFormat, std::string_view> bounded_by(const PlacedLimit& placed) {
+// A field is identified by its kind of file and its path in that file.
+using RestrictedField = std::pair<TextFormat, std::string_view>;
+using PeersByField = std::map<RestrictedField, std::vector<const PlacedLimit*>>;
+
+// The limits under `retention` restrict the same value as a rule's limits on a tenant's retention.
+RestrictedField field_restricted_by(const PlacedLimit& placed) {
   if (placed.rule == nullptr) return {TextFormat::overrides, retention_field};
   return {placed.rule->format, placed.limit.path};
 }
 
+// Groups the limits by their field. The size of a group is capped, because the work grows with the
+// pairs in it. The limits on all tenants are added first, so that the cap drops narrower limits.
+PeersByField group_into_peers(const std::vector<PlacedLimit>& placed_limits) {
+  constexpr std::size_t max_peers = 200;
+  PeersByField peers_by_field;
+  const auto add_peer = [&](const PlacedLimit& placed) {
+    auto& peers = peers_by_field[field_restricted_by(placed)];
+    if (peers.size() < max_peers) peers.push_back(&placed);
+  };
+  for (const PlacedLimit& placed : placed_limits)
+    if (placed.limit.tenants.empty()) add_peer(placed);
+  for (const PlacedLimit& placed : placed_limits)
+    if (!placed.limit.tenants.empty()) add_peer(placed);
+  return peers_by_field;
+}
+
 }  // namespace
 
+// `model` is the loaded policy. `rules[i]` is where the policy file has the rule model.texts[i],
+// and `retention[i]` is where it has the limit model.retention[i].
 void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& rules,
                              const std::vector<Location>& retention) {
   std::vector<PlacedLimit> placed_limits;
@@ -342,17 +386,13 @@ void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& ru
     placed_limits.push_back(
         {.limit = model.retention[i], .rule = nullptr, .location = retention[i]});
 
-  std::map<std::pair<TextFormat, std::string_view>, std::vector<const PlacedLimit*>> peers_by_field;
-  for (const bool is_for_all_tenants : {true, false})
-    for (const PlacedLimit& placed : placed_limits) {
-      auto& on_path = peers_by_field[bounded_by(placed)];
-      if (placed.limit.tenants.empty() == is_for_all_tenants &&
-          on_path.size() < max_compared_limits)
-        on_path.push_back(&placed);
-    }
-  for (const PlacedLimit& placed : placed_limits)
-    if (placed.limit.mode != Mode::off || placed.limit.is_exception)
-      warn_of_first_objection(placed, peers_by_field[bounded_by(placed)], model);
+  PeersByField peers_by_field = group_into_peers(placed_limits);
+  for (const PlacedLimit& placed : placed_limits) {
+    // A plain limit that is off is meant to do nothing. An exception that is off is still checked,
+    // because it seems to free its tenants from the general limit, and does not.
+    if (placed.limit.mode == Mode::off && !placed.limit.is_exception) continue;
+    warn_of_first_objection(placed, peers_by_field[field_restricted_by(placed)], model);
+  }
 }
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,9 @@
-// Turns YAML into a tree that can be edited, and writes such a tree as YAML again. The writer
-// records where the user's file has each node, so that errors in the new text can point there.
+// A user's policy file is merged with a preset (a built-in policy) or with Helm values before it is
+// loaded, but errors must still point at the user's own lines.
+//
+// A PolicyTree is the editable YAML tree in which the merge happens. FlatPolicy writes the merged
+// tree as one YAML text for the loader. It records each node's "origin": the position in the user's
+// file at which an error in that node is reported.
 #include "policy/load/policy_tree.hpp"
 
 #include <algorithm>
@@ -29,6 +33,7 @@ bool stays_plain(const yaml::Node& scalar) {
          std::ranges::all_of(scalar.text(), is_harmless);
 }
 
+// Returns a double-quoted YAML scalar, with all but printable ASCII escaped.
 std::string double_quoted_ascii(std::string_view text) {
   std::string quoted = "\"";
   while (!text.empty()) {
@@ -45,6 +50,16 @@ std::string double_quoted_ascii(std::string_view text) {
     text.remove_prefix(code_point.length);
   }
   return quoted + '"';
+}
+
+// Returns the origin of the entry's key or value.
+Position origin_in_users_file(const PolicyTree& entry, const yaml::Node& key_or_value,
+                              Position parent_origin) {
+  // The reader of Helm values replaces words such as `yes` by `true`, and notes where they were.
+  if (entry.replaced_word_at.known()) return entry.replaced_word_at;
+  // The user's file does not have a preset's node, so the parent stands in for the node.
+  if (entry.from == PolicyTree::From::preset) return parent_origin;
+  return key_or_value.written_at();
 }
 
 }  // namespace
@@ -64,6 +79,7 @@ std::string_view PolicyTree::text_of(std::string_view entry) const {
   return child != nullptr ? child->value.text() : std::string_view();
 }
 
+// Builds the tree of a YAML node, and marks every node as coming from the file or from a preset.
 PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from) {
   PolicyTree tree{.key = yaml::Node(), .value = root, .from = from, .children = {}};
   const bool is_list = tree.is(yaml::NodeKind::sequence);
@@ -76,7 +92,9 @@ PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from) {
   return tree;
 }
 
-// Control characters separate the parts, because a policy hardly contains them.
+// Returns a canonical form for comparing trees: two trees that differ only in layout and in the
+// order of their keys get the same text. The separators are control characters, because a policy
+// hardly contains any.
 std::string sorted_text(const PolicyTree& tree) {
   std::vector<std::string> parts;
   for (const PolicyTree& child : tree.children)
@@ -85,36 +103,38 @@ std::string sorted_text(const PolicyTree& tree) {
   return std::string(tree.value.text()) + '\2' + joined(parts, "") + '\3';
 }
 
-FlatPolicy::FlatPolicy(const PolicyTree& root, Position inherited_at, std::size_t max_bytes)
+// Writes the tree into `text_`. Stops soon after `max_bytes`, because YAML's aliases can make a
+// huge tree of a small file.
+FlatPolicy::FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t max_bytes)
     : max_bytes_(max_bytes) {
-  record_origin(inherited_at);
-  write_children(root, /*indent=*/0, inherited_at);
+  record_origin(root_origin);
+  write_children(root, /*indent=*/0, root_origin);
 }
 
-// Returns the origin of the last node that starts at or before the position.
+// Translates a position in `text_` to the origin of the last node that starts at or before it. The
+// search skips the root, so that there always is a previous node.
 Position FlatPolicy::in_file(Position position) const {
-  const auto next_origin =
-      std::upper_bound(std::next(origins_.begin()), origins_.end(), position,
-                       [](Position wanted, const auto& origin) { return wanted < origin.first; });
-  return std::prev(next_origin)->second;
+  const auto next_node = std::upper_bound(
+      std::next(node_starts_.begin()), node_starts_.end(), position,
+      [](Position wanted, const NodeStart& start) { return wanted < start.in_text; });
+  return std::prev(next_node)->origin;
 }
 
 void FlatPolicy::write_children(const PolicyTree& parent, std::size_t indent,
                                 Position parent_origin) {
   for (const auto& child : parent.children) {
     if (text_.size() > max_bytes_) return;
-    // The first child of a list's item continues the line of the dash.
-    text_.append(indent - (text_.size() - line_start_), ' ');
+    // The line is empty, except that the first child of a list's item follows the item's dash.
+    const std::size_t line_length = text_.size() - line_start_;
+    text_.append(indent - line_length, ' ');
     write_child(child, indent, parent_origin);
   }
 }
 
-// Writes "key: value" for an entry of a mapping, or "- value" for an item of a list. A node from a
-// built-in policy has no position in the user's file, so it takes that of its parent.
+// Writes "key: value" for an entry of a mapping, or "- value" for an item of a list.
 void FlatPolicy::write_child(const PolicyTree& child, std::size_t indent, Position parent_origin) {
   const auto origin_of = [&](const yaml::Node& node) {
-    if (child.rewritten_at.known()) return child.rewritten_at;
-    return child.from == PolicyTree::From::file ? node.written_at() : parent_origin;
+    return origin_in_users_file(child, node, parent_origin);
   };
   record_origin(origin_of(child.key ? child.key : child.value));
   if (child.key) write_leaf(child.key);
@@ -126,10 +146,12 @@ void FlatPolicy::write_child(const PolicyTree& child, std::size_t indent, Positi
     return end_line();
   }
   if (child.key) end_line();
+  // The dashes of a list are in the same column as the list's key.
   const bool is_unindented = child.key && child.is(yaml::NodeKind::sequence);
   write_children(child, is_unindented ? indent : indent + 2, origin_of(child.value));
 }
 
+// Writes a scalar, an empty list or an empty mapping.
 void FlatPolicy::write_leaf(const yaml::Node& node) {
   if (node.kind() != yaml::NodeKind::scalar) {
     text_ += node.kind() == yaml::NodeKind::sequence ? "[]" : "{}";
@@ -139,9 +161,10 @@ void FlatPolicy::write_leaf(const yaml::Node& node) {
   text_ += stays_plain(node) ? std::string(node.text()) : double_quoted_ascii(node.text());
 }
 
+// Records the origin of the node that is written next.
 void FlatPolicy::record_origin(Position origin) {
   const auto column = static_cast<std::uint32_t>(text_.size() - line_start_ + 1);
-  origins_.emplace_back(Position{.line = line_, .column = column}, origin);
+  node_starts_.push_back({.in_text = {.line = line_, .column = column}, .origin = origin});
 }
 
 void FlatPolicy::end_line() {

@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "tempo_admission/base/position.hpp"
@@ -37,7 +36,7 @@ struct PolicyTree {
   std::vector<PolicyTree> children;  // These replace the children of `value`.
   // A value may be respelt, as when Helm's `yes` becomes `true`. This is then the position of the
   // original word in the user's file.
-  Position rewritten_at = Position();
+  Position replaced_word_at = Position();
 
   [[nodiscard]] bool is(yaml::NodeKind kind) const { return value.kind() == kind; }
   [[nodiscard]] std::string_view name() const { return key ? key.text() : std::string_view(); }
@@ -60,15 +59,20 @@ struct PolicyTree {
 // the user's file.
 class FlatPolicy {
  public:
-  // Stops soon after `max_bytes`, because aliases can multiply a file's size. Inherited nodes get
-  // the position of the nearest node around them that the file has, or else `inherited_at`.
-  FlatPolicy(const PolicyTree& root, Position inherited_at, std::size_t max_bytes);
+  // Stops soon after `max_bytes`, because aliases can multiply a file's size. A node from a preset
+  // gets the position of the nearest node around it that the file has, or else `root_origin`.
+  FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t max_bytes);
 
   [[nodiscard]] const std::string& text() const { return text_; }
   // Translates a position in text() to the position of the same node in the user's file.
   [[nodiscard]] Position in_file(Position position) const;
 
  private:
+  struct NodeStart {
+    Position in_text;
+    Position origin;  // This is the position in the user's file.
+  };
+
   void write_children(const PolicyTree& parent, std::size_t indent, Position parent_origin);
   void write_child(const PolicyTree& child, std::size_t indent, Position parent_origin);
   void write_leaf(const yaml::Node& node);
@@ -79,8 +83,7 @@ class FlatPolicy {
   std::string text_;
   std::uint32_t line_ = 1;
   std::size_t line_start_ = 0;
-  // Each pair has a position in text_, by which they are sorted, and its origin in the file.
-  std::vector<std::pair<Position, Position>> origins_;
+  std::vector<NodeStart> node_starts_;  // These are in the order of text_.
 };
 
 }  // namespace tempo_admission::policy

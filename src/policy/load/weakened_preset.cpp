@@ -1,5 +1,9 @@
-// Warns where a policy file checks less than the preset (a built-in policy) that it extends. A
-// setting is "inherited" if it comes from the preset, and "written" if it comes from the file.
+// Warns where a policy file checks less than the preset (a built-in policy) that it extends. For
+// example, a user adds `namespaces: [shop]` to a preset's rule in order to try a limit there, and
+// thereby turns the whole rule off everywhere else.
+//
+// A setting is "inherited" if it comes from the preset, and "written" if it comes from the file. A
+// PolicyTree is a YAML node of either policy.
 #include "policy/load/weakened_preset.hpp"
 
 #include <algorithm>
@@ -31,8 +35,9 @@ bool is_weaker(std::string_view value, std::string_view than) {
 struct Safeguard {
   std::string_view section;  // This is empty for a key at the top of the policy.
   std::string_view key;
-  std::string_view default_value;  // A preset without the key has this value.
-  // The warning names this as what is left unguarded.
+  // A preset without the key has this value. With "", such a preset has nothing to lower.
+  std::string_view default_value;
+  // The warning says that lowering the setting leaves these things unguarded.
   std::string_view guards;
 };
 
@@ -78,8 +83,9 @@ std::vector<std::string_view> items_in(const PolicyTree& entry) {
   return items;
 }
 
-// A setting can narrow a rule, as `namespaces: [shop]` does. Returns where the rule's file then
-// goes unchecked, such as "in all namespaces but shop", or "" if the setting narrows nothing.
+// A rule checks one file in ConfigMaps, such as overrides.yaml, and a setting such as `namespaces:
+// [shop]` narrows the rule. Returns where the file then goes unchecked, such as "in all namespaces
+// but shop", or "" if the setting narrows nothing.
 std::string left_out_by(const PolicyTree& entry, std::string_view file_name) {
   constexpr std::size_t max_shown = 3;
   const auto items = items_in(entry);
@@ -91,7 +97,16 @@ std::string left_out_by(const PolicyTree& entry, std::string_view file_name) {
     return "in the ConfigMaps that this " + std::string(key) + " leaves out";
   if (key == "operations" && !(is_one_of("CREATE", items) && is_one_of("UPDATE", items)))
     return "in all operations but " + joined(items);
-  return is_one_of(key, {"key", "keys"}) && !is_one_of(file_name, items) ? "under that key" : "";
+  // `key` and `keys` name the files to check, and replace the inherited name.
+  const bool drops_file = is_one_of(key, {"key", "keys"}) && !is_one_of(file_name, items);
+  return drops_file ? "under that key" : "";
+}
+
+// Returns the first file that the rule names, such as overrides.yaml, or else the rule's own name.
+std::string_view checked_file_name(const PolicyTree& rule) {
+  for (const char* spelling : {"key", "keys"})
+    if (const PolicyTree* keys = rule.find(spelling)) return items_in(*keys).front();
+  return rule.text_of("name");
 }
 
 // Compares a policy file with its preset, before the two are merged.
@@ -100,7 +115,7 @@ class PresetComparison {
   PresetComparison(const PolicyTree& preset, const PolicyTree& file, LoadReport& report)
       : preset_(preset), file_(file), report_(report) {}
 
-  void compare_settings() const {
+  void compare_safeguards() const {
     for (const auto& [section, key, default_value, guards] : safeguards) {
       const PolicyTree* written = entry_in(file_, section, key);
       const PolicyTree* inherited = entry_in(preset_, section, key);
@@ -108,6 +123,12 @@ class PresetComparison {
           lowers(*written, inherited != nullptr ? inherited->value.text() : default_value))
         warn(*written, std::string(guards), "remove this setting to keep the preset's");
     }
+  }
+
+  // Rules find Tempo's objects by the label app.kubernetes.io/name=tempo. A Helm release that is
+  // renamed with `nameOverride` lacks that label, and is found only if `recognize.charts` lists its
+  // chart. Warns of the inherited charts that the written list drops.
+  void compare_recognized_charts() const {
     const PolicyTree* charts = entry_in(file_, "recognize", "charts");
     if (charts == nullptr) return;
     auto dropped = items_in(*entry_in(preset_, "recognize", "charts"));
@@ -118,6 +139,7 @@ class PresetComparison {
            "the list replaces the preset's, so repeat these charts");
   }
 
+  // Compares each written rule with the inherited rule of the same name, which it changes.
   void compare_rules(std::string_view section) const {
     const PolicyTree* rules = file_.find(section);
     if (rules == nullptr) return;
@@ -127,32 +149,29 @@ class PresetComparison {
   }
 
  private:
+  // Returns whether the written value is weaker than what the policy would have without it.
+  [[nodiscard]] bool lowers(const PolicyTree& written, std::string_view inherited) const {
+    const std::string_view value = written.value.text();
+    if (!is_weaker(value, inherited)) return false;
+    const bool is_weak_mode = is_one_of(value, {"off", "audit", "warn"});
+    if (!is_weak_mode || file_.find("mode") == nullptr) return true;
+    // The file's top-level `mode` already caps the inherited modes. For example, `lossMode: warn`
+    // lowers nothing in a file with `mode: warn`.
+    return is_weaker(value, file_.text_of("mode"));
+  }
+
   // Warns of each written setting that lowers the inherited rule's mode or narrows what it selects.
-  // The warning names the checked file by its key in the ConfigMap, such as overrides.yaml.
   void compare_rule(const PolicyTree& inherited, const PolicyTree& written) const {
-    const PolicyTree* keys =
-        inherited.find("key") != nullptr ? inherited.find("key") : inherited.find("keys");
-    const std::string file_name(keys != nullptr ? items_in(*keys).front()
-                                                : inherited.text_of("name"));
-    const std::string_view mode =
-        (inherited.find("mode") != nullptr ? inherited : preset_).text_of("mode");
+    const std::string file_name(checked_file_name(inherited));
+    const std::string_view inherited_mode =
+        inherited.find("mode") != nullptr ? inherited.text_of("mode") : preset_.text_of("mode");
     for (const PolicyTree& entry : written.children) {
-      const bool is_lowered = entry.name() == "mode" && lowers(entry, mode);
+      const bool is_lowered = entry.name() == "mode" && lowers(entry, inherited_mode);
       const std::string where = is_lowered ? "in all namespaces" : left_out_by(entry, file_name);
       if (!where.empty())
         warn(entry, joined(std::vector{file_name, where}, " ") + ", unless another rule checks it",
              "to narrow or try only a limit, write namespaces or mode in that limit");
     }
-  }
-
-  // Returns whether the written value is weaker than the inherited one. The file's top-level `mode`
-  // already caps the preset's modes, so a mode must be below that too. For example, `lossMode:
-  // warn` lowers nothing in a file with `mode: warn`.
-  [[nodiscard]] bool lowers(const PolicyTree& written, std::string_view inherited) const {
-    const std::string_view value = written.value.text();
-    const bool is_under_ceiling = is_weaker(value, "enforce") && file_.find("mode") != nullptr;
-    return is_weaker(value, inherited) &&
-           (!is_under_ceiling || is_weaker(value, file_.text_of("mode")));
   }
 
   void warn(const PolicyTree& entry, const std::string& unguarded, const char* hint) const {
@@ -170,7 +189,8 @@ class PresetComparison {
 
 void warn_of_weakened_preset(const PolicyTree& preset, const PolicyTree& file, LoadReport& report) {
   const PresetComparison comparison(preset, file, report);
-  comparison.compare_settings();
+  comparison.compare_safeguards();
+  comparison.compare_recognized_charts();
   for (const char* section : {"tenants", "configs"}) comparison.compare_rules(section);
 }
 

@@ -76,8 +76,8 @@ Weakening by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
           .words = ", but " + code + " is suppressed " + first_few(parts, shown_names)};
 }
 
-Weakening by_operations(const std::vector<kube::Operation>& operations,
-                        const ObjectFilter& filter) {
+Weakening weakening_by_operations(const std::vector<kube::Operation>& operations,
+                                  const ObjectFilter& filter) {
   std::vector<std::string_view> listed;
   std::vector<std::string_view> missing;
   for (const kube::Operation operation : operations)
@@ -92,8 +92,9 @@ Weakening by_operations(const std::vector<kube::Operation>& operations,
 Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope, const Model& model,
                        std::chrono::sys_seconds now) {
   const std::string code(refusal.finding->code);
-  Weakening combined =
-      scope.filter == nullptr ? Weakening() : by_operations(refusal.operations, *scope.filter);
+  Weakening combined = scope.filter == nullptr
+                           ? Weakening()
+                           : weakening_by_operations(refusal.operations, *scope.filter);
   if (combined.ceiling == Mode::off) return combined;
   Weakening suppressed = by_suppressions(*refusal.finding, scope, model, now);
   if (suppressed.ceiling == Mode::off) return suppressed;

@@ -41,7 +41,7 @@ struct RefusalScope {
 
 // Returns words such as ", only on CREATE" if the filter lacks some of the operations, and the
 // ceiling `off` if it has none of them.
-[[nodiscard]] Weakening by_operations(const std::vector<kube::Operation>& operations,
-                                      const ObjectFilter& filter);
+[[nodiscard]] Weakening weakening_by_operations(const std::vector<kube::Operation>& operations,
+                                                const ObjectFilter& filter);
 
 }  // namespace tempo_admission::policy

@@ -48,7 +48,7 @@ void record_ended_exception(const Limit& exception, std::chrono::sys_days last_d
                             std::vector<Limit>& limits) {
   for (Limit& general : limits) {
     const bool shares_a_bound = (exception.min && general.min) || (exception.max && general.max);
-    if (shares_a_bound && may_replace(exception, general))
+    if (shares_a_bound && takes_precedence(exception, general))
       general.ended_exceptions.push_back({.tenants = exception.tenants, .last_day = last_day});
   }
 }
@@ -64,7 +64,7 @@ void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
     Globs excepted;
     bool is_replaced_for_all = false;
     for (const Limit* exception : exceptions) {
-      if (!may_replace(*exception, general)) continue;
+      if (!takes_precedence(*exception, general)) continue;
       is_replaced_for_all |= exception->tenants.empty();
       std::ranges::copy(exception->tenants, std::back_inserter(excepted));
     }
@@ -78,7 +78,7 @@ void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
 
 }  // namespace
 
-bool may_replace(const Limit& exception, const Limit& general) {
+bool takes_precedence(const Limit& exception, const Limit& general) {
   return precedence_of(exception) > precedence_of(general) && general.path == exception.path &&
          exception.mode >= general.mode;
 }

@@ -15,7 +15,7 @@ namespace tempo_admission::policy {
 // Returns whether `exception` outranks `general` on the same field. The ranks, from the lowest, are
 // a plain limit, an exception for namespaces, one for tenants, and a dated one. The exception's
 // mode must be at least as strict, or its tenants would be left without an enforced bound.
-[[nodiscard]] bool may_replace(const Limit& exception, const Limit& general);
+[[nodiscard]] bool takes_precedence(const Limit& exception, const Limit& general);
 
 // Returns the limits that hold in the namespace at this time, with the exceptions applied. If the
 // time is unknown, dated exceptions count as ended. If the namespace is unknown, the limits of all
