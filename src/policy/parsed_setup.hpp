@@ -1,5 +1,11 @@
-// ParsedSetup parses the files of a Setup, which describes what one Tempo runs with, so that
-// retention and storage can be compared before and after a change.
+// To tell whether a change loses traces, Tempo's retention and storage are compared before and
+// after the change. A Setup describes one side: Tempo's version, its containers, and the texts of
+// tempo.yaml and of the overrides file, which has the settings of each tenant. ParsedSetup parses
+// those texts, and extracts what it can even from a faulty file. A file is:
+//
+// - "decoded" if Tempo knows every field and the values have the right types;
+// - "refused" if Tempo would not load it. Tempo's validation can refuse a decoded file too;
+// - "unreadable" if it is so broken that its settings cannot be extracted.
 #pragma once
 
 #include <algorithm>
@@ -24,149 +30,168 @@
 
 namespace tempo_admission::policy {
 
-// This class holds the files as their Tempo reads them. Variables count as expanded, because
-// somebody will replace them. It borrows the setup.
+// The setup must outlive this object.
 class ParsedSetup {
  public:
   // If a `running` setup has a tempo.yaml that its version refuses, pods of an older version may
   // still run with it, so older versions are tried too. A `planned` setup gets no such second try.
   enum class Is : bool { running, planned };
 
+  // `model` is the loaded policy. `work` may have a cache of parsed files, and a budget
+  // (`effort`) that bounds the CPU time of one admission request.
   ParsedSetup(const Model& model, const Setup& setup, Is stage, SharedWork work = {})
       : setup_(setup) {
     const ChosenVersion& chosen = setup.version.value();
-    process_ = work.given_to(lenient_process(chosen, model));
+    // To extract as much as possible, the files are parsed as by a Tempo with lenient flags: it
+    // accepts the legacy format of overrides, and takes ${NAME} for an environment variable.
+    // given_to() adds the cache and the budget to those options.
+    parse_options_ = work.given_to(lenient_process(chosen, model));
     version_ = chosen.version;
-    other_versions_ = chosen.others;
+    other_versions_ = chosen.others;  // If the version is uncertain, these may run as well.
     for (const Text* text : config_texts()) read_config(*text, stage);
     const auto& texts = setup.texts;
-    const auto tenants = std::ranges::find(texts, TextFormat::overrides, &Text::format);
-    if (tenants != texts.end())
-      tenants_ = tempo::read_tenants_of(tenants->bytes, process_, other_versions_);
+    const auto overrides_text = std::ranges::find(texts, TextFormat::overrides, &Text::format);
+    if (overrides_text != texts.end())
+      overrides_ = tempo::read_tenants_of(overrides_text->bytes, parse_options_, other_versions_);
     if (work.effort != nullptr) pay_for_comparing(model, *work.effort);
   }
 
-  // Returns whether the budget of work ran out or a file is beyond the limits. If so, state() says
-  // nothing.
+  // Returns whether the budget ran out or a file was too large to parse. If so, the extracted
+  // settings are incomplete and must not be compared.
   [[nodiscard]] bool is_too_large() const { return is_too_large_; }
-  // Returns whether a file is so broken that its settings cannot be extracted.
+
   [[nodiscard]] bool is_unreadable() const {
-    return has_unreadable_config_ || (tenants_ && !is_readable(*tenants_));
+    return has_unreadable_config_ || (overrides_ && !is_readable(*overrides_));
   }
 
-  // Returns whether Tempo certainly refuses to load one of the files.
+  // Returns whether Tempo certainly refuses one of the files. Validating a tempo.yaml costs several
+  // times as much as decoding it, so a decoded tempo.yaml is validated only here, on demand.
   [[nodiscard]] bool is_refused() const {
     const auto is_refused_text = [this](const Text* text) {
       return refuses(*text, other_versions_);
     };
-    return has_refused_config_ || (tenants_ && tenants_->tempo_accepts == false) ||
-           std::ranges::any_of(decoded_, is_refused_text);
+    return has_refused_config_ || (overrides_ && overrides_->tempo_accepts == false) ||
+           std::ranges::any_of(configs_to_validate_, is_refused_text);
   }
 
   [[nodiscard]] bool is_broken() const { return is_unreadable() || is_refused(); }
 
+  // Returns whether this Tempo runs a component that deletes traces after their retention.
   [[nodiscard]] bool deletes_traces() const {
     return runs(tempo::module::compactor | tempo::module::backend_worker);
   }
 
   [[nodiscard]] bool runs(tempo::Modules modules) const {
-    return effective_config({.version = version_, .layers = layers_}, setup_).runs(modules);
+    return effective_config({.version = version_, .layers = config_layers_}, setup_).runs(modules);
   }
 
-  // Returns null without an overrides file.
-  [[nodiscard]] const tempo::OverridesJudgement* tenants() const { return tenants_.get(); }
+  // Returns the parsed overrides file, or null if the setup has none.
+  [[nodiscard]] const tempo::OverridesJudgement* tenants() const { return overrides_.get(); }
 
   [[nodiscard]] RetentionAndStorage state() const { return state_in(setup_); }
 
-  // Returns the state that the same files give with other containers. It borrows from `setup` too.
+  // Returns the retention and storage that these files give with the containers of `setup`, whose
+  // flags and variables may differ. The result borrows from this object and from `setup`.
   [[nodiscard]] RetentionAndStorage state_in(const Setup& setup) const {
-    tempo::ConfigSources files{.version = version_, .layers = layers_};
-    if (tenants_ && is_readable(*tenants_)) files.overrides = &*tenants_;
+    tempo::ConfigSources files{.version = version_, .layers = config_layers_};
+    if (overrides_ && is_readable(*overrides_)) files.overrides = &*overrides_;
     if (has_unreadable_config_) files.why_no_layers = "the earlier tempo.yaml cannot be read";
     return retention_and_storage(std::move(files), setup);
   }
 
  private:
-  // A tempo.yaml comes either in parts, which Tempo merges, or as whole alternatives.
+  // Returns the texts to read as tempo.yaml: one whole file, or else the parts of it that are
+  // known. A setup has several whole files if it comes from Helm values and the chart's version is
+  // unknown. Each file is then what one possible version of the chart renders, with the oldest
+  // first.
   [[nodiscard]] std::vector<const Text*> config_texts() {
     std::vector<const Text*> whole;
     std::vector<const Text*> parts;
     for (const Text& text : setup_.texts)
       if (text.format == TextFormat::config) (text.is_whole ? whole : parts).push_back(&text);
     if (whole.empty()) return parts;
-    return {whole.size() == 1 ? whole.front() : newest_that_loads(whole)};
+    return {whole.size() == 1 ? whole.front() : newest_suitable(whole)};
   }
 
-  // Returns the newest alternative that this Tempo loads, or the newest of all if it loads none.
-  // `whole` has the oldest first.
-  [[nodiscard]] const Text* newest_that_loads(const std::vector<const Text*>& whole) {
-    const auto loaded = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
-      // Tempo 2 skips a text made for Tempo 3. Tempo 2.8 to 2.10 would load it, but it lacks the
-      // settings of their compactor.
+  // Returns the newest whole file that suits this Tempo, or the newest of all if none does.
+  [[nodiscard]] const Text* newest_suitable(const std::vector<const Text*>& whole) {
+    const auto suitable = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
+      // A chart for Tempo 3 renders no settings for Tempo 2's compactor. Its file therefore does
+      // not suit Tempo 2, even though 2.8 to 2.10 would load the file.
       if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
       return contents_of(*text).is_decoded || !refuses(*text, other_versions_);
     });
-    return loaded == whole.rend() ? whole.back() : *loaded;
+    return suitable == whole.rend() ? whole.back() : *suitable;
   }
 
-  // Returns whether Tempo refuses this tempo.yaml. It asks for no messages, because wording them is
-  // most of the work.
+  // Validates a tempo.yaml, and returns whether the setup's version and all `other_versions` refuse
+  // it. No diagnostics are requested, because wording them is most of the work.
   [[nodiscard]] bool refuses(const Text& text,
                              const std::vector<tempo::Version>& other_versions) const {
-    tempo::ConfigSettings settings{process_};
+    tempo::ConfigSettings settings{parse_options_};
     settings.max_diagnostics = 0;
     return tempo::judge_config_of_any(text.bytes, settings, other_versions).tempo_accepts == false;
   }
 
-  // Charges the budget of work (`effort`) in advance for comparing the retentions, and for matching
-  // each tenant with the suppressions. Sets is_too_large_.
+  // Charges the budget in advance for comparing the retentions, and for looking up each tenant in
+  // the policy's suppressions, which can permit a loss. Both costs are estimated in CPU
+  // instructions, and converted to the budget's coarser unit, steps. Sets is_too_large_.
   void pay_for_comparing(const Model& model, Effort& effort) {
-    const auto for_confirming =
-        tenants_ ? tenants_->tenants.size() * cost_of(model.suppressions) : 0;
-    const auto steps =
-        steps_of(instructions_for_retentions(tenants_.get(), setup_) + for_confirming);
-    const bool is_within_budget = effort.spend(steps, "looking for lost traces");
+    const auto instructions_for_suppressions =
+        overrides_ ? overrides_->tenants.size() * cost_of(model.suppressions) : 0;
+    const auto instructions =
+        instructions_for_retentions(overrides_.get(), setup_) + instructions_for_suppressions;
+    const bool is_within_budget = effort.spend(steps_of(instructions), "looking for lost traces");
     const auto is_beyond_limits = [](const auto& entry) { return entry.second.is_beyond_limits; };
-    is_too_large_ = !is_within_budget || (tenants_ && !tenants_->is_complete) ||
+    is_too_large_ = !is_within_budget || (overrides_ && !overrides_->is_complete) ||
                     std::ranges::any_of(contents_, is_beyond_limits);
   }
 
+  // Returns the settings in a text of tempo.yaml, which is parsed on the first call.
   tempo::ConfigContents& contents_of(const Text& text) {
     const auto [entry, is_new] = contents_.try_emplace(&text);
-    if (is_new) entry->second = tempo::config_contents(text.bytes, {process_}, other_versions_);
+    if (is_new)
+      entry->second = tempo::config_contents(text.bytes, {parse_options_}, other_versions_);
     return entry->second;
   }
 
-  // Adds the text's settings to `layers_`. The full check by refuses() costs several times as much
-  // as decoding, so for a text that decodes it is put off until is_refused() is called.
+  [[nodiscard]] std::vector<tempo::Version> older_minor_versions() const {
+    std::vector<tempo::Version> older(tempo::known_versions.begin(), tempo::known_versions.end());
+    std::erase_if(
+        older, [&](tempo::Version version) { return version >= minor_of(parse_options_.version); });
+    return older;
+  }
+
+  // Adds the settings in one text of tempo.yaml to `config_layers_`, unless the text is unreadable.
   void read_config(const Text& text, Is stage) {
     tempo::ConfigContents& contents = contents_of(text);
-    if (contents.is_decoded) decoded_.push_back(&text);
+    if (contents.is_decoded) configs_to_validate_.push_back(&text);
     bool is_refused = !contents.is_decoded && refuses(text, other_versions_);
     if (is_refused && stage == Is::running) {
-      std::vector<tempo::Version> older(tempo::known_versions.begin(), tempo::known_versions.end());
-      std::erase_if(older,
-                    [&](tempo::Version version) { return version >= minor_of(process_.version); });
+      // Pods of an older version may still run with this text.
+      const std::vector<tempo::Version> older = older_minor_versions();
       is_refused = refuses(text, older);
-      contents = tempo::config_contents(text.bytes, {process_}, older);
+      contents = tempo::config_contents(text.bytes, {parse_options_}, older);
     }
     has_refused_config_ |= is_refused;
-    if (is_refused && contents.fields.empty() && contents.placeholders.empty()) {
+    // A placeholder is a ${NAME} that stands for a block of fields.
+    const bool has_settings = !contents.fields.empty() || !contents.placeholders.empty();
+    if (is_refused && !has_settings) {
       has_unreadable_config_ = true;
       return;
     }
     version_ = contents.version;
-    layers_.push_back(layer_of(contents, &text));
+    config_layers_.push_back(layer_of(contents, &text));
   }
 
   const Setup& setup_;
-  tempo::TempoProcess process_;
-  std::vector<tempo::Version> other_versions_;  // These versions may run as well.
-  tempo::Version version_;                      // This version fits tempo.yaml best.
+  tempo::TempoProcess parse_options_;
+  std::vector<tempo::Version> other_versions_;
+  tempo::Version version_;  // This version fits tempo.yaml best.
   std::map<const Text*, tempo::ConfigContents> contents_;
-  std::vector<const Text*> decoded_;  // These texts decode, but Tempo may still refuse them.
-  std::vector<tempo::ConfigLayer> layers_;
-  tempo::SharedJudgement tenants_;
+  std::vector<const Text*> configs_to_validate_;
+  std::vector<tempo::ConfigLayer> config_layers_;
+  tempo::SharedJudgement overrides_;
   bool is_too_large_ = false;
   bool has_refused_config_ = false;
   bool has_unreadable_config_ = false;

@@ -1,6 +1,11 @@
-// The owners of a namespace can confirm an intended loss of traces in a ConfigMap there. Each value
-// is one entry, in words such as "code=change/loses-traces newValue=14d until=2027-01-05". It has
-// no quotes, so that a command with it can be pasted from Helm's log lines.
+// The webhook can refuse a change that makes Tempo lose traces, such as a shorter retention. If the
+// loss is intended, the owners of the namespace can confirm it without editing the policy. They add
+// an "entry" to the confirmations ConfigMap in their namespace, as the value of any key:
+//
+//   data:
+//     loss-1a2b3c4d: code=change/loses-traces newValue=14d until=2027-01-05
+//
+// An entry needs no quotes, so that a command that adds it can be pasted from Helm's log lines.
 #pragma once
 
 #include <chrono>
@@ -17,19 +22,23 @@ namespace tempo_admission::policy {
 
 inline constexpr const char* confirmations_config_map = "tempo-admission-confirmations";
 
-// Returns whether the policy lets owners confirm, and the webhook may read their ConfigMap.
+// Returns whether the policy lets owners confirm, and the webhook may read the confirmations
+// ConfigMap. A Question holds an admission request and the ConfigMaps that were fetched for it.
 [[nodiscard]] bool owners_may_confirm(const Policy& policy, const Question& question);
 
-// Returns the policy for the request's namespace, with the valid entries of the fetched ConfigMap
-// among its suppressions. A failed read confirms nothing.
+// Returns the policy for the request's namespace, extended so that it allows the losses that valid
+// entries confirm. Returns `policy` unchanged if owners may not confirm, or if `question` lacks the
+// confirmations ConfigMap, as it does after a failed fetch.
 [[nodiscard]] Policy with_owner_confirmations(const Policy& policy, const Question& question);
 
-// Returns a finding for each entry of that ConfigMap that is ignored, unless it has only expired.
+// Checks a confirmations ConfigMap. Returns a diagnostic for each entry that the webhook would
+// ignore, such as an entry without a date. An entry that has merely expired is not reported.
 [[nodiscard]] Diagnostics faults_of_confirmations(const kube::Object& config_map,
                                                   std::chrono::sys_seconds now);
 
-// Returns a shell command that adds the entries and keeps all others. The name must be a
-// namespace's.
+// Returns a kubectl command that adds the entries to the confirmations ConfigMap, and keeps the
+// existing entries. `namespace_name` is quoted for the shell but not validated, so the caller must
+// pass a valid Kubernetes name.
 [[nodiscard]] std::string command_to_confirm(std::string_view namespace_name,
                                              const std::vector<std::string>& entries);
 
