@@ -1,5 +1,11 @@
-// This file finds the traces that a change of a whole installation loses. It compares two setups,
-// which describe the files and flags that Tempo runs with before and after the change.
+// This file finds the traces that a change of a whole installation loses, as when a pull request
+// shortens a retention or names another bucket. A Change has two setups, which describe the files
+// and flags that Tempo runs with before and after. Each harmful difference is a LossCause, and the
+// causes become findings (Loss). A cause is uncertain if a value is unknown; `missing` says why.
+//
+// The files of a setup can be broken in two ways. They are "refused" if Tempo would not load them,
+// though their settings may still be compared. They are "unreadable" if not even the settings can
+// be extracted.
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
@@ -25,27 +31,32 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A PersistentVolumeClaim of the same name in another namespace is another volume.
+// Adjusts the new state of a Tempo that moves to another namespace. Its PersistentVolumeClaims stay
+// behind, so a claim of the same name is another volume. The data of an object store that the chart
+// bundles with Tempo (MinIO) stays behind too.
 void leave_claims_behind(RetentionAndStorage& state) {
   if (!state.volume.text.empty()) state.volume.text += " in another namespace";
   state.bundled_store.clear();
 }
 
-// Returns whether an uncertain retention at least keeps its length. A retention that rests on a
-// chart's default has no `text`, but its `number` is good enough for this comparison.
-bool makes_default_longer(const LossCause& cause) {
+// Returns whether an uncertain retention is a chart's default that does not get shorter. Such a
+// default has its length in `number` and an empty `text`, unlike a value from a variable.
+bool keeps_or_extends_default(const LossCause& cause) {
   return cause.kind == LossCause::Kind::retention && cause.before->text.empty() &&
          cause.after->text.empty() && cause.before->number > 0 &&
          cause.after->number >= cause.before->number;
 }
 
-// Marks the causes about new tenants, which had neither overrides nor a way to write.
+// Marks the causes about tenants that the change onboards. Such a tenant had neither overrides nor
+// a way to write, so it probably has no traces to lose.
 void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
                     std::vector<LossCause>& causes) {
+  const auto had_overrides = [&](std::string_view tenant) {
+    return old_state.block_of(tenant) != nullptr;
+  };
   for (LossCause& cause : causes)
     cause.is_of_onboarded = change.onboarded.contains(cause.tenant) &&
-                            old_state.multitenancy.is_on() &&
-                            old_state.block_of(cause.tenant) == nullptr;
+                            old_state.multitenancy.is_on() && !had_overrides(cause.tenant);
 }
 
 // The causes refer to `old_state` and `new_state`, which are the states of the two setups.
@@ -59,16 +70,26 @@ std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
   return causes;
 }
 
-// Adjusts the causes if Tempo does not load the new files. Their losses do not happen yet, and so
-// may count as uncertain. A newly broken file may also conceal a loss, so it gets a cause of its
-// own if the caller does not report its errors (`hides_errors`).
-void allow_for_errors(const Change& change, const Model& model, const ParsedSetup& before,
-                      const ParsedSetup& after, std::vector<LossCause>& causes) {
-  static const Setting unread{.missing = std::string(new_file_is_refused)};
+// Files that Tempo refuses lose nothing yet, so their causes become uncertain, unless the policy
+// treats losses as errors. The preview of an upgrade is excepted: it gives today's files to a later
+// Tempo, and assumes that the user will remove whatever that version refuses.
+void downgrade_if_files_are_refused(const Change& change, const Model& model,
+                                    const ParsedSetup& after, std::vector<LossCause>& causes) {
   if (!causes.empty() && !change.is_upgrade && after.is_refused())
     downgrade_if_losses_only_warn(causes, model);
-  if (causes.empty() && change.hides_errors && after.is_broken() && !before.is_broken())
-    causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));
+}
+
+// Returns whether the change breaks a file, and the calling command does not report such errors.
+// The change must not look harmless then, because the broken file may conceal a loss.
+bool breaks_files_unnoticed(const Change& change, const ParsedSetup& before,
+                            const ParsedSetup& after) {
+  return change.hides_errors && after.is_broken() && !before.is_broken();
+}
+
+// Returns an uncertain cause which says that the tenants' overrides ("blocks") could not be seen.
+LossCause cause_for_broken_files() {
+  static const Setting unread{.missing = std::string(new_file_is_refused)};
+  return unknown_cause(LossCause::Kind::unseen_blocks, unread);
 }
 
 // This class predicts what the webhook will say about settings with a reference such as ${BUCKET}.
@@ -82,7 +103,8 @@ class ChangedReferences {
         old_state_(before.state_in(old_pods_)),
         new_state_(after.state_in(new_pods_)) {}
 
-  // The added causes borrow from this, and replace the uncertain ones about the same setting.
+  // Adds the causes that involve a variable, in place of any uncertain cause about the same
+  // setting. The added causes point into this object.
   void add_to(std::vector<LossCause>& causes) const {
     std::vector<LossCause> variable_causes = loss_causes_between(old_state_, new_state_);
     std::erase_if(variable_causes, [](const LossCause& cause) {
@@ -111,7 +133,8 @@ class ChangedReferences {
   RetentionAndStorage new_state_;
 };
 
-// Returns whether some container spells out the value of an environment variable.
+// Returns whether some container spells out the value of an environment variable. Only then does
+// the comparison of setups know a value that the webhook does not.
 bool has_literals(const Change& change) {
   const auto has_literal_values = [](const TempoContainer& container) {
     return !container.literals.empty();
@@ -139,12 +162,15 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   RetentionAndStorage new_state = after.state();
   if (change.changes_namespace) leave_claims_behind(new_state);
   std::vector<LossCause> causes = causes_of(change, after, old_state, new_state);
-  std::optional<ChangedReferences> references;
+  std::optional<ChangedReferences> references;  // This must outlive the use of `causes`.
   if (has_literals(change) && !after.is_unreadable())
     references.emplace(change, before, after).add_to(causes);
-  allow_for_errors(change, model, before, after, causes);
+  downgrade_if_files_are_refused(change, model, after, causes);
+  if (causes.empty() && breaks_files_unnoticed(change, before, after))
+    causes.push_back(cause_for_broken_files());
   std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {
+    // `text` is the source text in which the finding's position lies.
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
     tempo::redact(loss.finding.what.message);
     tempo::redact(loss.finding.what.hint);
@@ -153,6 +179,10 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   return losses;
 }
 
+// Returns the finding change/not-known, in the caller's words, for a change without two setups to
+// compare, such as an upgrade to an unknown chart. A stand-in cause goes through losses_of(), so
+// that the user can confirm this finding like any other loss. The stand-in has the kind `storage`,
+// which involves no tenant and no retention.
 std::optional<Loss> unknown_change(const Policy& policy, std::string_view namespace_name,
                                    std::chrono::sys_seconds now, std::string message,
                                    std::string hint) {
@@ -164,7 +194,7 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
       losses_of(model, {.namespace_name = namespace_name, .writer = {}, .now = now}, {cause})
           .front();
   Finding& finding = loss.finding;
-  finding.rule = "check";
+  finding.rule = "check";  // The finding is from the command `check`, not from a policy rule.
   finding.what.message = std::move(message);
   finding.what.hint = std::move(hint);
   return loss;
@@ -176,6 +206,7 @@ Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
   return {.is_on = setting.is_on(), .missing = setting.missing};
 }
 
+// Returns whether an automatic edit of the files may lose traces, whatever the policy confirms.
 bool may_lose_traces(const Policy& policy, const Change& change) {
   const ParsedSetup before(policy.model(), change.before, ParsedSetup::Is::running);
   const ParsedSetup after(policy.model(), change.after, ParsedSetup::Is::planned);
@@ -184,7 +215,7 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
   const RetentionAndStorage new_state = after.state();
   // An uncertain cause is ignored if Tempo refuses the old files, because it never ran with them.
   const auto is_possible_loss = [&](const LossCause& cause) {
-    return cause.is_certain() || (!before.is_refused() && !makes_default_longer(cause));
+    return cause.is_certain() || (!before.is_refused() && !keeps_or_extends_default(cause));
   };
   return std::ranges::any_of(loss_causes_between(old_state, new_state), is_possible_loss);
 }

@@ -1,10 +1,17 @@
-// This file groups the causes of lost traces, and makes one finding of each group. A finding offers
-// a confirmation, which is an entry of the suppressions that lets an intended loss pass. A "block"
-// here is one tenant's part of the overrides file.
+// One edit can lose the traces of many tenants, as when a default retention falls from 30d to 7d.
+// Each tenant or setting is then a LossCause. This file groups similar causes, and makes one
+// finding of each group. The finding offers a confirmation: a suppression that the user can add to
+// the policy to let an intended loss pass.
+//
+// A cause is uncertain if the loss is only possible; its member `missing` then gives the reason. A
+// "block" is one tenant's part of the overrides file. If that file and tempo.yaml are in two
+// ConfigMaps, the "neighbour" is the ConfigMap that the request does not write.
 #include "policy/change/losses.hpp"
 
 #include <algorithm>
+#include <compare>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -33,7 +40,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Beyond this many findings, the remaining causes are grouped by their code.
+// Beyond this many findings, the remaining causes are gathered in a few mixed groups.
 constexpr std::size_t max_loss_findings = 20;
 
 // A group has the causes that make one finding. In a uniform group they differ only in their
@@ -44,7 +51,8 @@ struct CauseGroup {
   bool is_uniform = true;
 };
 
-// A value or a name is hidden if it comes from a stored ConfigMap, which no answer may quote.
+// A value or a tenant's name is hidden if it comes from a ConfigMap that the webhook has fetched.
+// No finding may quote it, because the sender of the request may have no right to read it.
 bool hides_something(const LossCause& cause) {
   return cause.hidden.before || cause.hidden.after || cause.hidden.tenant;
 }
@@ -54,55 +62,86 @@ bool hides_confirmation(const LossCause& cause) {
   return cause.hidden.after || hides_block(cause);
 }
 
-// Returns a key that is equal for causes which can share a finding. Uncertain causes all count as
-// one kind, and differ by the reason for the doubt (`missing`). Hidden values are left out, because
-// the grouping would reveal which of them are equal.
-auto grouping_key(const LossCause& cause) {
-  const bool is_certain = cause.is_certain();
-  return std::tuple(cause.missing, cause.kind == LossCause::Kind::retention,
-                    cause.changed_block.empty(), is_certain ? cause.kind : LossCause::Kind::storage,
-                    is_certain && !cause.hidden.before ? cause.before->number : 0,
-                    cause.hidden.after ? "" : new_value_of(cause), cause.rests_on_neighbour(),
-                    hides_confirmation(cause), hides_block(cause), cause.is_undo(),
-                    cause.is_of_onboarded);
+// Causes can share a finding if they agree in all that decides its message, hint and confirmation.
+// Hidden values are left out, because the grouping would reveal which of them are equal.
+struct CauseGroupKey {
+  const Suppression* confirmed_by;
+  std::string_view why_uncertain;
+  LossCause::Kind kind;
+  std::int64_t old_value;  // This is 0 if the value is hidden or the cause is uncertain.
+  std::string new_value;   // This is empty if the value is hidden.
+  bool changes_block;
+  bool rests_on_neighbour;
+  bool has_hidden_confirmation;
+  bool has_hidden_block;
+  bool is_undo;  // The write only takes back the ConfigMap's last change.
+  bool is_of_new_tenant;
+
+  std::strong_ordering operator<=>(const CauseGroupKey&) const = default;
+};
+
+// Uncertain causes are sorted into only two kinds: retention, and storage for all the rest.
+LossCause::Kind kind_for_grouping(const LossCause& cause) {
+  if (cause.is_certain() || cause.kind == LossCause::Kind::retention) return cause.kind;
+  return LossCause::Kind::storage;
+}
+
+CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmation) {
+  return {.confirmed_by = confirmation,
+          .why_uncertain = cause.missing,
+          .kind = kind_for_grouping(cause),
+          .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
+          .new_value = cause.hidden.after ? "" : new_value_of(cause),
+          .changes_block = !cause.changed_block.empty(),
+          .rests_on_neighbour = cause.rests_on_neighbour(),
+          .has_hidden_confirmation = hides_confirmation(cause),
+          .has_hidden_block = hides_block(cause),
+          .is_undo = cause.is_undo(),
+          .is_of_new_tenant = cause.is_of_onboarded};
 }
 
 std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Model& model,
                                   const ChangeContext& context) {
   std::vector<CauseGroup> groups;
-  std::map<std::pair<const Suppression*, decltype(grouping_key(LossCause()))>, std::size_t>
-      index_by_key;
-  std::map<std::pair<bool, std::string_view>, std::size_t> index_beyond_cap;
+  // Both maps hold indexes into `groups`. The causes of a mixed group agree only in whether they
+  // are confirmed, and in the code of their finding.
+  std::map<CauseGroupKey, std::size_t> uniform_indexes;
+  std::map<std::pair<bool, std::string_view>, std::size_t> mixed_indexes;
   for (const LossCause& cause : causes) {
     const Suppression* confirmation = confirmation_of(cause, model, context);
-    const std::pair key(confirmation, grouping_key(cause));
-    const auto existing = index_by_key.find(key);
-    const bool has_room = existing != index_by_key.end() || index_by_key.size() < max_loss_findings;
-    const std::size_t group_index =
-        has_room
-            ? index_by_key.try_emplace(key, groups.size()).first->second
-            : index_beyond_cap.try_emplace({confirmation != nullptr, code_of(cause)}, groups.size())
-                  .first->second;
-    if (group_index == groups.size())
-      groups.push_back({.confirmed_by = confirmation, .is_uniform = has_room});
-    groups[group_index].causes.push_back(cause);
+    const bool is_confirmed = confirmation != nullptr;
+    const CauseGroupKey key = grouping_key(cause, confirmation);
+    const bool is_uniform =
+        uniform_indexes.contains(key) || uniform_indexes.size() < max_loss_findings;
+    const std::size_t new_index = groups.size();
+    const std::size_t index =
+        is_uniform
+            ? uniform_indexes.try_emplace(key, new_index).first->second
+            : mixed_indexes.try_emplace({is_confirmed, code_of(cause)}, new_index).first->second;
+    if (index == new_index)
+      groups.push_back({.confirmed_by = confirmation, .is_uniform = is_uniform});
+    groups[index].causes.push_back(cause);
   }
   return groups;
 }
 
-// Places the finding at the new value. If a changed block has no such value, the finding goes to
-// the block that now applies. A setting in a block has an empty `field`.
+// Sets the file and the position at which the finding points. That is the new value, unless a block
+// was changed and no block has the new value. The finding then points at the block that now applies
+// to the tenant.
 void locate_loss(const LossCause& cause, Loss& loss) {
+  const auto& new_setting = *cause.after;
   Diagnostic& description = loss.finding.what;
-  const bool is_in_block = cause.kind == LossCause::Kind::retention && cause.after->field.empty();
-  if (cause.changed_block.empty() && !is_in_block) {
-    description.position = cause.after->position;
-    loss.text = cause.after->layer;
+  const bool has_path_in_tempo_yaml = !new_setting.field.empty();
+  const bool is_set_in_block = cause.kind == LossCause::Kind::retention && !has_path_in_tempo_yaml;
+  if (cause.changed_block.empty() && !is_set_in_block) {
+    description.position = new_setting.position;
+    // tempo.yaml may be merged from several texts. `layer` points to the text with this setting.
+    loss.text = new_setting.layer;
     return;
   }
   loss.file = TextFormat::overrides;
   description.position =
-      is_in_block && cause.after->position.known() ? cause.after->position : cause.block_position;
+      is_set_in_block && new_setting.position.known() ? new_setting.position : cause.block_position;
 }
 
 Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context) {
@@ -111,32 +150,39 @@ Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context)
              : describe_loss(group.causes, context.writer);
 }
 
-// Evidence is what is known about a cause, and decides whether it refuses or warns. Returns the
-// evidence of the strictest cause. Among equals, a cause that only undoes the last change loses.
+// Evidence is the set of facts by which the policy refuses a finding or only warns of it. A group
+// gets the evidence of its strictest cause, so that grouping never weakens the verdict. Among
+// equally strict causes, a cause that is not an undo is preferred.
 EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& collector) {
   const auto strictness = [&](const LossCause& cause) {
     const Enforcement enforcement = collector.enforcement_of(cause.evidence);
-    return std::tuple(enforcement == Enforcement::confirm, enforcement != Enforcement::warn,
-                      !cause.is_undo());
+    const bool is_refused_until_confirmed = enforcement == Enforcement::confirm;
+    const bool may_be_refused = enforcement != Enforcement::warn;
+    return std::tuple(is_refused_until_confirmed, may_be_refused, !cause.is_undo());
   };
   EvidenceSet evidence = std::ranges::max_element(group.causes, {}, strictness)->evidence;
+  // A suppression with a new value confirms this very change, and the user is still told of the
+  // loss. A suppression without a new value simply turns the finding off.
   if (group.confirmed_by != nullptr && !group.confirmed_by->new_value.empty())
     evidence.add(Evidence::confirmed);
   return evidence;
 }
 
-// Returns how a confirmation names the change, or nullopt if no entry can name the change.
+// Returns how the offered confirmation identifies the change: by its values ("30d" to "7d"), or by
+// a digest of all that the request writes. Returns nullopt if neither is possible. There is no
+// digest outside the webhook, nor for a write that must be edited anyway because of other errors.
 std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
-  const bool shows_values = group.is_uniform && !hides_confirmation(first);
-  if (context.digest_of_write.empty())
-    return shows_values ? std::optional(Naming::by_values) : std::nullopt;
-  return shows_values && first.kind != LossCause::Kind::unseen_blocks ? Naming::by_values
-                                                                      : Naming::by_write;
+  const bool can_show_values = group.is_uniform && !hides_confirmation(first);
+  const bool has_digest = !context.digest_of_write.empty();
+  // Blocks that could not be read have no telling values, so a digest is more exact.
+  const bool prefers_digest = !can_show_values || first.kind == LossCause::Kind::unseen_blocks;
+  if (has_digest && prefers_digest) return Naming::by_write;
+  if (can_show_values) return Naming::by_values;
+  return std::nullopt;
 }
 
-// Adds what else the user can do, besides keeping the old value. The neighbour is the ConfigMap
-// with Tempo's other file.
+// The hint so far says how to keep the traces. This adds what else the user can do.
 void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& context,
                               Finding& finding) {
   const LossCause& first = group.causes.front();
@@ -161,23 +207,25 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
 bool may_fall_below(const Limit& limit, const LossCause& cause, const ChangeContext& context) {
   if (!limit.min || !cause.is_about_retention() || cause.hidden.tenant || cause.hidden.after)
     return false;
+  // The remaining kinds change blocks that were not read, and that may have any retention.
   if (cause.kind != LossCause::Kind::retention) return true;
   if (cause.after->is_known() &&
       static_cast<long double>(cause.after->number) >= number_in(*limit.min))
     return false;
   if (!cause.tenant.empty()) return is_under_limit(cause.tenant, limit);
-  // The cause names no tenant. A limit for specific tenants counts only if some blocks are unseen.
+  // The cause is about all tenants without a block. A limit for specific tenants then counts only
+  // if the overrides file was not read, because any tenant may lack a block.
   return limit.tenants.empty() || !context.sees_all_entries;
 }
 
 // Adds to the message the longest minimum retention of the policy that the loss may break. This
 // review may be unable to enforce that minimum, so the user must see it before confirming.
-void name_minimum(const CauseGroup& group, const std::vector<Limit>& retention,
-                  const ChangeContext& context, Diagnostic& description) {
+void add_minimum_to_message(const CauseGroup& group, const std::vector<Limit>& retention_limits,
+                            const ChangeContext& context, Diagnostic& description) {
   constexpr std::size_t max_named = 3;
   constexpr std::size_t max_compared = 100;  // Among more tenants, any minimum may apply.
   const Limit* longest = nullptr;
-  for (const Limit& limit : retention) {
+  for (const Limit& limit : retention_limits) {
     const auto may_break = [&](const LossCause& cause) {
       return may_fall_below(limit, cause, context);
     };
@@ -195,20 +243,22 @@ void name_minimum(const CauseGroup& group, const std::vector<Limit>& retention,
 
 Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
-  const bool is_secret = context.has_secret && first.kind == LossCause::Kind::retention;
+  // If one of Tempo's files is in a Kubernetes Secret, a finding about retention shows no tenant
+  // and no duration. It offers no confirmation either, because a confirmation would quote both.
+  const bool is_secret_retention = context.has_secret && first.kind == LossCause::Kind::retention;
   const FindingCollector collector(model, /*now=*/std::nullopt,
                                    /*namespace_name=*/std::string_view(), context.write);
   Loss loss{.finding = {.rule = {},
                         .mode = model.loss_mode,
                         .key = {},
-                        .what = is_secret ? describe_secret_retention(first)
-                                          : describe_group(group, context),
+                        .what = is_secret_retention ? describe_secret_retention(first)
+                                                    : describe_group(group, context),
                         .evidence = evidence_of_group(group, collector)},
             .handling = {.confirmation = group.confirmed_by}};
   loss.is_of_onboarded = std::ranges::all_of(group.causes, &LossCause::is_of_onboarded);
   loss.finding.expired_confirmations = expired_confirmations_of(first, model, context);
   locate_loss(first, loss);
-  if (is_secret) return loss;
+  if (is_secret_retention) return loss;
   add_alternatives_to_hint(group, context, loss.finding);
   for (const LossCause& cause : group.causes)
     if (cause.kind == LossCause::Kind::retention)
@@ -240,19 +290,27 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
   drop_repeated_unknowns(causes);
   const auto known_namespace =
       context.namespace_name.empty() ? std::nullopt : std::optional(context.namespace_name);
-  const std::vector<Limit> retention = limits_at(known_namespace, context.now, model.retention);
+  const std::vector<Limit> retention_limits =
+      limits_at(known_namespace, context.now, model.retention);
   for (const CauseGroup& group : in_groups(causes, model, context)) {
     losses.push_back(loss_of(group, model, context));
-    if (!context.has_secret) name_minimum(group, retention, context, losses.back().finding.what);
+    if (!context.has_secret)
+      add_minimum_to_message(group, retention_limits, context, losses.back().finding.what);
   }
+  // Certain losses come before possible losses.
   std::ranges::stable_partition(losses, [](const Loss& loss) {
     return loss.finding.what.code == code::change_loses_traces.code;
   });
   return losses;
 }
 
+// The caller has found that Tempo refuses the new file, so no traces are lost yet, and the causes
+// become uncertain. But a policy that refuses losses must refuse them now: the update that repairs
+// the file will be compared with the broken file, and show no loss.
 void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model) {
-  if (FindingCollector(model, /*now=*/std::nullopt).is_error(code::change_loses_traces)) return;
+  const bool refuses_losses =
+      FindingCollector(model, /*now=*/std::nullopt).is_error(code::change_loses_traces);
+  if (refuses_losses) return;
   for (LossCause& cause : causes)
     if (cause.is_certain()) cause.missing = new_file_is_refused;
 }

@@ -1,5 +1,9 @@
-// This file finds how long a Tempo keeps traces and where it stores them. It reads Tempo's files
-// and its Setup, which has the flags and volumes of its containers.
+// This file collects the settings that decide whether a Tempo's stored traces stay readable: how
+// long they are kept, where, and under which tenant. Callers compare the result before and after a
+// change, to notice a new bucket, for example.
+//
+// The input is Tempo's files and its Setup, which has the flags and volumes of its containers. Each
+// value is a Setting: a `text` or a `number`, or in `missing` the reason why it is unknown.
 #include "policy/change/retention_and_storage.hpp"
 
 #include <algorithm>
@@ -38,9 +42,8 @@ constexpr auto backend_fields = std::to_array<BackendFields>({
      .endpoint = "storage.trace.azure.endpoint_suffix"},
 });
 
-// Records the volume that holds the path, which is that of the deepest file system above it.
-void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage& state) {
-  if (setup.containers.empty()) state.volume.missing = "the volumes of Tempo are not known";
+// Returns the deepest mount that contains the path, or null if no mount does.
+const FileSystem* mount_containing(const Setting& path, const Setup& setup) {
   const FileSystem* deepest_mount = nullptr;
   for (const TempoContainer& container : setup.containers)
     for (const FileSystem& mount : container.file_systems) {
@@ -48,12 +51,22 @@ void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage&
       if (is_above && (deepest_mount == nullptr || mount.path.size() > deepest_mount->path.size()))
         deepest_mount = &mount;
     }
-  if (deepest_mount == nullptr) return;
-  state.volume.text = deepest_mount->volume;
-  state.claims.number = deepest_mount->claims.value_or(1);
-  state.deletes_spare_claims = deepest_mount->deletes_spare_claims && deepest_mount->claims;
-  if (deepest_mount->storage_class)
-    state.storage_class = Setting{.text = "class " + *deepest_mount->storage_class};
+  return deepest_mount;
+}
+
+// Records the volume that holds the path of the backend "local".
+void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage& state) {
+  if (setup.containers.empty()) state.volume.missing = "the volumes of Tempo are not known";
+  const FileSystem* mount = mount_containing(path, setup);
+  if (mount == nullptr) return;
+  state.volume.text = mount->volume;
+  // A StatefulSet's claim template makes one PersistentVolumeClaim per replica, and `claims` counts
+  // them. Any other volume counts as one. With `whenScaled: Delete`, scaling down deletes the spare
+  // claims, which belonged to the removed pods, and the traces on them.
+  const bool has_claim_per_replica = mount->claims.has_value();
+  state.claims.number = mount->claims.value_or(1);
+  state.deletes_spare_claims = mount->deletes_spare_claims && has_claim_per_replica;
+  if (mount->storage_class) state.storage_class = Setting{.text = "class " + *mount->storage_class};
 }
 
 // Records the backend's address and endpoint. If the backend has no known name, as when a variable
@@ -74,29 +87,35 @@ void add_address(const tempo::EffectiveConfig& config, RetentionAndStorage& stat
 
 }  // namespace
 
+// Returns the values that take effect, from flags, files and defaults. The setup's `gaps` are the
+// parts of the input that could not be read. A field that a gap may set counts as unknown.
 tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup& setup) {
   files.containers = setup.containers;
   files.doubt_about = [&setup](std::string_view field) { return doubt_from(setup.gaps, field); };
   return tempo::EffectiveConfig(std::move(files));
 }
 
-// The constants are upper bounds in CPU instructions; a tenant that loses nothing takes only about
-// 900. Each variable (placeholder) is looked up in every container's arguments and environment.
+// Estimates the CPU instructions for finding and comparing all tenants' retentions. Callers charge
+// the estimate to the request's budget of work beforehand, so that a huge file cannot stall the
+// webhook. The constants are upper bounds. `tenants` is the parsed overrides file, or null.
 std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
                                           const Setup& setup) {
-  constexpr std::uint64_t for_config = 2'000'000;
-  constexpr std::uint64_t for_block = 6000;
-  constexpr std::uint64_t for_item = 100;
-  constexpr std::uint64_t for_container = 30'000;
-  if (tenants == nullptr) return for_config;
-  std::uint64_t for_variable = for_item;
-  for (const TempoContainer& container : setup.containers)
-    for_variable += for_container +
-                    ((container.arguments.size() + container.environment.size()) * 3 * for_item);
-  std::uint64_t sum = for_config;
+  constexpr std::uint64_t for_tempo_yaml = 2'000'000;
+  constexpr std::uint64_t per_tenant = 6000;
+  constexpr std::uint64_t per_field = 100;
+  constexpr std::uint64_t per_container = 30'000;
+  constexpr std::uint64_t per_argument_or_variable = 300;
+  if (tenants == nullptr) return for_tempo_yaml;
+  // A placeholder is a field with a ${VARIABLE}, which is looked up in every container.
+  std::uint64_t per_placeholder = per_field;
+  for (const TempoContainer& container : setup.containers) {
+    const auto searched_count = container.arguments.size() + container.environment.size();
+    per_placeholder += per_container + (searched_count * per_argument_or_variable);
+  }
+  std::uint64_t sum = for_tempo_yaml;
   for (const tempo::Tenant& tenant : tenants->tenants)
-    sum +=
-        for_block + (tenant.fields.size() * for_item) + (tenant.placeholders.size() * for_variable);
+    sum += per_tenant + (tenant.fields.size() * per_field) +
+           (tenant.placeholders.size() * per_placeholder);
   return sum;
 }
 
@@ -104,21 +123,27 @@ RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setu
   const tempo::EffectiveConfig config = effective_config(std::move(files), setup);
   RetentionAndStorage state{config.retentions()};
   state.multitenancy = config.multitenancy();
+  // The gateway of tempo-operator replaces each tenant's name with an ID, under which Tempo stores
+  // the traces. So a new ID puts old traces out of reach, and a replaced name has no traces to
+  // lose.
   for (const auto& [name, id] : setup.tenant_ids) state.tenant_ids[name].text = id;
   state.replaced_names = setup.replaced_names();
   if (!config.has_config() && setup.containers.empty()) {
     // Without tempo.yaml and flags, the backend is unknown for the same reason as the retention.
-    state.backend = {.missing = state.of_process.missing};
+    const Setting& global_retention = state.of_process;
+    state.backend = {.missing = global_retention.missing};
     return state;
   }
   state.backend = config.value("storage.trace.backend");
   add_address(config, state);
   if (state.backend.text == "local") {
-    add_volume_at(state.address.front(), setup, state);
-    state.is_on_no_volume = setup.gaps.empty() && state.address.front().is_known() &&
-                            state.volume.is_known() && state.volume.text.empty();
+    const Setting& path = state.address.front();
+    add_volume_at(path, setup, state);
+    const bool is_all_known = setup.gaps.empty() && path.is_known() && state.volume.is_known();
+    state.is_on_no_volume = is_all_known && state.volume.text.empty();
   }
   if (state.backend.text == "s3") {
+    // Tempo's chart can bundle an object store (MinIO). Removing that store removes the traces.
     state.bundled_store = setup.bundled_store;
     state.is_plain_http = config.value("storage.trace.s3.insecure").is_on();
   }

@@ -29,8 +29,8 @@ struct RetentionAndStorage : tempo::Retentions {
   Setting volume = {};  // This volume holds the local path. Its text is empty if none does.
   std::optional<Setting> storage_class = {};  // This is the class of that volume, if it is known.
   Setting claims = {};  // This counts the PersistentVolumeClaims, if each pod has its own.
-  bool deletes_spare_claims = false;
-  std::string bundled_store = {};  // This store holds the bucket, and is removed with Tempo.
+  bool deletes_spare_claims = false;  // Scaling down deletes the claims of the removed pods.
+  std::string bundled_store = {};     // This store holds the bucket, and is removed with Tempo.
   Setting multitenancy = {};
   // The gateway of tempo-operator replaces a tenant's name with an ID. This maps names to IDs.
   std::map<std::string, Setting> tenant_ids = {};
