@@ -1,6 +1,10 @@
-// Checks the values that take effect in one Tempo against a limit of the policy. Such a value comes
-// from a flag, else from tempo.yaml, else from Tempo's built-in defaults. It is wrapped as a
-// tenant's entry, so that the check for entries can be reused. `effort` is the budget of work.
+// A limit of the policy, such as "ingestion.rate_limit_bytes is at most 20MB", is checked on each
+// tenant's entry in the overrides file. But a tenant without an entry gets a default, which comes
+// from a flag, else from overrides.defaults of tempo.yaml, else from Tempo's built-in values. This
+// file checks those defaults and flags.
+//
+// Each value is wrapped as an entry (tempo::Tenant), so that check_limits() can be reused. `effort`
+// is the request's budget of work; once it is spent, nothing more is found.
 #include "policy/judge/config_rules/effective_limits.hpp"
 
 #include <algorithm>
@@ -38,7 +42,8 @@ std::string in_defaults(std::string_view field) {
   return std::string(defaults_section).append(field);
 }
 
-// Returns the limit as it applies to overrides.defaults, where only `max` and `allowed` count.
+// Returns the limit as it applies to overrides.defaults. Only `max` and `allowed` cap what any
+// tenant may get. The other demands, such as `min` and `required`, say how to write an entry.
 Limit moved_to_defaults(Limit limit) {
   for (const Demand& demand : limit_demands)
     if (!is_one_of(demand.key, {"max", "allowed"})) demand.remove_from(limit);
@@ -47,7 +52,8 @@ Limit moved_to_defaults(Limit limit) {
   return limit;
 }
 
-// Returns an entry whose only field is the value of a flag, or of a variable that the pod defines.
+// Returns an entry that sets only the limited field, to the setting's value. An unknown value
+// becomes a placeholder, which is how an entry holds a ${VARIABLE}.
 tempo::Tenant entry_with(const tempo::Setting& setting, const Limit& limit) {
   tempo::FieldValue value{
       .value = setting.value.value_or(setting.text),
@@ -60,6 +66,7 @@ tempo::Tenant entry_with(const tempo::Setting& setting, const Limit& limit) {
   return entry;
 }
 
+// Returns the first way in which the entry breaks the limit. `setting` is the value in the entry.
 std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& entry,
                                        const tempo::Setting& setting, Effort& effort) {
   std::optional<Diagnostic> breach;
@@ -68,8 +75,10 @@ std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& 
     breach = diagnostic(code::configmap_defaults_above_limit, fault.position,
                         std::move(fault.message), "", limit.path);
     breach->from_policy = true;
+    // This is never shown, only compared to tell an old breach from a new one. A setting has its
+    // value in either `text` or `number`, depending on its type.
     breach->offending_value = setting.text + ' ' + std::to_string(setting.number);
-    return false;
+    return false;  // This stops the search.
   });
   return breach;
 }
@@ -113,9 +122,11 @@ bool EffectiveLimits::has_no_effect(std::string_view field) const {
   return is_unset(field) && zero_means(field) != ZeroMeans::unlimited;
 }
 
+// Checks the value that a tenant without an entry gets. A flag wins over tempo.yaml.
 std::optional<LimitBreach> EffectiveLimits::check_default(const Limit& limit,
                                                           Effort& effort) const {
-  constexpr std::uint64_t lookup_instructions = 400'000;  // This is rounded up.
+  constexpr std::uint64_t lookup_instructions =
+      400'000;  // This bounds the CPU cost of the lookups.
   if (!limit.versions.contains(settings_.version()) ||
       !effort.spend(steps_of(lookup_instructions), "checking the limits") ||
       has_no_effect(limit.path))
@@ -125,11 +136,16 @@ std::optional<LimitBreach> EffectiveLimits::check_default(const Limit& limit,
                                                        : check_flags(on_defaults, effort);
 }
 
+// Checks a default that no flag sets. `field` is its path in an entry, and `limit.path` is the same
+// path below overrides.defaults.
 std::optional<LimitBreach> EffectiveLimits::check_file(const Limit& limit, std::string_view field,
                                                        Effort& effort) const {
   const tempo::Setting setting = settings_.value(limit.path);
+  // If tempo.yaml has a ${VARIABLE} whose value the pod's `env` spells out, that value is checked.
+  // Otherwise part_under() takes the field from tempo.yaml, or else from the built-in values.
+  const bool is_from_pod_env = setting.is_from_literal;
   tempo::Tenant entry =
-      setting.is_from_literal ? entry_with(setting, limit) : part_under(limit, config_, variables_);
+      is_from_pod_env ? entry_with(setting, limit) : part_under(limit, config_, variables_);
   // Lists in tempo.yaml are marked as secret, because some hold credentials. The lists among the
   // defaults are ordinary limits, so messages may show them.
   for (tempo::Field& written : entry.fields)
@@ -146,7 +162,8 @@ std::optional<LimitBreach> EffectiveLimits::check_file(const Limit& limit, std::
   return LimitBreach{.diagnostic = *std::move(breach), .limit = demand_of(limit)};
 }
 
-// The value is not shown, because it may be a misplaced credential.
+// Checks the flags that set the limited field. The message leaves out the flag's value, because
+// that may be a misplaced credential.
 std::optional<LimitBreach> EffectiveLimits::check_flags(const Limit& limit, Effort& effort) const {
   for (const tempo::Setting& flag : settings_.flags_for(limit.path)) {
     auto breach = first_breach(limit, entry_with(flag, limit), flag, effort);
@@ -161,6 +178,7 @@ std::optional<LimitBreach> EffectiveLimits::check_flags(const Limit& limit, Effo
   return std::nullopt;
 }
 
+// Returns whether the entries of the overrides file leave no tenant with the default of this field.
 bool EffectiveLimits::is_replaced_by(const std::vector<tempo::Tenant>& entries,
                                      std::string_view field) const {
   const auto has_entry = [&](std::string_view name) {

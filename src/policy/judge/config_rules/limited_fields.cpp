@@ -1,5 +1,11 @@
-// Picks the fields of a tempo.yaml that a limit of the policy is about, and presents them as a
-// tenant's entry. A placeholder is a ${VARIABLE} whose value only Tempo's environment knows.
+// The policy can limit a field or a section of tempo.yaml, for example to allow only "s3" as
+// storage.trace.backend. The function that checks limits, check_limits(), takes a tenant's entry of
+// the overrides file (tempo::Tenant). To reuse that function, this file picks the limited fields of
+// tempo.yaml, and presents them as such an entry.
+//
+// A placeholder is a ${VARIABLE}, whose value only Tempo's environment knows. It may be the value
+// of one field. It may also be an "open place", where it can expand to any fields of a section, as
+// in `storage: ${STORAGE}`.
 #include "policy/judge/config_rules/limited_fields.hpp"
 
 #include <cstdint>
@@ -19,12 +25,14 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Returns whether the limit is about what the file itself sets, so that no default may stand in.
 bool asks_whether_set(const Limit& limit) {
   return limit.is_section || limit.required || limit.forbidden;
 }
 
 }  // namespace
 
+// Returns the field at this path, or all fields that the file sets in the section at this path.
 ConfigFields fields_at(const tempo::Tenant& contents, std::string_view path) {
   ConfigFields fields;
   for (const auto& field : contents.fields)
@@ -32,50 +40,65 @@ ConfigFields fields_at(const tempo::Tenant& contents, std::string_view path) {
   return fields;
 }
 
+// Returns the open places that may set the field at this path, or any field of that section.
 ConfigFields open_places_at(const tempo::Tenant& contents, std::string_view path) {
   ConfigFields places;
-  for (const auto& placeholder : contents.placeholders)
-    if (placeholder.path.empty() || is_at_or_below(path, placeholder.path) ||
-        is_at_or_below(placeholder.path, path))
-      places.push_back(&placeholder);
+  for (const auto& place : contents.placeholders) {
+    const bool is_at_top_level = place.path.empty();
+    if (is_at_top_level || is_at_or_below(path, place.path) || is_at_or_below(place.path, path))
+      places.push_back(&place);
+  }
   return places;
 }
 
+// Returns the value that Tempo uses for a field to which the file gives no value, or nullopt if the
+// field has no default. The value's `text` is worded for messages.
 std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
                                           std::string_view path) {
+  // A YAML null in place of a field or of its section replaces the default with zero. Messages show
+  // both what was written and what it means, as in "null (0s)".
   for (const auto& field : contents.zeroed)
     if (field.path == path)
       return tempo::Field{.path = field.path, .value = shown_as_null(field.value)};
   auto field = tempo::config_default(path, contents.version);
-  if (!field) return field;
+  if (!field) return std::nullopt;
   auto& text = field->value.text;
   text = text.empty() ? "not set" : text + " (the default)";
   return field;
 }
 
+// Returns the part of tempo.yaml that the limit is about, as an entry. Known values go to the
+// entry's `fields`, and whatever the environment decides goes to its `placeholders`.
 tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables variables) {
+  const tempo::Tenant& whole_file = config.as_tenant;
   tempo::Tenant part;
-  part.name = config.as_tenant.name;
-  for (const auto* field : fields_at(config.as_tenant, limit.path)) {
+  part.name = whole_file.name;
+  for (const auto* field : fields_at(whole_file, limit.path)) {
+    // Unless Tempo expands variables, "${NAME}" is ordinary text.
     const bool is_from_env = field->value.has_placeholder && variables == Variables::expanded;
     auto& copy = (is_from_env ? part.placeholders : part.fields).emplace_back(*field);
     copy.value.has_placeholder = is_from_env;
   }
-  if (const auto open_places = open_places_at(config.as_tenant, limit.path); !open_places.empty())
+  // One open place is enough to show that the environment may set the limited field.
+  if (const auto open_places = open_places_at(whole_file, limit.path); !open_places.empty())
     part.placeholders.push_back(*open_places.front());
-  // The check for entries does not know the sections of tempo.yaml, so a placeholder inside the
-  // limited section counts as one for the whole section.
+  // check_limits() does not know the sections of tempo.yaml, so a placeholder inside the limited
+  // section is made to stand for the whole section.
   for (auto& placeholder : part.placeholders)
     if (limit.is_section && is_at_or_below(placeholder.path, limit.path))
       placeholder.path = limit.path;
-  if (part.fields.empty() && part.placeholders.empty() && !asks_whether_set(limit))
+  const bool is_omitted = part.fields.empty() && part.placeholders.empty();
+  if (is_omitted && !asks_whether_set(limit))
     if (auto field = implied_field(config.contents, limit.path))
       part.fields.push_back(*std::move(field));
   return part;
 }
 
+// Returns the cost of checking this part against the limit. Each request has a budget of work, so
+// that a huge file cannot stall the webhook. Its unit is a step, a fixed number of CPU
+// instructions.
 std::uint64_t steps_for_config_limit(const Limit& limit, const tempo::Tenant& part) {
-  constexpr std::uint64_t instructions_per_limit = 50'000;  // This is rounded up.
+  constexpr std::uint64_t instructions_per_limit = 50'000;  // This is an upper bound.
   return steps_of(instructions_per_limit) + steps_for_limits({limit}, {&part, 1});
 }
 
