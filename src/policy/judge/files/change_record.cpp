@@ -1,6 +1,11 @@
-// Writes, reads and verifies the annotation that records a ConfigMap's last change, by which the
-// webhook recognizes an undo. The record has digests of the files before and after the change, and
-// of the neighbour, which is the ConfigMap with the other one of tempo.yaml and the overrides file.
+// A write that loses traces, such as a shorter retention, normally needs a confirmation. An undo of
+// the last change within an hour needs none, so that `helm rollback` works. To recognize an undo,
+// the webhook's mutating phase records each change of a ConfigMap in an annotation. A user could
+// forge that record to pass a loss off as an undo, so the validating phase verifies it.
+//
+// A record has digests of the ConfigMap's files before and after the change, and a digest of the
+// "neighbour" at that time. If tempo.yaml and the overrides file are in two ConfigMaps, each is the
+// other's neighbour, and a tenant's retention can depend on both.
 #include "policy/judge/files/change_record.hpp"
 
 #include <charconv>
@@ -37,25 +42,29 @@ std::string_view record_text_of(const kube::Object& object) {
   return object.annotations().find(record_annotation).value_or("");
 }
 
-// Returns a text of the form "SECONDS.BEFORE.AFTER.NEIGHBOUR.change.keeps".
+// Returns a text of the form "SECONDS.BEFORE.AFTER.NEIGHBOUR.change.keeps". The last word says
+// whether the change may shorten a retention. The search for lost traces finds that out, and sets
+// `shortens_nothing` through note_that_nothing_is_shortened().
 std::string text_of_record(const ChangeRecord& record) {
   return std::to_string(record.time.time_since_epoch().count()) + '.' + record.before + '.' +
-         record.after + '.' + record.neighbour + (record.is_undo ? ".undo" : ".change") +
+         record.after + '.' + record.neighbour_digest + (record.is_undo ? ".undo" : ".change") +
          (record.shortens_nothing ? ".keeps" : ".may-shorten");
 }
 
-// Returns the object's record, if that is about the change that led to the files with this digest.
+// Parses the object's record. Returns nullopt if there is none, or if the record is stale because
+// its AFTER is not `digest`, the digest of the object's files.
 std::optional<ChangeRecord> record_of(const kube::Object& object, const std::string& digest) {
   constexpr std::size_t max_bytes = 200;
   constexpr std::size_t part_count = 6;
-  const auto parts = names_in_path(record_text_of(object).substr(0, max_bytes));
+  const std::string_view text = record_text_of(object).substr(0, max_bytes);
+  const auto parts = names_in_path(text);  // This splits the text at its dots.
   if (parts.size() != part_count || parts[2] != digest) return std::nullopt;
   std::uint32_t seconds = 0;
   std::from_chars(parts[0].data(), parts[0].data() + parts[0].size(), seconds);
   return ChangeRecord{.time = std::chrono::sys_seconds(std::chrono::seconds(seconds)),
                       .before = std::string(parts[1]),
                       .after = digest,
-                      .neighbour = std::string(parts[3]),
+                      .neighbour_digest = std::string(parts[3]),
                       .is_undo = parts[4] == "undo",
                       .shortens_nothing = parts[5] == "keeps"};
 }
@@ -68,8 +77,9 @@ std::string digest_of_neighbour(const Neighbour* neighbour) {
 
 }  // namespace
 
-// Helm trims the end of a manifest, so a file and its preflight copy may differ in their last line
-// breaks.
+// Returns a digest of the object's files and of its label with Tempo's version. Blanks at the end
+// of a file are ignored, because Helm trims the end of a manifest, and so may render the same file
+// with or without its last line breaks.
 std::string digest_of_files(const kube::Object& object) {
   constexpr std::size_t digits = 32;
   std::map<std::string_view, std::string_view> files;
@@ -87,50 +97,64 @@ std::string digest_of_files(const kube::Object& object) {
   return crypto::sha256_hex(hashed_text).substr(0, digits);
 }
 
+// Works out the true record of this write. The write is an undo if it restores the files from
+// before the last change, and that change is recent and was no undo itself.
 ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   const kube::AdmissionRequest& request = review.request;
-  neighbour_digest_ = digest_of_neighbour(review.neighbour);
-  record_ = {.time = review.now.value(),
-             .before = request.old_object.present() ? digest_of_files(request.old_object) : "",
-             .after = digest_of_files(request.object),
-             .neighbour = neighbour_digest_};
-  const auto last_change = record_of(request.old_object, record_.before);
-  if (!last_change || last_change->is_undo || last_change->before != record_.after) return;
-  reverted_ = last_change;
-  const auto age = record_.time - last_change->time;
-  record_.is_undo = age >= -max_clock_difference && age <= time_to_undo;
-  if (record_.is_undo) record_.neighbour = last_change->neighbour;
+  current_neighbour_digest_ = digest_of_neighbour(review.neighbour);
+  this_write_ = {.time = review.now.value(),
+                 .before = request.old_object.present() ? digest_of_files(request.old_object) : "",
+                 .after = digest_of_files(request.object),
+                 .neighbour_digest = current_neighbour_digest_};
+  const auto last_change = record_of(request.old_object, this_write_.before);
+  if (!last_change || last_change->is_undo || last_change->before != this_write_.after) return;
+  reverted_change_ = last_change;
+  const auto age = this_write_.time - last_change->time;
+  this_write_.is_undo = age >= -max_clock_difference && age <= time_to_undo;
+  // An undo records the neighbour as it was at the time of the undone change.
+  if (this_write_.is_undo) this_write_.neighbour_digest = last_change->neighbour_digest;
 }
 
-// Returns whether the neighbour still keeps traces as long as it did before the undone change.
-// `record_.neighbour` is its digest from that time. A writer could have forged that digest, so it
-// is checked against the neighbour's record of its own last change.
+// For an undo, returns whether the neighbour still keeps traces as long as it did before the undone
+// change. In the comments below, the undone change took this ConfigMap from the files A0 to A1, and
+// this write goes back to A0.
 bool ChangeHistory::is_neighbour_as_before() const {
-  if (neighbour_digest_ == unread_neighbour || !reverted_) return false;
-  auto neighbour_change = record_of(review_.neighbour->stored.object(), neighbour_digest_);
-  // A change of the neighbour that is older than the undone change does not matter.
-  if (neighbour_change && neighbour_change->time < reverted_->time - max_clock_difference)
-    neighbour_change.reset();
-  if (!neighbour_change) return neighbour_digest_ == record_.neighbour;
-  if (neighbour_digest_ == record_.neighbour) {
-    // The neighbour seems unchanged. If its own record shows that it changed later after all, that
-    // change must be harmless.
-    const bool came_later = neighbour_change->neighbour == record_.before;
+  if (current_neighbour_digest_ == unread_neighbour || !reverted_change_) return false;
+  const std::string& neighbour_at_undone_change = this_write_.neighbour_digest;
+  const bool seems_unchanged = current_neighbour_digest_ == neighbour_at_undone_change;
+
+  // The recorded digest could be forged, so the neighbour's record of its own last change is asked
+  // too. That change does not matter if it is clearly older than the undone change.
+  const auto neighbour_change =
+      record_of(review_.neighbour->stored.object(), current_neighbour_digest_);
+  if (!neighbour_change || neighbour_change->time < reverted_change_->time - max_clock_difference)
+    return seems_unchanged;
+
+  const std::string& our_files_at_neighbour_change = neighbour_change->neighbour_digest;
+  if (seems_unchanged) {
+    // If the neighbour's change saw A1, it came after the undone change in spite of the digest.
+    // Such a change is accepted only if it was harmless.
+    const bool came_later = our_files_at_neighbour_change == this_write_.before;
     return !came_later || neighbour_change->shortens_nothing || neighbour_change->is_undo;
   }
-  // The neighbour has changed too, as in an upgrade. It may be only one harmless change ahead.
-  if (neighbour_change->before != record_.neighbour) return false;
-  const bool restores_the_pair =
-      neighbour_change->is_undo && neighbour_change->neighbour == record_.after;
-  return neighbour_change->shortens_nothing || restores_the_pair;
+
+  // The neighbour has changed since, as in a Helm upgrade. Its record vouches for only one change.
+  const bool is_one_change_ahead = neighbour_change->before == neighbour_at_undone_change;
+  if (!is_one_change_ahead) return false;
+  // If the neighbour has undone a change that it made beside A0, this write completes a rollback of
+  // both ConfigMaps to files that they had together.
+  const bool completes_rollback =
+      neighbour_change->is_undo && our_files_at_neighbour_change == this_write_.after;
+  return neighbour_change->shortens_nothing || completes_rollback;
 }
 
-// A write that changes the files gets a new record, and any other keeps the stored one. A new
-// object must have none. This webhook's patches never remove anything, so its record is set to "".
+// Returns the patch that gives the object the correct record, or nullopt if none is needed. An
+// update of the files gets a new record, and any other update keeps the stored record. A new object
+// must have no record; this webhook's patches never remove anything, so the text is set to "".
 std::optional<kube::PatchOp> ChangeHistory::patch() const {
   const kube::Object& object = review_.request.object;
   std::string correct_text = changes_files()
-                                 ? text_of_record(record_)
+                                 ? text_of_record(this_write_)
                                  : std::string(record_text_of(review_.request.old_object));
   if (record_text_of(object) == correct_text) return std::nullopt;
   std::string path = "/metadata/annotations";
@@ -142,29 +166,35 @@ std::optional<kube::PatchOp> ChangeHistory::patch() const {
   return kube::PatchOp{.path = std::move(path), .value = std::move(correct_text)};
 }
 
-// Returns whether the record in the request is true. The mutating phase wrote it a moment ago.
-// Since then the neighbour may have changed, and the hour for an undo may have ended, so both are
-// tolerated. The record may also say "may-shorten" of a write that shortens nothing.
-bool ChangeHistory::describes_this_write(const ChangeRecord& written) const {
-  const bool is_true_of_undo =
-      written.is_undo ? reverted_ && written.neighbour == reverted_->neighbour : !record_.is_undo;
-  return changes_files() && written.before == record_.before && is_true_of_undo &&
-         std::chrono::abs(written.time - record_.time) <= max_clock_difference &&
-         (record_.shortens_nothing || !written.shortens_nothing);
+// Returns whether the record that the request carries is true. An honest record was written by the
+// mutating phase a moment ago, so it may differ a little from `this_write_`. In particular, the
+// neighbour may have changed since, so its current digest is not compared.
+bool ChangeHistory::describes_this_write(const ChangeRecord& claimed) const {
+  if (!changes_files() || claimed.before != this_write_.before) return false;
+  if (std::chrono::abs(claimed.time - this_write_.time) > max_clock_difference) return false;
+  // A false "keeps" could excuse a loss, whereas a false "may-shorten" is harmless.
+  if (claimed.shortens_nothing && !this_write_.shortens_nothing) return false;
+  if (!claimed.is_undo) return !this_write_.is_undo;
+  // The age of the reverted change is not checked, because the hour may have ended between the
+  // phases.
+  return reverted_change_ && claimed.neighbour_digest == reverted_change_->neighbour_digest;
 }
 
-// A writer could store a false record first, and the files that match it in a second write. So a
-// write that changes the files has its record checked, even if the annotation stays the same.
+// Returns an error if the request carries a false record that a later review would believe.
 std::optional<Diagnostic> ChangeHistory::check() const {
   const kube::AdmissionRequest& request = review_.request;
-  const auto written = record_of(request.object, record_.after);
+  const auto claimed = record_of(request.object, this_write_.after);
+  // An unchanged record is trusted only with unchanged files. Otherwise a user could store a false
+  // record first, and the files that match it in a second write.
   const bool is_kept =
       !changes_files() && record_text_of(request.object) == record_text_of(request.old_object);
-  if (!written || is_kept || describes_this_write(*written)) return std::nullopt;
-  // A ConfigMap that is restored from a backup carries the record of an earlier change. It passes
-  // if that change is too old to be undone.
-  const bool has_expired = record_.time - written->time > time_to_undo + max_clock_difference;
-  if (has_expired && written->before != record_.before) return std::nullopt;
+  if (!claimed || is_kept || describes_this_write(*claimed)) return std::nullopt;
+  // A ConfigMap that is restored from a backup carries the record of some other change, which
+  // passes if it is too old to be undone. But an old record that starts from the stored files
+  // describes this very change with a false time.
+  const bool has_expired = this_write_.time - claimed->time > time_to_undo + max_clock_difference;
+  const bool is_of_other_change = claimed->before != this_write_.before;
+  if (has_expired && is_of_other_change) return std::nullopt;
   return diagnostic(
       code::configmap_bad_record, Position(),
       std::string("the annotation ") + record_annotation + " does not describe this write",

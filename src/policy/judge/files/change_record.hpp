@@ -1,6 +1,10 @@
-// The webhook records a ConfigMap's last change in order to recognize an undo. The mutating phase
-// writes the record as an annotation, and the validating phase refuses a false one that could
-// excuse a loss of traces. The neighbour is the ConfigMap with Tempo's other file.
+// A write that loses traces, such as a shorter retention, normally needs a confirmation. A prompt
+// undo of the last change needs none, so that `helm rollback` works. To recognize an undo, the
+// mutating phase records each change of a ConfigMap in an annotation. The validating phase refuses
+// a forged record that could excuse a loss.
+//
+// If tempo.yaml and the overrides file are in two ConfigMaps, each is the other's "neighbour". A
+// tenant's retention can depend on both.
 #pragma once
 
 #include <chrono>
@@ -21,8 +25,9 @@ struct ChangeRecord {
   std::chrono::sys_seconds time = {};
   std::string before = {};
   std::string after = {};
-  // This is the neighbour's digest at that time. An undo keeps that of the change which it undoes.
-  std::string neighbour = {};
+  // This is the digest of the neighbour's files at the time of the change. The record of an undo
+  // copies this digest from the record of the undone change.
+  std::string neighbour_digest = {};
   bool is_undo = false;
   bool shortens_nothing = false;  // No retention gets shorter, whatever the neighbour holds.
 };
@@ -34,10 +39,11 @@ class ChangeHistory {
 
   // Returns whether the update restores the files from before the last change, which must be at
   // most an hour old and no undo itself.
-  [[nodiscard]] bool is_undo() const { return record_.is_undo; }
-  // Returns whether the neighbour gives no tenant less than it did before the undone change.
+  [[nodiscard]] bool is_undo() const { return this_write_.is_undo; }
+  // For an undo, returns whether the neighbour is known to keep every tenant's traces at least as
+  // long as it did before the undone change.
   [[nodiscard]] bool is_neighbour_as_before() const;
-  void note_that_nothing_is_shortened() { record_.shortens_nothing = true; }
+  void note_that_nothing_is_shortened() { this_write_.shortens_nothing = true; }
 
   // Returns the patch that gives the object the correct record, or nullopt if it has that already.
   [[nodiscard]] std::optional<kube::PatchOp> patch() const;
@@ -47,14 +53,15 @@ class ChangeHistory {
 
  private:
   [[nodiscard]] bool changes_files() const {
-    return !record_.before.empty() && record_.before != record_.after;
+    return !this_write_.before.empty() && this_write_.before != this_write_.after;
   }
-  [[nodiscard]] bool describes_this_write(const ChangeRecord& written) const;
+  [[nodiscard]] bool describes_this_write(const ChangeRecord& claimed) const;
 
   const Review& review_;
-  std::string neighbour_digest_;
-  ChangeRecord record_;                   // It describes this update.
-  std::optional<ChangeRecord> reverted_;  // This update takes that change back, however old it is.
+  std::string current_neighbour_digest_;
+  ChangeRecord this_write_;
+  // This is the ConfigMap's last change if the update takes it back, even too late for an undo.
+  std::optional<ChangeRecord> reverted_change_;
 };
 
 }  // namespace tempo_admission::policy

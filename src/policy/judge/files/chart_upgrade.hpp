@@ -1,5 +1,7 @@
-// Rules may divide the versions of a chart between them. Finds the updates that move a ConfigMap
-// from one such rule to another.
+// A rule of the policy can select ConfigMaps by the chart version in their label helm.sh/chart. For
+// example, one rule may be for "tempo-distributed <2" and another for "tempo-distributed >=2". An
+// upgrade of the chart then moves a ConfigMap from the first rule to the second, which must not be
+// mistaken for an escape from the policy.
 #pragma once
 
 #include "policy/judge/review.hpp"
@@ -7,8 +9,9 @@
 
 namespace tempo_admission::policy {
 
-// Returns true if only the version in the chart's label takes the ConfigMap out of `from`, and `to`
-// checks the same files afterwards.
+// Returns whether the update under review is such a move. The rule `from` stops selecting the
+// ConfigMap, for no other reason than the new chart version. The rule `to` selects the updated
+// ConfigMap, and checks the same files.
 [[nodiscard]] bool upgrade_moves(const Review& review, const TextRule& from, const TextRule& to);
 
 }  // namespace tempo_admission::policy

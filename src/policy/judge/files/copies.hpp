@@ -29,18 +29,19 @@ namespace tempo_admission::policy {
 // Returns configmap/not-read, which says why a new copy was not compared with its original.
 [[nodiscard]] Diagnostic original_not_read(const Review& review, const std::string& why);
 
-// Returns whether the object is a trial declaration of tenants. A Helm hook of the chart
-// tempo-tenants creates and deletes it, to learn whether the policy allows its secretNamespace. It
-// is checked in full, but the command `provision` ignores it.
+// Returns whether the copy's label asks for a comparison with the original, or else no check at
+// all. Such a copy passes if the original cannot be read. Checked alone, it would be refused for
+// errors that the original already has, which could block an urgent upgrade.
+[[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {
+  return copy.labels().find("tempo-admission.io/only-compare") == "true";
+}
+
+// A preflight declaration is not a copy: it has no original, and is checked in full. It is a
+// short-lived ConfigMap that declares tenants. The chart tempo-tenants creates it as a Helm hook,
+// to learn early whether the policy allows those tenants. No real tenants are made from it.
 [[nodiscard]] inline bool is_preflight_declaration(const kube::Object& object) {
   return object.name().find("-preflight") != std::string_view::npos &&
          object.annotations().find("helm.sh/hook").value_or("").starts_with("pre-");
-}
-
-// Returns whether the copy asks to pass when its original cannot be read. Without the original, old
-// errors would look new and be refused, which could block an update that revokes access.
-[[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {
-  return copy.labels().find("tempo-admission.io/only-compare") == "true";
 }
 
 }  // namespace tempo_admission::policy

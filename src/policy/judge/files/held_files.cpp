@@ -1,6 +1,9 @@
-// Adapts the policy's rules to files that are known to be Tempo's, whatever their labels and keys
-// are. The holder is what contains such a file: an object, a ConfigMap that a chart or kustomize
-// will make (a planned object), or nothing but the file itself.
+// A rule of the policy normally finds Tempo's files by a ConfigMap's labels and data keys. But a
+// file may be known to be Tempo's anyway, as when Tempo mounts the key "limits.yaml" of a ConfigMap
+// without labels. This file rewrites a copy of the rules (`model.texts`) so that they check it.
+//
+// The "holder" says where such a file is: in a Kubernetes object, or on its own. A file on its own
+// may have a "planned object", the ConfigMap that a chart or kustomize will make of it.
 #include "policy/judge/files/held_files.hpp"
 
 #include <cstddef>
@@ -28,20 +31,25 @@
 namespace tempo_admission::policy {
 namespace {
 
-void restrict_to_key(const std::string& key, TextRule& rule) {
+bool is_checked_by_some_rule(const Review& review, std::string_view key) {
+  return !why_not_judged(review, key).has_value();
+}
+
+// Makes the rule check this key, whatever labels the object has.
+void point_at_key(const std::string& key, TextRule& rule) {
   rule.filter.drop_selector();
   rule.keys = {key};
 }
 
-// `holder.keys` has the key from which Tempo reads each kind of file. If no rule checks such a key,
-// this points all rules for that kind of file at it.
+// Adapts the rules to files in an object. `holder.keys` has the key from which Tempo reads each
+// kind of file. If no rule checks such a key, all rules for that kind of file are pointed at it.
 void adapt_to_mounted_keys(const Model& model, const Question& question,
                            std::vector<TextRule>& rules) {
-  const Review as_written{question, model};
+  const Review with_original_rules{question, model};
   for (const auto& [format, key] : question.holder.keys) {
-    if (!why_not_judged(as_written, key)) continue;
+    if (is_checked_by_some_rule(with_original_rules, key)) continue;
     for (TextRule& rule : rules)
-      if (rule.format == format) restrict_to_key(key, rule);
+      if (rule.format == format) point_at_key(key, rule);
   }
 }
 
@@ -63,8 +71,8 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
   const bool knows_chart = planned.labels.contains(std::string(helm_chart_label));
   if (!knows_chart) filter.chart.reset();
   auto& requirements = filter.selector.requirements;
-  // An object counts as Tempo's by its name label or by its chart label. While either is unknown,
-  // it may still turn out to be Tempo's.
+  // The "name requirement" demands that an object is Tempo's, by its name label or by its chart
+  // label. While either label is unknown, the object may still meet that requirement.
   const bool may_be_tempos = !knows_chart || !planned.knows_label(std::string(name_label));
   if (may_be_tempos) filter.drop_name_requirement();
   std::erase_if(requirements,
@@ -72,7 +80,10 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
   return filter;
 }
 
-TextRule rule_without_requirements(TextFormat format, const std::string& key) {
+// A file is checked only under a rule. This rule has no limits, and serves to report a file's own
+// errors where the policy has no rule for it. It only warns, as the policy would not refuse the
+// file.
+TextRule fallback_rule_for(TextFormat format, const std::string& key) {
   TextRule rule;
   rule.name = to_string(format);
   rule.mode = Mode::warn;
@@ -82,10 +93,13 @@ TextRule rule_without_requirements(TextFormat format, const std::string& key) {
   return rule;
 }
 
-// Turns off the rules that will not select the file, and lets the others select it by its key
-// alone.
-void adapt_to_file(const Model& model, const Question& question, std::vector<TextRule>& rules) {
+// Adapts the rules to a file on its own. The rules that will select its planned object now select
+// the file by its key alone, and all others are turned off. If no rule is left for the request's
+// operation, the fallback rule is added.
+void adapt_to_lone_file(const Model& model, const Question& question,
+                        std::vector<TextRule>& rules) {
   const Holder& holder = question.holder;
+  // The holder of a file on its own has exactly one key.
   const auto& [format, key] = *holder.keys.begin();
   const kube::AdmissionRequest& request = question.request;
   std::vector<std::size_t> selecting_indexes;
@@ -101,11 +115,14 @@ void adapt_to_file(const Model& model, const Question& question, std::vector<Tex
     rule.filter = {.operations = rule.filter.operations};
     is_covered |= covers(rule.filter, request.operation);
   }
-  if (!is_covered) rules.push_back(rule_without_requirements(format, key));
+  if (!is_covered) rules.push_back(fallback_rule_for(format, key));
 }
 
 }  // namespace
 
+// Returns the indexes of the rules that will select a file in the planned object. The file is known
+// to be Tempo's and must be checked. So if no rule matches in full, this returns the rules that
+// match apart from their label selectors and keys.
 std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
                                          const kube::PlannedObject& planned,
                                          std::string_view namespace_name) {
@@ -114,18 +131,18 @@ std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
   const kube::Object object(reader.read({json}).value_or(kube::JsonValue()));
   kube::AdmissionRequest request;
   request.namespace_name = namespace_name;
-  std::vector<std::size_t> by_labels;
-  std::vector<std::size_t> despite_labels;
+  std::vector<std::size_t> full_matches;
+  std::vector<std::size_t> loose_matches;
   for (std::size_t index = 0; index < model.texts.size(); ++index) {
     const TextRule& rule = model.texts[index];
     if (rule.format != format || rule.mode == Mode::off) continue;
     ObjectFilter filter = known_part_of(rule.filter, planned, namespace_name);
     const bool may_have_key = planned.key.empty() || is_one_of(planned.key, rule.keys);
-    if (may_have_key && selects(filter, object, request)) by_labels.push_back(index);
+    if (may_have_key && selects(filter, object, request)) full_matches.push_back(index);
     filter.drop_selector();
-    if (selects(filter, object, request)) despite_labels.push_back(index);
+    if (selects(filter, object, request)) loose_matches.push_back(index);
   }
-  return by_labels.empty() ? despite_labels : by_labels;
+  return full_matches.empty() ? loose_matches : full_matches;
 }
 
 std::vector<TextRule> rules_for_holder(const Model& model, const Question& question) {
@@ -133,7 +150,7 @@ std::vector<TextRule> rules_for_holder(const Model& model, const Question& quest
   if (question.holder.is == Holder::Is::object)
     adapt_to_mounted_keys(model, question, rules);
   else
-    adapt_to_file(model, question, rules);
+    adapt_to_lone_file(model, question, rules);
   return rules;
 }
 

@@ -1,5 +1,6 @@
-// Finds the rules for files that are known to be Tempo's, because it mounts them or a chart makes
-// them. Such a file is checked even if its labels and its key match no rule.
+// A rule of the policy normally finds Tempo's files by a ConfigMap's labels and data keys. But a
+// file may be known to be Tempo's anyway, because Tempo mounts it or a chart makes it. These
+// functions see to it that such a file is checked even if its labels and its key match no rule.
 #pragma once
 
 #include <cstddef>
@@ -14,13 +15,16 @@
 
 namespace tempo_admission::policy {
 
-// Returns the policy's rules for files, in its order, adapted to the question's holder, which is
-// what contains the files. If no rule selects a file that is in no object, a rule without
-// requirements is appended.
+// Returns a copy of the policy's rules for files, in the same order, with selectors and keys
+// rewritten to match the files that `question.holder` lists as Tempo's.
+//
+// A file may be outside any Kubernetes object, like a plain tempo.yaml on disk. If no rule applies
+// to such a file, a rule without limits is appended, so that the file is still checked for errors.
 [[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);
 
-// Returns the indexes in `model.texts` of the rules that will select a file which Tempo reads.
-// Selectors and keys are ignored if they leave no rule. An empty namespace means an unknown one.
+// Returns the rules that will select a file once it is in the `planned` ConfigMap, as indexes into
+// `model.texts`. If no rule matches, the search is repeated without regard to label selectors and
+// keys. Pass an empty namespace if the namespace is unknown.
 [[nodiscard]] std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
                                                        const kube::PlannedObject& planned,
                                                        std::string_view namespace_name);

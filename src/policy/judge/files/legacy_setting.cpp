@@ -74,24 +74,37 @@ bool has_config_in_same_object(const Review& review) {
   });
 }
 
+// Returns whether Tempo may run with the setting although this review cannot see it. That happens
+// if the API server sends the overrides without tempo.yaml, and the policy does not state the
+// setting. Other callers, such as the command `check`, can supply both files.
+bool may_overlook_legacy_setting(const Review& review) {
+  const bool is_from_api_server = review.has_writer();
+  return is_from_api_server && !review.model.tempo.legacy_overrides.has_value() &&
+         !has_config_in_same_object(review);
+}
+
+// A neighbour that could not be read is reported to the user only if it is marked as missed, which
+// means that its file might have changed the verdict.
+void mark_as_missed_if_unread(Neighbour& neighbour) {
+  const bool is_too_large = neighbour.effort.is_spent();
+  if (neighbour.is_unread || is_too_large) neighbour.is_missed = true;
+}
+
 }  // namespace
 
 bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
   return is_enabled_by_setup(config_map) || is_enabled_by_neighbour(config_map);
 }
 
+// If the problem is the flat format and may be a false alarm, returns a copy whose hint says how to
+// declare the setting in the policy. An unread neighbour may be to blame for the alarm, so it is
+// marked for the final answer too. Returns nullopt for any other problem.
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                        const Diagnostic& problem) {
   const Review& review = config_map.review;
-  // The hint is for a webhook that sees the overrides without tempo.yaml, and whose policy leaves
-  // the setting open. A review without a writer comes from a caller that can supply both files.
-  if (problem.code != code::overrides_legacy_format.code || !review.has_writer() ||
-      review.model.tempo.legacy_overrides.has_value() || has_config_in_same_object(review))
+  if (problem.code != code::overrides_legacy_format.code || !may_overlook_legacy_setting(review))
     return std::nullopt;
-  if (review.neighbour != nullptr) {
-    Neighbour& neighbour = *review.neighbour;
-    neighbour.is_missed |= neighbour.is_unread || neighbour.effort.is_spent();
-  }
+  if (review.neighbour != nullptr) mark_as_missed_if_unread(*review.neighbour);
   Diagnostic advised = problem;
   advised.hint.insert(0,
                       "if Tempo runs with enable_legacy_overrides, set tempo.legacyOverrides: true "

@@ -9,12 +9,18 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether that format is enabled by Tempo's known flags and tempo.yaml, or by the separate
-// ConfigMap with tempo.yaml. The rule must be about overrides, and its versions must be chosen.
+// Returns whether the flat format is enabled by Tempo's known flags and tempo.yaml, or by the
+// separate ConfigMap with tempo.yaml. `config_map` pairs a ConfigMap with a rule of the policy,
+// which must be a rule for overrides. Call config_map.choose_versions() first, which decides the
+// version of Tempo that reads the files.
 [[nodiscard]] bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map);
 
-// Returns the problem with a hint on how to allow the flat format, or nullopt unless a tempo.yaml
-// in another object could solve it. If that object could not be read, it is marked as missed.
+// The webhook may report the flat format only because it cannot see the setting in another object's
+// tempo.yaml. For such a problem, this returns a copy whose hint says how to declare the setting in
+// the policy. For any other problem, it returns nullopt.
+//
+// If the ConfigMap with tempo.yaml could not be read, adding the hint has a side effect: it sets
+// `config_map.review.neighbour->is_missed`, so that the answer also reports the failed read.
 [[nodiscard]] std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                                      const Diagnostic& problem);
 
