@@ -1,4 +1,8 @@
-// A ChosenVersion says against which version of Tempo a file is checked, and why.
+// A file that Tempo 2.10 loads may stop Tempo 3.0, so each check must first choose a version. A
+// ChosenVersion holds that choice and its reason.
+//
+// The "release" is the Tempo that the user really runs. A "version" is a Tempo whose fields this
+// program knows. The two may differ: release 2.3 is checked as version 2.4, the oldest known one.
 #pragma once
 
 #include <array>
@@ -15,9 +19,15 @@
 
 namespace tempo_admission::policy {
 
-// The source says what decided the version. With `unknown`, several versions may run, and the
-// newest of them is chosen.
-enum class VersionSource : std::uint8_t { flag, rule, label, image, fallback, unknown };
+// Says where the release was named.
+enum class VersionSource : std::uint8_t {
+  flag,      // The user passed --tempo-version.
+  rule,      // The policy or one of its rules names the release.
+  label,     // The ConfigMap has a version label.
+  image,     // The tag of Tempo's image names the release.
+  fallback,  // Nothing names the release, so the policy's default applies.
+  unknown    // There is no default either, so the newest of the possible versions is chosen.
+};
 
 // Returns the name in reports and logs.
 [[nodiscard]] constexpr std::string_view to_string(VersionSource source) {
@@ -28,18 +38,31 @@ enum class VersionSource : std::uint8_t { flag, rule, label, image, fallback, un
 struct ChosenVersion {
   tempo::Version version = tempo::default_version;
   VersionSource from = VersionSource::fallback;
-  std::optional<Diagnostic> doubt;  // This explains why the version label is in doubt.
+  // This finding tells the user why the choice may be wrong, for example because the label is
+  // "latest" or contradicts the image.
+  std::optional<Diagnostic> doubt;
   // If the source is `unknown`, these versions may run as well. They are in ascending order.
   std::vector<tempo::Version> others;
-  bool is_newer = false;  // The release that runs is newer than `version`.
-  bool is_older = false;  // The release that runs is older than `version`.
-  // This says why the release that runs may accept more fields than are known for `version`.
-  tempo::Later later = tempo::Later::no;
-  bool enables_legacy = false;  // Its tempo.yaml has enable_legacy_overrides.
-  bool is_foreign = false;      // The release that is named is none of the known ones.
-  std::string doubted = {};     // This is the label or the tag that the doubt is about.
+  // This is the text of the label or the image's tag, such as "latest". It shows whether an update
+  // raises a new `doubt` or keeps the old one.
+  std::string doubted = {};
 
-  // Returns a process of this release, without flags.
+  // If the release's minor (the 2.3 of 2.3.1) is not known, `version` only stands in for it. These
+  // two members then say whether the release is newer or older than `version`.
+  bool is_newer = false;
+  bool is_older = false;
+  // Even a release of a known minor may have more fields than `version`, for example because it is
+  // a later patch. This member gives the reason.
+  tempo::Later later = tempo::Later::no;
+  // An unknown minor may run, so no automatic fix is offered. This covers a newer or older release,
+  // and also a label such as "latest", which could mean any release.
+  bool is_foreign = false;
+
+  // The user's tempo.yaml sets enable_legacy_overrides. Together with the version, that setting
+  // decides whether Tempo accepts overrides in their old, flat format.
+  bool enables_legacy = false;
+
+  // Returns the description of this Tempo that the parsers of its files take, with no flags set.
   [[nodiscard]] tempo::TempoProcess process() const {
     return {.version = version,
             .is_newer = is_newer,
@@ -49,14 +72,17 @@ struct ChosenVersion {
             .yaml = {}};
   }
 
+  // Returns whether a tempo.yaml gets the same verdict under both choices.
   [[nodiscard]] bool is_same_release(const ChosenVersion& other) const {
     return version == other.version && others == other.others && is_newer == other.is_newer &&
            is_older == other.is_older && later == other.later;
   }
+  // Returns whether an overrides file gets the same verdict too.
   [[nodiscard]] bool is_same(const ChosenVersion& other) const {
     return is_same_release(other) && enables_legacy == other.enables_legacy;
   }
-  // `doubt` is not compared, because it follows from the other members.
+  // Equal choices also have the same source. No comparison includes `doubt`, `doubted` or
+  // `is_foreign`, which do not change how a file is read.
   friend bool operator==(const ChosenVersion& a, const ChosenVersion& b) {
     return a.is_same(b) && a.from == b.from;
   }

@@ -1,6 +1,11 @@
-// Evidence is what a rule knows about its finding, such as that the fault is old or uncertain. A
-// rule only states it; FindingCollector weighs it against the policy, by the table in
-// src/policy/verdict/finding_collector.cpp.
+// The same fault should not always refuse a write. For example, an error that the stored ConfigMap
+// already has must not block the edit of another tenant. So a rule attaches evidence to each
+// finding: facts such as "the fault is old" or "the fault is uncertain". The rule only states the
+// facts. The table in src/policy/verdict/finding_collector.cpp turns them into a refusal or a
+// warning.
+//
+// Tempo has two files, tempo.yaml and the per-tenant overrides. If they are in two ConfigMaps, each
+// ConfigMap is the other's "neighbour".
 #pragma once
 
 #include <cstdint>
@@ -8,32 +13,62 @@
 
 namespace tempo_admission::policy {
 
-// A finding without any of these is new and certain, and follows from the request alone.
+// A finding without any evidence is new and certain, and follows from the request alone.
 enum class Evidence : std::uint8_t {
-  // These values say what the finding rests on.
-  workload,          // It rests on a pod template, beside the ConfigMaps that are stored now.
-  neighbour,         // It rests on the ConfigMap with Tempo's other file, which may change next.
-  incomplete,        // An object that was not seen may make the write harmless.
-  unverifiable,      // A known value gives way to one that no review can show to be harmless.
-  unread_neighbour,  // It is unverifiable only because the other ConfigMap was not read.
-  one_reading,       // It holds only with -config.expand-env, or only without it.
-  unlabelled,        // No rule selects the object, whose files only look like Tempo's.
-  advice,            // It is worth knowing, but shows nothing that this write breaks.
-  retention_limit,   // It is about a limit under `retention`, which no confirmation lifts.
-  inherited,         // It is about a retention that follows from both of Tempo's files together.
-  stored_file,       // It rests on another ConfigMap's file, which a dry run has not replaced.
-  unchecked_secret,  // It only says that a file in a Secret is under no rule.
+  // The first group says what the finding rests on.
 
-  // These values say what the write does.
-  old,               // It keeps a fault of the stored object, and the rule tolerates old faults.
-  no_worse,          // It keeps such a fault too, but a warning is worth repeating.
-  kept_by_edit,      // It edits a tenant that had this fault, and so must correct its errors.
-  old_annotation,    // It keeps what the stored Service had, of which every writer is warned.
-  outage,            // It makes Tempo refuse all spans of a tenant, unlike the stored object.
-  undo,              // It only takes back what the last change gave.
-  confirmed,         // An entry of the suppressions names this very change.
-  protects_no_pod,   // The stored workload has the same fault, and needs a way out of it.
-  awaits_config_map  // Its fault may only follow from the refusal of a ConfigMap.
+  // A pod template was checked together with the ConfigMaps that are stored now.
+  workload,
+  // Only the neighbour reveals this loss of traces, and the next write may change the neighbour.
+  neighbour,
+  // An object that the review has not seen may make the write harmless.
+  incomplete,
+  // No review can tell whether the change loses traces, as when a bucket's name becomes ${BUCKET}.
+  unverifiable,
+  // A known retention is replaced, and only reading the neighbour could remove a doubt about the
+  // new retention.
+  unread_neighbour,
+  // The fault exists only if Tempo runs with -config.expand-env, or only if it runs without.
+  one_reading,
+  // No rule selects the object. Its files merely look like Tempo's.
+  unlabelled,
+  // The finding is worth knowing, but shows nothing that this write breaks.
+  advice,
+  // A retention breaks a limit of the policy. Unlike a loss of traces, the user cannot confirm that
+  // as intended.
+  retention_limit,
+  // The retention that breaks the limit follows from both of Tempo's files together.
+  inherited,
+  // To check that limit, one of the two files was fetched from the cluster. In a dry run, the
+  // fetched file may be about to be replaced.
+  stored_file,
+  // The finding only says that no rule checks a file, because the file is in a Secret.
+  unchecked_secret,
+
+  // The second group says how the write relates to what is stored.
+
+  // The stored object has the same fault, and the rule tolerates old faults. The finding becomes a
+  // warning with the remark "already present before this change".
+  old,
+  // The write does not worsen a lasting condition, such as a ConfigMap that is nearly full. An
+  // error is tolerated as old, but a warning is repeated as if it were new.
+  no_worse,
+  // The write edits a tenant and leaves that tenant's fault in place. A warning is tolerated as
+  // old, but an error must be corrected now.
+  kept_by_edit,
+  // The stored Service has the same fault in its annotations. Each write gets a warning about it.
+  old_annotation,
+  // The write newly makes Tempo refuse all spans of a tenant.
+  outage,
+  // The write only takes back what the last change gave, such as a longer retention.
+  undo,
+  // An entry in the policy's suppressions confirms this very change as intended.
+  confirmed,
+  // Refusing the write would save no healthy pod, for example because the stored workload is
+  // already failing. A refusal could even block the repair.
+  protects_no_pod,
+  // The workload seems to be made for an update of its ConfigMap that is not stored yet.
+  awaits_config_map
 };
 
 class EvidenceSet {
@@ -62,7 +97,8 @@ class EvidenceSet {
   return holds ? EvidenceSet{evidence} : EvidenceSet();
 }
 
-// A dry run has not stored the other objects of the same change.
+// Says whether the API server will store the object, or only tries the write. Evidence from other
+// objects weighs less in a dry run, because their updates have not been stored either.
 enum class Write : bool { stored, dry_run };
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,8 @@
-// These functions compare a whole installation before and after a change, to find lost traces. The
-// webhook runs the same rule on the stored and the new object of an update.
+// A valid change of Tempo's settings can still lose stored traces: a shorter retention deletes
+// them, and a new bucket leaves them behind. These functions compare a whole installation before
+// and after a change. They report a certain loss as change/loses-traces, and a possible loss as
+// change/not-known. A user who intends a loss "confirms" it, by an entry in the policy's
+// suppressions.
 #pragma once
 
 #include <algorithm>
@@ -27,50 +30,62 @@ struct Change {
   const Setup& before;
   const Setup& after;
   std::string_view namespace_name = {};  // This is empty if it is not known.
-  // This names what generates the files: a chart, or the kind of tempo-operator's resource. It may
-  // be empty.
+  // The writer generates Tempo's files. It is the name of a chart, the kind of a resource of
+  // tempo-operator, or empty.
   std::string_view writer = {};
-  std::optional<std::chrono::sys_seconds> now = {};
+  std::optional<std::chrono::sys_seconds> now = {};  // Confirmations expire by this clock.
   // The change gives today's files to a later Tempo. The user is assumed to remove whatever that
   // version refuses in them.
   bool is_upgrade = false;
   bool changes_namespace = false;  // PersistentVolumeClaims stay behind in the old namespace.
-  // The caller does not report errors in the new files. A file that Tempo newly refuses is then
-  // reported here, as change/not-known.
+  // Set this if the caller does not show the user the errors in the new files. A newly broken file
+  // may conceal a loss, so the comparison then reports the file as change/not-known.
   bool hides_errors = false;
-  std::set<std::string, std::less<>> onboarded = {};  // These tenants could not write before.
+  // The change adds these tenants. They could not send spans before, so they should have no traces
+  // to lose.
+  std::set<std::string, std::less<>> onboarded = {};
   // This budget of work pays for reading both setups. If it does not suffice, the result is
   // change/not-known.
   Effort* effort = nullptr;
   std::string_view release = {};  // This is the Helm release, or empty if it is not known.
 
+  // Returns whether a file of either setup comes from a Secret.
   [[nodiscard]] bool has_secret() const {
     return std::ranges::any_of(before.texts, &Text::is_secret) ||
            std::ranges::any_of(after.texts, &Text::is_secret);
   }
 };
 
-// A Loss is a finding of change/loses-traces or change/not-known, for a FindingCollector.
+// A Loss is the finding about one certain or possible loss, with what a caller needs to report it.
 struct Loss {
   Finding finding;
-  TextFormat file = TextFormat::config;  // The finding's position is in this file.
-  const Text* text = nullptr;            // This text of the new setup has that position.
-  // The finding is about the retention of these tenants. "*" stands for all others.
+  // The finding's line and column refer to a file of the new setup. These two members give the kind
+  // of that file, and its contents if they are known.
+  TextFormat file = TextFormat::config;
+  const Text* text = nullptr;
+  // The finding is about the retention of these tenants. "*" stands for every tenant without
+  // overrides of its own.
   std::vector<std::string> tenants = {};
-  Handling handling = {};        // Its confirmation lives as long as the policy.
-  bool is_of_onboarded = false;  // None of its tenants had overrides, or a way to write.
+  // If the user has confirmed the loss, this points to the confirming entry inside the policy. Pass
+  // it to FindingCollector::add(), which then suppresses the finding.
+  Handling handling = {};
+  // The loss concerns only tenants that the change adds, so it is probably harmless.
+  bool is_of_onboarded = false;
 };
 
+// Compares the two setups, and returns every loss, including the confirmed ones. Returns nothing if
+// the policy has turned the check for losses off.
 [[nodiscard]] std::vector<Loss> decide(const Policy& policy, const Change& change);
 
-// Returns the finding change/not-known for a change without two setups to compare, or nullopt if
-// the policy has turned the rule off.
+// Returns change/not-known with this message and hint, for a caller that lacks two setups to
+// compare. Returns nullopt if the policy has turned the check for losses off.
 [[nodiscard]] std::optional<Loss> unknown_change(const Policy& policy,
                                                  std::string_view namespace_name,
                                                  std::chrono::sys_seconds now, std::string message,
                                                  std::string hint);
 
-// Returns whether an automatic edit may lose traces, whatever the policy confirms.
+// Returns whether the change may lose traces, even if the user has confirmed the loss. The command
+// `check --fix` asks this about its own edits of the user's files.
 [[nodiscard]] bool may_lose_traces(const Policy& policy, const Change& change);
 
 [[nodiscard]] inline bool is_about_loss(const Diagnostic& problem) {

@@ -1,5 +1,6 @@
-// A Question is the input of decide(): the request with its object, what is known of the Tempo that
-// will read it, and the caller's options.
+// A Question is the input of decide(), which applies the policy's rules to one object. The webhook
+// asks about the request that it has received. The commands `check` and `scan` make up a request,
+// and wrap a bare file such as tempo.yaml in a stand-in ConfigMap, so that the same rules apply.
 #pragma once
 
 #include <chrono>
@@ -27,28 +28,31 @@ namespace tempo_admission::policy {
 // A Holder says how the object of a request holds Tempo's files.
 struct Holder {
   enum class Is : std::uint8_t {
-    object,            // It is a manifest, a stored object, or that of an AdmissionReview.
+    object,  // The object is real. It comes from a manifest, a cluster or an AdmissionReview.
     config_map_to_be,  // A chart or kustomize will put the file into a ConfigMap.
     file               // No ConfigMap will hold the file; the object only stands for it.
   };
 
   Is is = Is::object;
-  // Tempo reads each kind of file from this key. The rules for that kind check it, whatever their
-  // selectors and keys are. Unless the holder is an object, there is exactly one key.
+  // Maps a kind of file to the key in the object's `data` that Tempo is known to read, such as
+  // config -> "tempo.yaml". Such a file is checked even if no rule of the policy names it. A
+  // stand-in ConfigMap has exactly one entry.
   std::map<TextFormat, std::string> keys = {};
-  bool is_mounted = false;  // A container is known to read its tenants from here.
-  // This is false if the request's namespace is only a guess. Rules for any namespace then apply.
+  bool is_mounted = false;  // A container is known to mount this object's per-tenant overrides.
+  // This is false for a stand-in whose file may end up in any namespace. The request's namespace is
+  // then a placeholder, and the rules for every namespace apply.
   bool has_namespace = true;
-  // For a file that is in no object yet, rules match their selectors against this future object. A
-  // property of it that is not known matches every selector.
+  // For a file that is in no object yet, rules match their selectors against this future object.
+  // Whatever is not known about the future object matches every selector.
   kube::PlannedObject planned = {};
 
   friend bool operator==(const Holder&, const Holder&) = default;
 };
 
-// One review may read its files several times, such as with and without variables expanded. These
-// readings share a budget of work (the effort) and a cache. Neither member is owned, and a cache
-// needs an effort. Without them, each reading parses its files within a budget of its own.
+// One review may parse a file several times, such as with and without variables expanded. These
+// passes can share a cache and an Effort, which is a budget that bounds the work spent on untrusted
+// input. Both are borrowed, and a cache needs an effort. If both are null, each pass has a budget
+// of its own.
 struct SharedWork {
   Effort* effort = nullptr;
   tempo::ParseCache* cache = nullptr;
@@ -63,27 +67,39 @@ struct SharedWork {
 
 // The asker is whoever wants the decision.
 enum class Asker : std::uint8_t {
-  command,     // `check` or `scan` asks about an object, and nobody is known to write it.
-  api_server,  // The request is an AdmissionReview, whose user writes the object.
-  rollout      // The webhook asks about a file of the workload or resource that it reviews.
+  command,     // `check` or `scan` has made up the request, which therefore has no user.
+  api_server,  // The request is a real AdmissionReview, and names the user who writes the object.
+  rollout  // The webhook reviews a Deployment, a TempoStack or the like, and asks about its files.
 };
 
 // Terms are the options that a caller adds to the policy.
 struct Terms {
   Asker asker = Asker::command;
-  // These three are what the user says about Tempo, which wins over the setup and the policy.
-  std::optional<bool> expand_env = {};
-  std::vector<std::string> targets = {};
+
+  // On the command line, the user may say how Tempo runs. These three values win over whatever the
+  // manifests or the policy say.
+  std::optional<bool> expand_env = {};    // This is Tempo's flag -config.expand-env.
+  std::vector<std::string> targets = {};  // These are values of Tempo's flag -target.
   std::optional<tempo::ParsedVersion> version = {};
-  // This version runs before an upgrade to `version`.
+
+  // If the user checks an upgrade to `version`, this is the version that runs today.
   std::optional<tempo::Version> upgraded_from = {};
   std::size_t max_findings = 0;  // This caps the findings in one file. 0 keeps the usual cap.
-  bool keeps_defaults = false;   // The finding configmap/defaults-lost says what to write.
-  bool is_stored = false;  // The next write is an update, so the rules for updates judge it, too.
-  bool assumes_namespace = false;  // Neither the manifest nor the user has named one.
-  // Commands in hints start with this, which may have flags that choose a cluster.
+  // A tenant with overrides of its own does not inherit the default limits of tempo.yaml. With this
+  // option (--keep-defaults), the finding about that carries the defaults, for --fix to copy.
+  bool keeps_defaults = false;
+  // The object is already in the cluster, so its next write will be an update. Rules that cover
+  // only updates then apply too, although the made-up request is a creation.
+  bool is_stored = false;
+  // Neither the manifest nor the user has named a namespace, so the request has a default. Unlike
+  // Holder::has_namespace, this does not change which rules apply. It only keeps the rules from
+  // deciding by that default which tenants the object may own.
+  bool assumes_namespace = false;
+  // Hints print kubectl commands with this beginning, which may have flags that choose a cluster.
   ShellCommand kubectl{"kubectl"};
-  SharedWork work = {};  // Its effort replaces the budget for the new files.
+  // This pays for parsing the files of `request.object`. The files of `request.old_object` always
+  // have a separate budget.
+  SharedWork work = {};
 };
 
 inline const Holder plain_object;
@@ -93,14 +109,18 @@ inline const Terms terms_of_api_server{.asker = Asker::api_server};
 struct Question {
   const kube::AdmissionRequest& request;
   kube::Phase phase = kube::Phase::validate;
-  // The time is compared with the expiry of tokens and suppressions. Without it, tokens do not
-  // expire.
+  // The time decides whether a suppression in the policy, or an access token that a ConfigMap
+  // declares for a tenant, has expired. Without a time, no token counts as expired.
   std::optional<std::chrono::sys_seconds> now = {};
+  // The setup is what is known of the Tempo that will read the object: its version, flags and
+  // files.
   const Setup& setup = unknown_setup;
   const Holder& holder = plain_object;
   const Terms& terms = terms_of_api_server;
+  // The webhook has fetched these other ConfigMaps from the cluster for this request.
   const Fetched& fetched = nothing_fetched;
 
+  // Returns whether the request names the user who writes the object.
   [[nodiscard]] bool has_writer() const { return terms.asker == Asker::api_server; }
   [[nodiscard]] Write write() const { return request.dry_run ? Write::dry_run : Write::stored; }
 };
