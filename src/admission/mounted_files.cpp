@@ -1,6 +1,10 @@
-// Checks a workload with the ConfigMaps that it mounts, and sorts the findings: those that stop
-// Tempo, breaches of the policy's limits, and the rest. A setup is the version, flags and files of
-// one Tempo. An Effort is a budget of work.
+// Checks a workload with the ConfigMaps that it mounts, to learn for example that a new image of
+// Tempo would not start with the stored tempo.yaml. The findings are sorted into a verdict with
+// three groups: faults that stop Tempo, breaches of the policy's limits (such as a minimum
+// retention), and the rest.
+//
+// An installation lists which ConfigMaps and keys one Tempo reads. A setup holds that Tempo's
+// version, flags and file contents. `rollout` is the review of the workload.
 #include "admission/mounted_files.hpp"
 
 #include <algorithm>
@@ -79,7 +83,8 @@ bool is_about_size(const Diagnostic& problem) {
          problem.code == code::configmap_unpacks_too_large.code;
 }
 
-// Returns the finding without its message, which may quote the file.
+// Returns the finding without its message. The message may quote the file, which the sender of the
+// review may have no right to read.
 MountedFinding without_quotes(const policy::Finding& finding, const std::string& config_map,
                               std::string_view file) {
   const Diagnostic& problem = finding.what;
@@ -166,39 +171,48 @@ void classify_unread_config_maps(const policy::Fetched& fetched,
 std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Workload& workload) {
   std::vector<policy::Setup> setups;
   for (const discovery::Container& container : workload.containers()) {
-    // Without files, only its image or name can make it evident that a container runs Tempo.
-    if (!container.is_evident) continue;
-    policy::Setup& setup = setups.emplace_back(
-        policy::Setup{.image_tag = container.reader.tag, .containers = {container.reader.process}});
+    const bool has_tempos_image_or_name = container.is_evident;
+    if (!has_tempos_image_or_name) continue;
+    const discovery::WorkloadContainer& spec = container.reader;
+    policy::Setup& setup =
+        setups.emplace_back(policy::Setup{.image_tag = spec.tag, .containers = {spec.process}});
     setup.version = policy::config_versions(rollout.policy, setup, rollout.question.terms).front();
   }
   return setups;
 }
 
-// Finds the limits that flags break when tempo.yaml could not be read. A flag overrides whatever
-// the file says. So this reviews a made-up ConfigMap with an empty tempo.yaml, and keeps the
-// breaches of the fields that a flag sets.
-void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
-                           MountedVerdict& verdict) {
-  const tempo::EffectiveConfig flags(
-      {.version = setup.version->version, .containers = setup.containers});
+// Applies the policy to this Tempo as if its tempo.yaml were empty, so that only its flags and its
+// built-in defaults count. The rules take only requests, so this makes up the creation of a
+// ConfigMap.
+policy::Decision decide_with_empty_config(const Rollout& rollout, const policy::Setup& setup) {
   kube::JsonReader reader;
   const kube::Object empty_config_map(reader.read({R"({"data": {"tempo.yaml": "{}"}})"}).value());
   const kube::AdmissionRequest request =
       kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, empty_config_map);
   // The holder tells the rules which key of the ConfigMap has Tempo's configuration.
   const policy::Holder holder{.keys = {{policy::TextFormat::config, "tempo.yaml"}}};
+  // With `is_stored`, the rules that cover only updates apply to this creation too.
   const policy::Terms terms{.asker = policy::Asker::rollout, .is_stored = true};
-  policy::Decision decision = decide(rollout.policy, {.request = request,
-                                                      .now = rollout.question.now,
-                                                      .setup = setup,
-                                                      .holder = holder,
-                                                      .terms = terms});
+  return decide(rollout.policy, {.request = request,
+                                 .now = rollout.question.now,
+                                 .setup = setup,
+                                 .holder = holder,
+                                 .terms = terms});
+}
+
+// Adds the limits that Tempo's flags break, for a workload whose tempo.yaml could not be read. A
+// flag wins over the file, so a breach in a field that a flag sets holds whatever the file says.
+void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
+                           MountedVerdict& verdict) {
+  const tempo::EffectiveConfig flags(
+      {.version = setup.version->version, .containers = setup.containers});
+  policy::Decision decision = decide_with_empty_config(rollout, setup);
   for (policy::Finding& finding : decision.findings) {
     const auto& limit = finding.broken_limit;
     if (!limit || flags.flags_for(limit->field).empty()) continue;
     finding.evidence.add(policy::Evidence::incomplete);
-    verdict.breaches.push_back(breach_of(finding, *limit, without_quotes(finding, "", "")));
+    verdict.breaches.push_back(
+        breach_of(finding, *limit, without_quotes(finding, /*config_map=*/"", /*file=*/"")));
   }
 }
 
@@ -210,11 +224,13 @@ std::string MountedFinding::place() const {
          (file.empty() ? "" : " (" + std::string(file) + line_suffix + ")");
 }
 
-// Comparing the old workload with the new reuses the parsed files, so it needs only a third of the
-// budget for parsing them.
+// An Effort is a budget of work. The caller first checks the new and the old workload, each on a
+// full budget, and then compares their files to find lost traces. That comparison reuses the parsed
+// files, so a third of a budget is enough for it.
 MountedFiles::MountedFiles(const Rollout& rollout)
     : rollout_(rollout), comparison_effort_(policy::budget_of(rollout.policy).steps / 3) {}
 
+// Returns a ConfigMap that was fetched for this review, or the reason why it cannot be checked.
 Result<kube::Object> MountedFiles::read(const std::string& name) {
   const policy::Fetched& fetched = rollout_.question.fetched;
   if (!fetched.config_maps.contains(name))
@@ -227,11 +243,12 @@ Result<kube::Object> MountedFiles::read(const std::string& name) {
 }
 
 MountedVerdict MountedFiles::judge(const Workload& workload) {
-  MountedVerdict verdict = rollout_.question.fetched.is_allowed
+  const bool may_read_config_maps = rollout_.question.fetched.is_allowed;
+  MountedVerdict verdict = may_read_config_maps
                                ? judge_with_files(workload)
                                : MountedVerdict{.setups = setups_without_files(rollout_, workload)};
   // If no tempo.yaml was read, the flags can still be checked against the policy's limits.
-  if (verdict.with_config.empty() && policy::has_limits(rollout_.policy))
+  if (!verdict.has_read_tempo_yaml() && policy::has_limits(rollout_.policy))
     for (const policy::Setup& setup : verdict.setups)
       add_breaches_of_flags(rollout_, setup, verdict);
   return verdict;
@@ -246,14 +263,18 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
     else
       unread.emplace(name, object.error().message);
   }
-  auto [limits, steps] = policy::budget_of(rollout_.policy);
-  limits.effort = &comparison_effort_;
-  Effort effort(steps);
+
+  auto [unpacking_bounds, steps] = policy::budget_of(rollout_.policy);
+  Effort checking_effort(steps);
   check::CheckOptions options = rollout_.options();
+  options.tempo.work = {.effort = &checking_effort, .cache = &cache_};
+  // The ConfigMaps are already in the cluster, so the rules that cover only updates apply too.
   options.tempo.is_stored = true;
-  options.tempo.work = {.effort = &effort, .cache = &cache_};
+  // Besides checking the files, check_mounted() unpacks them into the setups. That serves the later
+  // comparison of the two workloads, so the comparison's budget pays for it.
+  unpacking_bounds.effort = &comparison_effort_;
   check::MountedRun run =
-      check_mounted(rollout_.policy, options, workload.facts, config_maps, limits);
+      check_mounted(rollout_.policy, options, workload.facts, config_maps, unpacking_bounds);
 
   MountedVerdict verdict{.setups = std::move(run.setups)};
   for (const Installation& installation : run.installations) {

@@ -1,5 +1,8 @@
-// Checks a workload together with the ConfigMaps that it mounts. No finding holds a key or a value
-// of theirs, so a caller cannot quote one by mistake.
+// Checks a workload together with the ConfigMaps that it mounts, to learn for example that a new
+// image of Tempo would not start with the stored tempo.yaml.
+//
+// Any pod can send the webhook a review, even without the right to read those ConfigMaps. So an
+// answer must not quote them, and the findings here leave out their keys and values.
 #pragma once
 
 #include <compare>
@@ -26,15 +29,21 @@
 
 namespace tempo_admission::admission {
 
+// Says where a mounted file has a problem, and of what kind the problem is.
 struct MountedFinding {
   std::string config_map;
-  // The file is "tempo.yaml", "overrides" or empty, whatever its key is.
+  // This is the role of the file, "tempo.yaml" or "overrides", and not its key in the ConfigMap. It
+  // is "" if there is no file to point at, as when the file is missing.
   std::string_view file;
   std::uint32_t line = 0;  // Line 0 stands for the whole file.
-  std::string_view code;   // It points into the catalog of findings.
+  std::string_view code;   // This is a static string such as "scan/missing-file".
+  // This fixed sentence describes the problem in place of a message, which might quote the file.
   std::string_view meaning = {};
+  // If the code covers several cases, this names the case, so that a fitting hint can be chosen.
   Detail detail = Detail::none;
-  policy::Mode mode = policy::Mode::enforce;  // The policy's own checks may be less strict.
+  // A violation of the user's policy has the mode of the violated rule, such as `warn`. Any other
+  // problem has the mode `enforce`.
+  policy::Mode mode = policy::Mode::enforce;
 
   // Returns a text such as "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
   [[nodiscard]] std::string place() const;
@@ -42,32 +51,41 @@ struct MountedFinding {
   friend std::strong_ordering operator<=>(const MountedFinding&, const MountedFinding&) = default;
 };
 
-// Describes a setting that breaks a limit of the policy, and that a flag may decide.
+// A breach is a setting that breaks a limit of the policy, such as "the retention must be at least
+// 10d". The setting comes from tempo.yaml, or from a flag on Tempo's command line.
 struct MountedBreach {
   MountedFinding finding;
   policy::BrokenLimit limit;
-  // The identity differs if the tenant or the value does. It is compared, and never shown.
+  // This key recognizes the same breach in the old and the new workload. It contains the tenant and
+  // the value, so it must never be shown.
   std::string identity;
+  // These facts, such as "a file was not seen", decide whether the breach refuses or only warns.
   policy::EvidenceSet evidence;
 };
 
 // Holds the result of checking one workload with its files.
 struct MountedVerdict {
-  // These findings stop Tempo before it is ready.
-  std::set<MountedFinding> stop_tempo = {};
-  std::set<MountedFinding> others = {};
+  // Each finding is in one of these three groups.
+  std::set<MountedFinding> stop_tempo = {};  // These findings keep Tempo from starting.
   std::vector<MountedBreach> breaches = {};
-  // Maps the name of each unread ConfigMap with one of Tempo's files to the reason.
+  std::set<MountedFinding> others = {};
+
+  // Tempo needs a file from each of these ConfigMaps, but the webhook could not read them. The map
+  // gives the reason for each name.
   std::map<std::string, std::string> unread = {};
   std::set<std::string> absent = {};     // These unread ConfigMaps do not exist.
-  std::set<std::string> too_large = {};  // These unread ConfigMaps exceed a limit.
-  std::set<std::string> secrets = {};    // These Secrets hold one of Tempo's files.
-  // Names the ConfigMap that has tempo.yaml, if it was read.
+  std::set<std::string> too_large = {};  // These unread ConfigMaps are too large to check.
+  // Tempo needs a file from each of these Secrets, which the webhook never fetches.
+  std::set<std::string> secrets = {};
+
+  // This is the name of the ConfigMap with tempo.yaml, or "" if no tempo.yaml was read.
   std::string with_config = {};
   // Each Tempo of the pod has a setup: its version, flags and files. The setups serve the check for
   // lost traces, and their files must never be quoted.
   std::vector<policy::Setup> setups = {};
 
+  [[nodiscard]] bool has_read_tempo_yaml() const { return !with_config.empty(); }
+  [[nodiscard]] bool runs_tempo() const { return !setups.empty(); }
   [[nodiscard]] bool loads_all_files() const {
     return stop_tempo.empty() && unread.empty() && secrets.empty();
   }

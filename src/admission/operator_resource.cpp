@@ -1,5 +1,8 @@
-// Reviews a TempoStack or TempoMonolithic of tempo-operator. The resource gets the findings of the
-// command `check`. An update is also compared with the stored resource, to find lost traces.
+// Reviews a TempoStack or TempoMonolithic, from which tempo-operator generates Tempo's files. The
+// resource is turned into a manifest and gets the findings of the offline command `check`, such as
+// a typo in `extraConfig`. An update is also compared with the stored resource, to find changes
+// that lose traces, such as a shorter retention.
+//
 // Throughout, `rollout` is the review, and an Effort is a budget of work, counted in steps.
 #include <algorithm>
 #include <array>
@@ -48,8 +51,10 @@ constexpr std::uint64_t max_resource_steps = 1'000'000;
 std::optional<check::CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
                                               const kube::Object& object) {
   Effort effort(max_resource_steps);
+  const ManifestForm name_and_limits =
+      rollout.manifest_form(max_resource_values, max_resource_bytes);
   auto manifest =
-      manifest_of(object.json(), rollout.form(max_resource_values, max_resource_bytes),
+      manifest_of(object.json(), name_and_limits,
                   {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
   if (!manifest) return std::nullopt;
   check::CheckOptions options = rollout.options();
@@ -61,21 +66,21 @@ std::optional<check::CheckRun> check_resource(const Rollout& rollout, const poli
   return run;
 }
 
-// The operator takes retentions, storage and tenants from these parts of `spec`.
-constexpr std::array parts_that_keep_traces = {
+// The operator takes retentions, storage and tenants from these fields of `spec`.
+constexpr std::array fields_that_affect_traces = {
     "env",       "envFrom",          "extraConfig",
     "images",    "limits.perTenant", "multitenancy",
     "retention", "storage",          "template.gateway.enabled",
     "tenants"};
 
-bool changes_what_keeps_traces(const kube::AdmissionRequest& request) {
-  const auto part_of = [](const kube::Object& object, std::string_view path) {
+bool update_affects_traces(const kube::AdmissionRequest& request) {
+  const auto field_of = [](const kube::Object& object, std::string_view path) {
     kube::JsonValue value = object.json()[resource_field];
     for (const std::string_view name : names_in_path(path)) value = value[name];
     return value;
   };
-  return std::ranges::any_of(parts_that_keep_traces, [&](std::string_view path) {
-    return !are_equal(part_of(request.old_object, path), part_of(request.object, path));
+  return std::ranges::any_of(fields_that_affect_traces, [&](std::string_view path) {
+    return !are_equal(field_of(request.old_object, path), field_of(request.object, path));
   });
 }
 
@@ -97,21 +102,24 @@ check::CheckReport changes_between(Rollout& rollout, const policy::Policy& polic
   options.effort_for_losses = &effort;
   const check::State old_state{join_parts(policy, options.tempo, std::move(before.parts))};
   const check::State new_state{join_parts(policy, options.tempo, std::move(after.parts))};
-  // A newly broken file may conceal a loss. An enforced rule refuses such a file, so its errors
-  // count as `reported`. In other modes the write passes, and `hidden` makes the comparison add a
-  // finding that the effect on traces is unknown.
-  const check::Errors errors =
-      rollout.rule.mode == policy::Mode::enforce ? check::Errors::reported : check::Errors::hidden;
-  auto report = compare(policy, options, old_state, new_state,
-                        pair_installations(old_state, new_state), errors)
-                    .report;
+  // An error in the new resource may conceal a loss. In the mode `enforce`, the error itself
+  // refuses the write. In milder modes the write passes, so the comparison must add a finding that
+  // the effect on traces is unknown.
+  constexpr auto leave_errors_to_caller = check::Errors::reported;
+  constexpr auto treat_errors_as_possible_loss = check::Errors::hidden;
+  const bool is_enforced = rollout.rule.mode == policy::Mode::enforce;
+  auto report =
+      compare(policy, options, old_state, new_state, pair_installations(old_state, new_state),
+              is_enforced ? leave_errors_to_caller : treat_errors_as_possible_loss)
+          .report;
   if (!effort.is_spent() || has_certain_loss(report)) return report;
   // The budget ran out before a loss was proven, so the partial report is dropped. The user is told
   // of that if the update touches a field that can lose traces.
-  if (changes_what_keeps_traces(rollout.request)) rollout.add_uncompared(resource_field);
+  if (update_affects_traces(rollout.request)) rollout.add_possible_loss(resource_field);
   return {};
 }
 
+// Returns a key for each finding, by which the same fault is recognized after an update.
 std::set<std::string> finding_identities_in(const check::CheckReport& report) {
   std::set<std::string> identities;
   for (const check::CheckResult& result : report.results)
@@ -120,21 +128,24 @@ std::set<std::string> finding_identities_in(const check::CheckReport& report) {
   return identities;
 }
 
-// Moves the report's findings into the decision, under the policy's `operatorMode`.
-// `old_identities` identifies the findings that the stored resource has too. If its rule tolerates
-// old errors (it has a "ratchet"), such a finding is marked as old, and weigh() lowers it to a
-// warning.
+// Makes the finding a warning, because the stored resource has the same fault. Refusing the update
+// would protect no pod from a fault that is already there.
+void tolerate_old_fault(const policy::FindingCollector& collector, policy::Finding& finding) {
+  finding.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
+  collector.weigh(finding);
+}
+
+// Moves the report's findings into the review's decision, under the mode that the policy sets for
+// the operator's resources. `old_identities` has the keys of the stored resource's findings. Such
+// an old fault is tolerated if its rule has the option `ratchet`, which refuses only new errors.
 void take_findings(check::CheckReport report, const std::set<std::string>& old_identities,
                    Rollout& rollout) {
   const policy::FindingCollector collector = rollout.collector();
   const auto adapt_to_review = [&](policy::Finding finding) {
     finding.mode = collector.mode_in_rollout(finding);
-    if (old_identities.contains(policy::identity_across_states(finding.what)) &&
-        has_ratchet_for(rollout.policy, finding)) {
-      finding.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
-      collector.weigh(finding);
-    }
-    return rollout.as_own(resource_field, std::move(finding));
+    const bool is_old = old_identities.contains(policy::identity_across_states(finding.what));
+    if (is_old && has_ratchet_for(rollout.policy, finding)) tolerate_old_fault(collector, finding);
+    return rollout.attributed_to(resource_field, std::move(finding));
   };
   policy::Decision& decision = rollout.decision;
   for (check::CheckResult& result : report.results) {
@@ -148,10 +159,25 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old_i
   }
 }
 
-void note_too_large(Rollout& rollout) {
-  const bool may_lose_traces =
-      rollout.request.old_object.present() && changes_what_keeps_traces(rollout.request);
-  rollout.add_too_large(resource_field, may_lose_traces);
+void judge_resource_creation(Rollout& rollout, const policy::Policy& policy) {
+  auto created = check_resource(rollout, policy, rollout.request.object);
+  if (!created) return rollout.add_object_too_large(resource_field, /*may_lose_traces=*/false);
+  take_findings(std::move(created->report), /*old_identities=*/{}, rollout);
+}
+
+void judge_resource_update(Rollout& rollout, const policy::Policy& policy) {
+  auto after = check_resource(rollout, policy, rollout.request.object);
+  auto before = check_resource(rollout, policy, rollout.request.old_object);
+  if (!after || !before) {
+    rollout.add_object_too_large(resource_field, update_affects_traces(rollout.request));
+    // If only the stored resource is too large, the new resource still gets its own findings.
+    if (after) take_findings(std::move(after->report), /*old_identities=*/{}, rollout);
+    return;
+  }
+  take_findings(std::exchange(after->report, check::CheckReport()),
+                finding_identities_in(before->report), rollout);
+  take_findings(changes_between(rollout, policy, *std::move(before), *std::move(after)),
+                /*old_identities=*/{}, rollout);
 }
 
 }  // namespace
@@ -159,26 +185,20 @@ void note_too_large(Rollout& rollout) {
 // An update that keeps `spec` passes, because the operator writes finalizers and annotations, and
 // must never be held up.
 void judge_operator_resource(Rollout& rollout) {
-  // The old and the new resource are each checked for every Tempo version that the operator may
-  // run. Each of these checks starts with a fresh budget, so it gets only a share of the whole.
-  constexpr std::size_t budget_shares = 12;
   const kube::Object& new_resource = rollout.request.object;
   const kube::Object& old_resource = rollout.request.old_object;
   if (old_resource.present() &&
       are_equal(old_resource.json()[resource_field], new_resource.json()[resource_field]))
     return;
+  // The old and the new resource are each checked for every Tempo version that the operator may
+  // run. Each of these checks starts with a fresh budget, so it gets only a share of the whole.
+  constexpr std::size_t budget_shares = 12;
   const policy::Policy policy =
       policy::with_steps(rollout.policy, policy::budget_of(rollout.policy).steps / budget_shares);
-  auto after = check_resource(rollout, policy, new_resource);
-  auto before =
-      old_resource.present() ? check_resource(rollout, policy, old_resource) : check::CheckRun();
-  if (!after || !before) note_too_large(rollout);
-  if (!after) return;
-  take_findings(std::exchange(after->report, check::CheckReport()),
-                before ? finding_identities_in(before->report) : std::set<std::string>(), rollout);
-  if (before && old_resource.present())
-    take_findings(changes_between(rollout, policy, *std::move(before), *std::move(after)),
-                  /*old_identities=*/{}, rollout);
+  if (old_resource.present())
+    judge_resource_update(rollout, policy);
+  else
+    judge_resource_creation(rollout, policy);
 }
 
 }  // namespace tempo_admission::admission

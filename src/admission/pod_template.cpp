@@ -1,5 +1,6 @@
-// Finds the containers that may run Tempo in a workload's pod template, within fixed limits of size
-// and work, and compares them between two workloads.
+// Finds out from a workload's pod template how Tempo will run: with which image, arguments,
+// variables and mounted ConfigMaps. The webhook uses this to fetch those ConfigMaps, and to tell
+// whether an update concerns Tempo or only, say, a sidecar.
 #include "admission/pod_template.hpp"
 
 #include <algorithm>
@@ -29,30 +30,61 @@ namespace {
 
 using discovery::Container;
 
+// A request is untrusted, so these limits bound its JSON values, its bytes, the steps of work for
+// reading it, and the containers that may run Tempo.
 constexpr std::size_t max_pod_values = 4000;
 constexpr std::size_t max_pod_bytes = 64U << 10;
 constexpr std::uint64_t max_pod_steps = 400'000;
 constexpr std::size_t max_containers = 4;
 
+// Returns the container's image, process and mounts. The member is called `reader` because the
+// container reads Tempo's files.
+const discovery::WorkloadContainer& container_spec(const Container& container) {
+  return container.reader;
+}
+
+// Returns whether the container's image or name shows that it runs Tempo. For any other container,
+// only the mounted files could show that.
+bool certainly_runs_tempo(const Container& container) {
+  return container.is_evident;
+}
+
+// Returns whether Tempo would start in the same way in both containers.
 bool run_alike(const Container& a, const Container& b) {
-  const auto process_fields = [](const Container& container) {
-    const auto& tempo_process = container.reader.process;
-    return std::tie(container.reader.image, tempo_process.arguments, tempo_process.directory,
-                    tempo_process.file_systems, tempo_process.probed_ports);
+  const auto process_fields = [](const discovery::WorkloadContainer& spec) {
+    return std::tie(spec.image, spec.process.arguments, spec.process.directory,
+                    spec.process.file_systems, spec.process.probed_ports);
   };
+  // A mount puts an `object` such as "ConfigMap/tempo" at a `path`. If only one key of the object
+  // is mounted, `source` is that key.
   const auto mount_fields = [](const discovery::Mount& mount) {
     return std::tie(mount.path, mount.object, mount.source);
   };
   const auto variable_fields = [](const helm::DeclaredVariable& variable) {
     return std::tie(variable.name, variable.fingerprint, variable.object, variable.key);
   };
-  return process_fields(a) == process_fields(b) &&
-         std::ranges::equal(a.reader.mounts, b.reader.mounts, {}, mount_fields, mount_fields) &&
+  const discovery::WorkloadContainer& spec_a = container_spec(a);
+  const discovery::WorkloadContainer& spec_b = container_spec(b);
+  return process_fields(spec_a) == process_fields(spec_b) &&
+         std::ranges::equal(spec_a.mounts, spec_b.mounts, {}, mount_fields, mount_fields) &&
          std::ranges::equal(a.variables, b.variables, {}, variable_fields, variable_fields);
+}
+
+// Finds the containers that may run Tempo in a workload's manifest. This reuses the code with which
+// the command `check` examines the files of a repository, so the manifest poses as a file.
+discovery::FileFacts examine_workload_manifest(std::string_view manifest) {
+  // The mounted ConfigMaps will pose as files too, under their own names. Those names are in lower
+  // case, so they cannot clash with this name.
+  constexpr std::string_view file_name = "Workload";
+  // A file that the user has named needs less proof of being Tempo's than a file found by a search.
+  constexpr auto as_if_named_by_user = discovery::Chosen::by_name;
+  return discovery::examine(
+      {.file = file_name, .path = {}, .text = manifest, .chosen = as_if_named_by_user});
 }
 
 }  // namespace
 
+// Returns whether an update keeps the pod's volumes, and each container's command line and mounts.
 bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
   const kube::JsonValue before = pod_of(request.old_object)["spec"];
   const kube::JsonValue after = pod_of(request.object)["spec"];
@@ -67,43 +99,47 @@ bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
   return old_container == old_containers.end() && are_equal(before["volumes"], after["volumes"]);
 }
 
-std::string config_map_in(std::string_view source) {
+// Returns "a" for "ConfigMap/a" and for "ConfigMap/a/KEY", and "" for any other reference.
+std::string config_map_in(std::string_view reference) {
   constexpr std::string_view config_map_prefix = "ConfigMap/";
-  if (!source.starts_with(config_map_prefix)) return {};
-  source.remove_prefix(config_map_prefix.size());
-  return std::string(source.substr(0, source.find('/')));
+  if (!reference.starts_with(config_map_prefix)) return {};
+  reference.remove_prefix(config_map_prefix.size());
+  return std::string(reference.substr(0, reference.find('/')));
 }
 
 std::vector<std::string> Workload::config_maps() const {
   std::vector<std::string> names;
   for (const discovery::Container& container : containers())
-    for (const discovery::Mount& mount : container.reader.mounts)
+    for (const discovery::Mount& mount : container_spec(container).mounts)
       if (auto name = config_map_in(mount.object);
           !name.empty() && std::ranges::count(names, name) == 0)
         names.push_back(std::move(name));
   return names;
 }
 
+// Returns the version in the tag of Tempo's image, or "" if it is not known.
 std::string Workload::tag() const {
-  const auto tempo_container = std::ranges::find(containers(), true, &Container::is_evident);
-  return tempo_container == containers().end() ? "" : tempo_container->reader.tag;
+  const auto tempo_container = std::ranges::find_if(containers(), certainly_runs_tempo);
+  return tempo_container == containers().end() ? "" : container_spec(*tempo_container).tag;
 }
 
 bool Workload::runs_like(const Workload& other) const {
   return std::ranges::equal(containers(), other.containers(), run_alike);
 }
 
-// The manifest gets the file name "Workload", which no ConfigMap can have.
+// Reads the old or the new object of the review `rollout`. Returns nullopt if the object is too
+// large. An absent object, such as the old object of a creation, gives a workload without
+// containers.
 std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
   if (!object.present()) return Workload();
   Effort effort(max_pod_steps);
-  auto manifest = manifest_of(object.json(), rollout.form(max_pod_values, max_pod_bytes),
+  const ManifestForm name_and_limits = rollout.manifest_form(max_pod_values, max_pod_bytes);
+  auto manifest = manifest_of(object.json(), name_and_limits,
                               {"spec.template.spec", "spec.volumeClaimTemplates", "spec.replicas",
                                "spec.persistentVolumeClaimRetentionPolicy"},
                               effort);
   if (!manifest) return std::nullopt;
-  auto facts = discovery::examine(
-      {.file = "Workload", .path = {}, .text = *manifest, .chosen = discovery::Chosen::by_name});
+  auto facts = examine_workload_manifest(*manifest);
   if (facts.declared.containers.size() > max_containers) return std::nullopt;
   return Workload{std::move(facts)};
 }

@@ -28,8 +28,8 @@ inline constexpr std::string_view pod_field = "spec.template";
 // Returns whether each container keeps its command line and its mounts, as with a new image.
 [[nodiscard]] bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request);
 
-// Returns "a" for "ConfigMap/a" and for "ConfigMap/a/KEY", and "" for other sources.
-[[nodiscard]] std::string config_map_in(std::string_view source);
+// Returns "a" for "ConfigMap/a" and for "ConfigMap/a/KEY", and "" for any other reference.
+[[nodiscard]] std::string config_map_in(std::string_view reference);
 
 struct Workload {
   discovery::FileFacts facts = {};

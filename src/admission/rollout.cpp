@@ -1,5 +1,7 @@
-// Gathers the findings of a rollout, which is the review of a workload or of a resource of
-// tempo-operator. A loss is a finding that the write may lose stored traces.
+// Gathers the findings of a rollout, which is the review of an object that runs Tempo, such as a
+// Deployment or a TempoStack. The review generates a manifest from the object, and gives it to the
+// code behind the offline command `check`. A collector then decides by the policy whether each
+// finding refuses the write or only warns.
 #include "admission/rollout.hpp"
 
 #include <chrono>
@@ -23,6 +25,18 @@
 #include "tempo_admission/policy/workload_change.hpp"
 
 namespace tempo_admission::admission {
+namespace {
+
+// Returns whether the policy treats a possible loss of traces as an error. It can do so in two
+// ways: by raising change/not-known, the code of every possible loss, to an error; or by
+// `strictUpdates`, under which a change that cannot be verified counts like a certain loss.
+bool treats_possible_loss_as_error(const policy::FindingCollector& collector,
+                                   const policy::Finding& loss) {
+  return collector.is_error(code::change_not_known) ||
+         collector.severity_of(loss.what, loss.evidence) == Severity::error;
+}
+
+}  // namespace
 
 // If the request comes without a time, the latest possible time is used. Every suppression with an
 // end date then counts as expired.
@@ -34,7 +48,8 @@ check::CheckOptions Rollout::options() const {
           .release = std::string(policy::release_of(request))};
 }
 
-ManifestForm Rollout::form(std::size_t max_values, std::size_t max_bytes) const {
+// Returns the identity and the size limits of the manifest to generate from the reviewed object.
+ManifestForm Rollout::manifest_form(std::size_t max_values, std::size_t max_bytes) const {
   const policy::RolloutKind& kind = *policy::rollout_kind_of(request);
   return {.api_version = std::string(kind.group) + '/' + std::string(kind.version),
           .kind = kind.kind,
@@ -44,36 +59,41 @@ ManifestForm Rollout::form(std::size_t max_values, std::size_t max_bytes) const 
           .max_bytes = max_bytes};
 }
 
-policy::Finding Rollout::as_own(std::string_view field, policy::Finding finding) const {
+// Returns the finding, labelled with the rule that selected the object and with a field of the
+// object, such as "spec.template".
+policy::Finding Rollout::attributed_to(std::string_view field, policy::Finding finding) const {
   finding.rule = policy.rules()[rule.rule].name;
   finding.key = field;
-  // The position refers to a generated manifest, which the writer has never seen.
+  // The position refers to the generated manifest, which the user has never seen.
   finding.what.position = Position();
   return finding;
 }
 
 void Rollout::add(std::string_view field, policy::Finding finding,
                   const policy::Handling& handling) {
-  collector().add(as_own(field, std::move(finding)), decision, handling);
+  collector().add(attributed_to(field, std::move(finding)), decision, handling);
 }
 
+// The finding starts in the strictest mode, which the collector lowers to the mode of the rule.
 void Rollout::add(std::string_view field, Diagnostic problem, policy::EvidenceSet evidence) {
   add(field, policy::Finding{
                  .mode = policy::Mode::enforce, .what = std::move(problem), .evidence = evidence});
 }
 
-void Rollout::add_uncompared(std::string_view field) {
+// Reports that an update may lose traces, because the new object was checked but is too costly to
+// compare with the stored object. losses_if_too_large() makes that finding, unless the policy has
+// turned the check for losses off.
+void Rollout::add_possible_loss(std::string_view field) {
   for (policy::Loss& loss : losses_if_too_large(policy, question))
     add(field, std::move(loss.finding), loss.handling);
 }
 
-void Rollout::add_too_large(std::string_view field, bool may_lose_traces) {
+// Warns that an object is too large to be checked at all. A possible loss of traces is added only
+// if it is an error, because a second warning would say nothing new.
+void Rollout::add_object_too_large(std::string_view field, bool may_lose_traces) {
   if (may_lose_traces) {
-    // The possible loss is reported only where the policy makes it an error. A warning would merely
-    // repeat the "too large" finding below.
     for (policy::Loss& loss : losses_if_too_large(policy, question))
-      if (collector().is_error(code::change_not_known) ||
-          collector().severity_of(loss.finding.what, loss.finding.evidence) == Severity::error)
+      if (treats_possible_loss_as_error(collector(), loss.finding))
         add(field, std::move(loss.finding), loss.handling);
   }
   Diagnostic problem =

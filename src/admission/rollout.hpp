@@ -1,6 +1,7 @@
-// A rollout is the review of an object that runs Tempo: a workload, or a resource of
-// tempo-operator. It runs the same checks as the command `check`, and words their findings for the
-// writer.
+// A new image or flag can keep Tempo from starting, or lose its stored traces. So the webhook also
+// reviews the objects that run Tempo: workloads such as a Deployment, and resources of
+// tempo-operator such as a TempoStack. Such a review is called a rollout. It turns the object into
+// a manifest, and gives that manifest to the code behind the offline command `check`.
 #pragma once
 
 #include <algorithm>
@@ -21,21 +22,28 @@
 
 namespace tempo_admission::admission {
 
-// Gathers the decision about one such object. Each finding comes with evidence, the facts that it
-// rests on, by which a collector decides whether it refuses the write or only warns. The struct
-// borrows the policy and the question.
+// Gathers the findings of one rollout in `decision`. It borrows the policy and the question, which
+// holds the request and the ConfigMaps that were fetched for it.
 struct Rollout {
   const policy::Policy& policy;
   const policy::Question& question;
+  // This rule of the policy has selected the object. It has a mode, such as `warn` or `enforce`.
   policy::RuleHit rule;
   const kube::AdmissionRequest& request = question.request;
   policy::Decision decision = {};
 
+  // Returns the options with which to run `check` for this request.
   [[nodiscard]] check::CheckOptions options() const;
-  [[nodiscard]] ManifestForm form(std::size_t max_values, std::size_t max_bytes) const;
+  // Returns what is needed to generate the object's manifest: its apiVersion, kind, name and
+  // namespace, and the given limits on the number of JSON values and bytes.
+  [[nodiscard]] ManifestForm manifest_form(std::size_t max_values, std::size_t max_bytes) const;
+
   [[nodiscard]] bool is_refused() const {
     return std::ranges::any_of(decision.findings, policy::denies);
   }
+  // Returns the collector, which decides whether a finding refuses the write, warns or is
+  // suppressed. It goes by the policy, the rule's mode and the finding's evidence, which is a set
+  // of facts such as "the fault is old".
   [[nodiscard]] policy::FindingCollector collector() const {
     return policy::FindingCollector(policy.model(), question.now, request.namespace_name,
                                     question.write())
@@ -45,23 +53,33 @@ struct Rollout {
   [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
     return collector().enforcement_of(evidence) == policy::Enforcement::warn;
   }
-  // Returns the finding, attributed to `rule` and to this field of the object.
-  [[nodiscard]] policy::Finding as_own(std::string_view field, policy::Finding finding) const;
-  // Attributes the finding to `rule` and to this field, and adds it to the decision.
+
+  // Below, `field` is the part of the object that a finding blames, such as "spec.template".
+
+  // Returns the finding, labelled with this field and with the name of `rule`.
+  [[nodiscard]] policy::Finding attributed_to(std::string_view field,
+                                              policy::Finding finding) const;
+  // Labels the finding in that way, and adds it to the decision through the collector. If the
+  // policy has an entry that confirms a loss of traces as intended, `handling` points to the entry,
+  // and the finding is suppressed.
   void add(std::string_view field, policy::Finding finding, const policy::Handling& handling = {});
-  // Adds the problem as a finding that starts in the mode `enforce`.
+  // Makes a finding of the problem, and adds it under the mode of `rule`.
   void add(std::string_view field, Diagnostic problem, policy::EvidenceSet evidence = {});
-  // Says that the update changes something that is too large to compare, and so may lose traces.
-  void add_uncompared(std::string_view field);
-  // Says that the object is not judged, because it is larger than any real one. If the update
-  // may lose traces, it also needs a confirmation where the policy asks for one.
-  void add_too_large(std::string_view field, bool may_lose_traces);
+
+  // Reports that the update may lose traces. Call this if the new object was checked, but comparing
+  // it with the stored object would take too much work.
+  void add_possible_loss(std::string_view field);
+  // Warns that an object is too large to be checked at all. Set `may_lose_traces` if the update
+  // changes a field on which traces depend, so that a strict policy can still refuse the update.
+  void add_object_too_large(std::string_view field, bool may_lose_traces);
 };
 
+// Checks a Deployment, StatefulSet or DaemonSet, and adds the findings to the rollout.
 void judge_workload(Rollout& rollout);
-// Returns the names of the ConfigMaps that judge_workload() would use.
+// Returns the names of the ConfigMaps to fetch before calling judge_workload().
 [[nodiscard]] std::vector<std::string> config_maps_of_workload(const Rollout& rollout);
 
+// Checks a TempoStack or TempoMonolithic, and adds the findings to the rollout.
 void judge_operator_resource(Rollout& rollout);
 
 }  // namespace tempo_admission::admission

@@ -70,7 +70,7 @@ bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_v
 
 }  // namespace
 
-void check_config_is_stored(Rollout& rollout, const kube::Object& config_map) {
+void check_for_outdated_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);
   if (!needs_check(request, change) ||
@@ -91,7 +91,7 @@ void check_config_is_stored(Rollout& rollout, const kube::Object& config_map) {
               evidence);
 }
 
-void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map) {
+void hint_at_outdated_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);
   const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);

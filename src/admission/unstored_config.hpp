@@ -12,11 +12,11 @@ namespace tempo_admission::admission {
 // that the new pods read.
 
 // Refuses an update, or warns of it, if it is proven that its ConfigMap was not written.
-void check_config_is_stored(Rollout& rollout, const kube::Object& config_map);
+void check_for_outdated_config(Rollout& rollout, const kube::Object& config_map);
 
 // If a new workload is refused and its checksum does not fit the stored file, its ConfigMap may
 // have been refused too. This puts that hint into the first error. It also removes the offer to
 // confirm the change, since confirming would start the pods on the wrong file.
-void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map);
+void hint_at_outdated_config(Rollout& rollout, const kube::Object& config_map);
 
 }  // namespace tempo_admission::admission

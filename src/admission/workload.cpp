@@ -1,8 +1,9 @@
-// Reviews a Deployment, StatefulSet or DaemonSet: whether Tempo would start with the files that it
-// mounts, whether traces would be lost, and whether a refusal would help. Throughout, `rollout` is
-// the review, `stored` is the result of checking the stored workload with its files, and `verdict`
-// is the result for the new one. A finding's evidence is the set of facts that decides whether it
-// refuses the write or only warns.
+// Reviews a Deployment, StatefulSet or DaemonSet. If its new pods would not start with the mounted
+// ConfigMaps, or would lose traces, the write is refused, so that the old pods keep running.
+//
+// Throughout, `rollout` is the review. `old_verdict` and `new_verdict` are the results of checking
+// the stored and the new workload with the ConfigMaps that are in the cluster now. A finding's
+// evidence is the set of facts that decides whether it refuses the write or only warns.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -115,17 +116,27 @@ std::string labelled_version_of(const kube::Object& workload) {
   return label && tempo::parse_version(*label) ? std::string(*label) : "";
 }
 
-// Returns the releases of Tempo that the image and the label name, if both are known and differ.
-std::optional<std::pair<std::string, std::string>> contradiction_in(const kube::Object& object,
-                                                                    const Workload& workload) {
+// The image and the version label of a workload name these two different releases of Tempo.
+struct VersionContradiction {
+  std::string of_image;
+  std::string of_label;
+
+  bool operator==(const VersionContradiction&) const = default;
+};
+
+// Returns nullopt if the image and the label agree, or if either names no release.
+std::optional<VersionContradiction> contradiction_in(const kube::Object& object,
+                                                     const Workload& workload) {
   const std::string tag = workload.tag();
   const std::string label = labelled_version_of(object);
   if (tag.empty() || label.empty()) return std::nullopt;
-  std::pair releases{tempo::release_of(tag), tempo::release_of(label)};
-  return releases.first == releases.second ? std::nullopt : std::optional(std::move(releases));
+  VersionContradiction releases{.of_image = tempo::release_of(tag),
+                                .of_label = tempo::release_of(label)};
+  if (releases.of_image == releases.of_label) return std::nullopt;
+  return releases;
 }
 
-// Whether the update is to another release is known only if both tags are versions.
+// Returns whether both image tags are versions, and name different releases of Tempo.
 bool changes_release(const Workload& before, const Workload& after) {
   const std::string old_tag = before.tag();
   const std::string new_tag = after.tag();
@@ -156,12 +167,13 @@ void check_label(Rollout& rollout, const Workload& before, const Workload& after
 Diagnostics unknown_flags_in(const Workload& workload) {
   Diagnostics warnings;
   for (const Container& container : workload.containers()) {
-    const auto release = tempo::parse_version(container.reader.tag);
+    const auto& spec = container.reader;
+    const auto release = tempo::parse_version(spec.tag);
     if (!release || release->fit != tempo::ParsedVersion::Fit::known) continue;
     tempo::ConfigSettings settings;
     settings.version = release->version;
     settings.later = release->later;
-    settings.containers = {container.reader.process};
+    settings.containers = {spec.process};
     tempo::FileResult result = tempo::judge_flags(settings);
     for (Diagnostic& problem : result.diagnostics) {
       problem.path.clear();
@@ -172,9 +184,10 @@ Diagnostics unknown_flags_in(const Workload& workload) {
   return warnings;
 }
 
-// Returns a hint with the command that shows the cause of a finding. For a new release of Tempo
-// that is `scan`, which tries the stored workload with that release. Any other change is only in
-// the new manifest, so the user must give that to `check`.
+// An answer must not quote a mounted file, so this returns a hint with a command that shows the
+// cause of a finding. For a new release of Tempo the command is `scan`, which tries the stored
+// workload with that release. Any other change is only in the new manifest, so the user must give
+// the manifest to `check`.
 std::string command_for(const Rollout& rollout, const Workload& before, const Workload& after) {
   if (changes_release(before, after)) return "run: " + scan_command_for(rollout, after);
   ShellCommand get{"kubectl", "-n", rollout.request.namespace_name, "get", "configmap"};
@@ -193,7 +206,7 @@ bool has_ready_pods(const kube::Object& workload) {
          count_in_status(workload, "numberReady") > 0;
 }
 
-bool lacks_pods(const kube::Object& workload) {
+bool has_unavailable_pods(const kube::Object& workload) {
   const auto count = [&](std::string_view name) { return count_in_status(workload, name); };
   return count("numberUnavailable") > 0 || count("unavailableReplicas") > 0 ||
          count("readyReplicas") < count("replicas");
@@ -206,28 +219,31 @@ bool downgrades_tempo(const Workload& before, const Workload& after) {
 }
 
 // Returns true if refusing the write would save no healthy pod, so that a warning is enough.
-bool protects_no_pod(const Rollout& rollout, const Change& change, const MountedVerdict& stored) {
+bool protects_no_pod(const Rollout& rollout, const Change& change,
+                     const MountedVerdict& old_verdict) {
   const kube::Object& old_workload = rollout.request.old_object;
   // A write that starts no pod cannot replace a healthy pod with a broken one.
   if (!starts_pods(rollout.request)) return true;
 
   // Pods that are all waiting for a missing ConfigMap have nothing to lose.
-  const bool lacks_config_map = !stored.absent.empty();
+  const bool lacks_config_map = !old_verdict.absent.empty();
   if (lacks_config_map && !has_ready_pods(old_workload)) return true;
 
   // Running pods keep the files with which they started, so they may be healthy although the stored
   // files are broken. But once pods fail, or the user rolls back, the write may be the way out.
-  const bool has_fatal_finding = !stored.stop_tempo.empty();
+  const bool has_fatal_finding = !old_verdict.stop_tempo.empty();
   const bool would_not_start_again = has_fatal_finding || lacks_config_map;
   return would_not_start_again &&
-         (lacks_pods(old_workload) || downgrades_tempo(change.before, *change.after));
+         (has_unavailable_pods(old_workload) || downgrades_tempo(change.before, *change.after));
 }
 
+// Returns the evidence for a finding that the new pods would not start.
 policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& change,
-                                     const MountedVerdict& stored, const MountedVerdict& verdict) {
+                                     const MountedVerdict& old_verdict,
+                                     const MountedVerdict& new_verdict) {
   policy::EvidenceSet evidence{Evidence::workload};
-  if (!verdict.unread.empty()) evidence.add(Evidence::incomplete);
-  if (protects_no_pod(rollout, change, stored)) evidence.add(Evidence::protects_no_pod);
+  if (!new_verdict.unread.empty()) evidence.add(Evidence::incomplete);
+  if (protects_no_pod(rollout, change, old_verdict)) evidence.add(Evidence::protects_no_pod);
   return evidence;
 }
 
@@ -249,13 +265,14 @@ std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& reason
 // Reports the mounted ConfigMaps and Secrets that were not checked. A missing ConfigMap may have
 // been refused, or may simply be applied next. So it is an error only if the policy refuses on such
 // incomplete evidence, and there are pods to protect.
-void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& stored,
-                      const MountedVerdict& verdict) {
-  policy::EvidenceSet absence_evidence = evidence_against(rollout, change, stored, verdict);
+void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
+                      const MountedVerdict& new_verdict) {
+  policy::EvidenceSet absence_evidence =
+      evidence_against(rollout, change, old_verdict, new_verdict);
   if (change.before.containers().empty()) absence_evidence.add(Evidence::protects_no_pod);
-  for (const auto& [name, reason] : verdict.unread) {
+  for (const auto& [name, reason] : new_verdict.unread) {
     const std::string subject = "ConfigMap " + in_quotes(name);
-    if (verdict.absent.contains(name) && !rollout.only_warns(absence_evidence))
+    if (new_verdict.absent.contains(name) && !rollout.only_warns(absence_evidence))
       rollout.add(
           pod_field,
           diagnostic(code::manifest_would_not_start, Position(),
@@ -267,8 +284,9 @@ void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdi
                              subject + " was not checked, because " + reason),
                   {Evidence::advice});
   }
+  // If the policy checks Secrets, their files get a review of their own.
   if (policy::checks_secrets(rollout.policy)) return;
-  for (const std::string& name : verdict.secrets)
+  for (const std::string& name : new_verdict.secrets)
     rollout.add(pod_field,
                 diagnostic(code::configmap_not_read, Position(),
                            "Tempo's file in the Secret " + in_quotes(name) + " is not checked",
@@ -276,6 +294,8 @@ void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdi
                 {Evidence::unchecked_secret});
 }
 
+// Words one reason why Tempo would not start. An unknown flag is in the request, and so may be
+// quoted. For a fault in a file, the user gets only its place and the `command` that shows more.
 Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
                            const std::string& command) {
   const std::string tempo = after.tag().empty() ? "Tempo" : "Tempo " + after.tag();
@@ -293,45 +313,62 @@ Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
 }
 
 // Returns whether the old or the new pod reads a ConfigMap that is too large to check, and the
-// other does not mount it.
-bool swaps_large_file(const Change& change, const MountedVerdict& stored,
-                      const MountedVerdict& verdict) {
+// other does not mount it. Such a swap may lose traces unnoticed.
+bool swaps_large_file(const Change& change, const MountedVerdict& old_verdict,
+                      const MountedVerdict& new_verdict) {
   const auto lacks_large_file = [](const Workload& workload, const MountedVerdict& other_verdict) {
     return !std::ranges::all_of(other_verdict.too_large, [&](const std::string& name) {
       return is_one_of(name, workload.config_maps());
     });
   };
-  const bool ran_tempo_before = !stored.setups.empty();
-  return ran_tempo_before &&
-         (lacks_large_file(change.before, verdict) || lacks_large_file(*change.after, stored));
+  return old_verdict.runs_tempo() && (lacks_large_file(change.before, new_verdict) ||
+                                      lacks_large_file(*change.after, old_verdict));
+}
+
+// Reports why the new pods would not start with their files, if there is any reason.
+void add_start_failures(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
+                        const MountedVerdict& new_verdict) {
+  const Workload& after = *change.after;
+  const std::string command = command_for(rollout, change.before, after);
+  const policy::EvidenceSet evidence = evidence_against(rollout, change, old_verdict, new_verdict);
+  for (const MountedFinding& reason : first_reasons(new_verdict.stop_tempo))
+    rollout.add(pod_field, would_not_start(reason, after, command), evidence);
 }
 
 // Runs the checks that need the mounted files, and adds their findings to the review. Returns true
 // if all files of the new workload were read, and Tempo would load them.
+//
+// Helm updates tempo.yaml and the workload together, and puts the file's checksum on the pods. If
+// the update of the ConfigMap was refused, the cluster still has an outdated tempo.yaml, which that
+// checksum does not fit. The workload is then refused too, until the new file is stored.
 bool check_with_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   MountedFiles files(rollout);
-  MountedVerdict verdict = files.judge(after);
-  // `with_config` names the ConfigMap that holds tempo.yaml.
-  const auto config = files.read(verdict.with_config);
-  if (config) check_config_is_stored(rollout, *config);
-  // A refusal here means that the workload is meant for other files than the stored ones.
+  MountedVerdict new_verdict = files.judge(after);
+  const auto tempo_config_map = files.read(new_verdict.with_config);
+  if (tempo_config_map) check_for_outdated_config(rollout, *tempo_config_map);
   if (rollout.is_refused()) return false;
-  const MountedVerdict stored =
-      change.before.runs_like(after) ? verdict : files.judge(change.before);
-  add_unread_files(rollout, change, stored, verdict);
-  const std::string command = command_for(rollout, change.before, after);
-  const policy::EvidenceSet evidence = evidence_against(rollout, change, stored, verdict);
-  for (const MountedFinding& reason : first_reasons(verdict.stop_tempo))
-    rollout.add(pod_field, would_not_start(reason, after, command), evidence);
-  if (swaps_large_file(change, stored, verdict)) rollout.add_uncompared(pod_field);
-  check_losses(rollout, stored, verdict, after, files.for_comparing());
-  // A limit of the policy that a flag breaks is reported at once. One that a file breaks joins the
-  // other findings, from which add_new_warnings() picks.
-  verdict.others.merge(check_limited_flags(rollout, stored, verdict));
-  if (config && unknown_flags_in(after).empty()) hint_at_unstored_config(rollout, *config);
-  add_new_warnings(rollout, files, after, stored, verdict);
-  return rollout.question.fetched.is_allowed && verdict.loads_all_files();
+
+  const MountedVerdict old_verdict =
+      change.before.runs_like(after) ? new_verdict : files.judge(change.before);
+  add_unread_files(rollout, change, old_verdict, new_verdict);
+  add_start_failures(rollout, change, old_verdict, new_verdict);
+  if (swaps_large_file(change, old_verdict, new_verdict)) rollout.add_possible_loss(pod_field);
+  check_losses(rollout, old_verdict, new_verdict, after, files.for_comparing());
+
+  // This call reports the policy's limits that the workload's own flags break. It hands back the
+  // limits that a file breaks, which are not the workload's fault and so are at most warnings.
+  std::set<MountedFinding> limits_broken_by_files =
+      check_limited_flags(rollout, old_verdict, new_verdict);
+  new_verdict.others.merge(limits_broken_by_files);
+
+  // If a check above has refused a new workload, an outdated tempo.yaml may be the real cause. That
+  // hint would mislead if a flag is unknown, because no new file can repair a flag.
+  if (tempo_config_map && unknown_flags_in(after).empty())
+    hint_at_outdated_config(rollout, *tempo_config_map);
+  add_new_warnings(rollout, files, after, old_verdict, new_verdict);
+  const bool may_read_config_maps = rollout.question.fetched.is_allowed;
+  return may_read_config_maps && new_verdict.loads_all_files();
 }
 
 // Warns if the pods newly ask Prometheus to scrape them, while the policy asks the same for their
@@ -373,15 +410,8 @@ void check_scaling_down(Rollout& rollout) {
   }
 }
 
-// If a refusal waits for the update of a ConfigMap, drops all other findings and returns true. They
-// rest on files that the workload is not meant for.
-bool keep_only_refusal_to_wait(std::vector<policy::Finding>& findings) {
-  const auto waiting = std::ranges::find_if(findings, [](const policy::Finding& finding) {
-    return finding.evidence.has(Evidence::awaits_config_map) && denies(finding);
-  });
-  if (waiting == findings.end()) return false;
-  findings = {*waiting};
-  return true;
+bool is_refusal_for_outdated_config(const policy::Finding& finding) {
+  return finding.evidence.has(Evidence::awaits_config_map) && denies(finding);
 }
 
 bool is_strict_dry_run(const Rollout& rollout) {
@@ -393,25 +423,35 @@ int importance_of(const policy::Finding& finding) {
   return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
 }
 
+// Checks the new pod template, and drops the findings that would only distract the user.
 void check_change(Rollout& rollout, const Change& change) {
   const bool may_lose_traces =
       rollout.request.old_object.present() && changes_pod_spec(rollout.request);
-  if (!change.after) return rollout.add_too_large(pod_field, may_lose_traces);
-  if (!change.is_comparable && may_lose_traces) rollout.add_uncompared(pod_field);
+  if (!change.after) return rollout.add_object_too_large(pod_field, may_lose_traces);
+  if (!change.is_comparable && may_lose_traces) rollout.add_possible_loss(pod_field);
   const Workload& after = *change.after;
   const bool loads_all_files = check_with_files(rollout, change);
   auto& findings = rollout.decision.findings;
-  if (keep_only_refusal_to_wait(findings)) return;
-  // A dry run is checked against the files that are about to be replaced, so one warning is enough.
-  const bool is_brief = is_strict_dry_run(rollout) && !findings.empty();
-  if (is_brief) findings = {std::ranges::max(findings, {}, importance_of)};
+
+  // If the cluster's tempo.yaml is outdated, all other findings are about the wrong file.
+  if (const auto refusal = std::ranges::find_if(findings, is_refusal_for_outdated_config);
+      refusal != findings.end()) {
+    findings = {*refusal};
+    return;
+  }
+  // A dry run has not stored its new ConfigMaps, so its findings may be about files that are about
+  // to be replaced. Under `strictUpdates`, where every change of a pod template gets here, the user
+  // is shown only the most important finding.
+  const bool shows_one_finding = is_strict_dry_run(rollout) && !findings.empty();
+  if (shows_one_finding) findings = {std::ranges::max(findings, {}, importance_of)};
   // A wrong version label is harmless once the image's Tempo is known to load the files.
-  if (!loads_all_files && !is_brief) check_label(rollout, change.before, after);
+  if (!loads_all_files && !shows_one_finding) check_label(rollout, change.before, after);
   for (Diagnostic& problem : unknown_flags_in(after)) rollout.add(pod_field, std::move(problem));
 }
 
 }  // namespace
 
+// Returns the names of the ConfigMaps that the webhook must fetch before judge_workload().
 std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
   if (!is_of_concern(rollout)) return {};
   // With unchanged mounts, both workloads use the same ConfigMaps, so reading the new one is
