@@ -125,8 +125,7 @@ bool EffectiveLimits::has_no_effect(std::string_view field) const {
 // Checks the value that a tenant without an entry gets. A flag wins over tempo.yaml.
 std::optional<LimitBreach> EffectiveLimits::check_default(const Limit& limit,
                                                           Effort& effort) const {
-  constexpr std::uint64_t lookup_instructions =
-      400'000;  // This bounds the CPU cost of the lookups.
+  constexpr std::uint64_t lookup_instructions = 400'000;  // This bounds the CPU cost.
   if (!limit.versions.contains(settings_.version()) ||
       !effort.spend(steps_of(lookup_instructions), "checking the limits") ||
       has_no_effect(limit.path))
