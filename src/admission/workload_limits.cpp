@@ -1,6 +1,9 @@
-// Reports the breaches of the policy's limits that a workload causes by its flags, image or
-// variables. Throughout, `stored` is the result of checking the stored workload with its files, and
-// `verdict` is the result for the new workload.
+// A policy can limit Tempo's settings, such as the retention. A workload can break such a limit
+// although no file changes: a flag overrides tempo.yaml, and a new image may have a higher default.
+// This file reports those breaches.
+//
+// Throughout, `stored` is the result of checking the stored workload with the files that it mounts,
+// and `verdict` is the result for the new workload. `rollout` is the review in progress.
 #include "admission/workload_limits.hpp"
 
 #include <algorithm>
@@ -28,6 +31,7 @@ namespace {
 
 using Flags = std::vector<tempo::Setting>;
 
+// Returns the workload's flags that override this field of tempo.yaml.
 Flags flags_for(std::string_view field, const MountedVerdict& verdict) {
   Flags flags;
   for (const policy::Setup& setup : verdict.setups) {
@@ -40,7 +44,8 @@ Flags flags_for(std::string_view field, const MountedVerdict& verdict) {
 
 // Words a breach that comes from setting, changing or removing a flag. At least one of `before` and
 // `after` must hold the flag.
-Diagnostic describe_breach(const MountedBreach& breach, const Flags& before, const Flags& after) {
+Diagnostic describe_flag_breach(const MountedBreach& breach, const Flags& before,
+                                const Flags& after) {
   const policy::BrokenLimit& limit = breach.limit;
   const bool is_removed = after.empty();
   const std::string flag = "the flag -" + std::string((is_removed ? before : after).front().flag);
@@ -60,11 +65,13 @@ bool is_refused_default(const MountedBreach& breach) {
          !breach.evidence.has(policy::Evidence::advice);
 }
 
-// Returns whether both workloads read the same tempo.yaml, and the stored one starts with it. Then
-// only the image or a variable can have changed a value of that file.
-bool reads_same_config(const MountedVerdict& stored, const MountedVerdict& verdict) {
-  return !verdict.with_config.empty() && stored.with_config == verdict.with_config &&
-         stored.stop_tempo.empty();
+// Returns whether both workloads read the same tempo.yaml, and the stored workload can run with
+// that file. Then only the image or a variable can have changed one of the file's settings.
+bool keeps_working_config(const MountedVerdict& stored, const MountedVerdict& verdict) {
+  const std::string& old_config_map = stored.with_config;
+  const std::string& new_config_map = verdict.with_config;
+  const bool had_fatal_finding = !stored.stop_tempo.empty();
+  return !new_config_map.empty() && old_config_map == new_config_map && !had_fatal_finding;
 }
 
 Diagnostic describe_raised_default(const MountedBreach& breach) {
@@ -76,6 +83,7 @@ Diagnostic describe_raised_default(const MountedBreach& breach) {
   return problem;
 }
 
+// Returns whether the decision already has a finding with this message that is at least as strict.
 bool was_reported(const policy::Finding& finding, const policy::Decision& decision) {
   return std::ranges::any_of(decision.findings, [&](const policy::Finding& earlier) {
     return earlier.what.message == finding.what.message && earlier.mode >= finding.mode &&
@@ -90,6 +98,7 @@ void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic pro
       .mode = breach.finding.mode, .what = std::move(problem), .evidence = breach.evidence};
   finding.evidence.add(rollout.request.old_object.present() ? policy::Evidence::workload
                                                             : policy::Evidence::advice);
+  // Weighing turns the evidence into the final mode and severity, which was_reported() compares.
   rollout.collector().weigh(finding);
   // One flag may break a limit for many tenants, whose number the answer must not show.
   if (!was_reported(finding, rollout.decision)) rollout.add(pod_field, std::move(finding));
@@ -97,8 +106,11 @@ void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic pro
 
 }  // namespace
 
+// Reports each new breach that the workload causes. Returns the other new breaches: a mounted file
+// causes them, so the caller only warns of them.
 std::set<MountedFinding> check_limited_flags(Rollout& rollout, const MountedVerdict& stored,
                                              const MountedVerdict& verdict) {
+  // Two breaches have the same identity if their limit, tenant and value are equal.
   std::set<std::string_view> old_identities;
   for (const MountedBreach& breach : stored.breaches) old_identities.insert(breach.identity);
   std::set<MountedFinding> caused_by_files;
@@ -108,8 +120,8 @@ std::set<MountedFinding> check_limited_flags(Rollout& rollout, const MountedVerd
     const Flags after = flags_for(breach.limit.field, verdict);
     // The cause of a new breach is a changed flag, else a new image or variable, else a file.
     if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
-      report_breach(rollout, breach, describe_breach(breach, before, after));
-    else if (is_refused_default(breach) && reads_same_config(stored, verdict))
+      report_breach(rollout, breach, describe_flag_breach(breach, before, after));
+    else if (is_refused_default(breach) && keeps_working_config(stored, verdict))
       report_breach(rollout, breach, describe_raised_default(breach));
     else if (!breach.finding.config_map.empty())
       caused_by_files.insert(breach.finding);

@@ -1,6 +1,14 @@
-// Warns of the findings in a workload's files that leave Tempo running. The workloads of a Helm
-// release share those files, so most warnings come from only one of them. `stored` is the result of
-// checking the stored workload with its files, and `verdict` is the result for the new one.
+// Warns whoever writes a workload of the mistakes in its mounted files that do not stop Tempo, such
+// as a receiver that no other pod can reach. One `helm upgrade` writes the ConfigMaps and then many
+// workloads that share them, yet the user should read each warning only once. So a workload reports
+// a finding only if:
+//   1. the finding is news,
+//   2. the workload speaks for its whole Helm release, or its own pod is the cause, and
+//   3. the review of the ConfigMap has not reported the finding.
+// The webhook remembers no earlier review, so it must infer all three.
+//
+// `verdict` is the result of checking the new workload with its files, and `stored` is the result
+// for the stored workload. Both checks read the ConfigMaps as they are stored now.
 #include "admission/workload_warnings.hpp"
 
 #include <algorithm>
@@ -41,8 +49,8 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Every release has one workload that takes spans. That one gets the warnings that all components
-// would otherwise repeat.
+// Returns whether the workload receives spans. Every release has one such workload, usually the
+// distributor, so it gives the warnings that all components would otherwise repeat.
 bool speaks_for_release(const Workload& workload) {
   return std::ranges::any_of(workload.containers(), [](const discovery::Container& container) {
     return is_one_of(container.reader.process.value_of("target"),
@@ -50,21 +58,23 @@ bool speaks_for_release(const Workload& workload) {
   });
 }
 
+// Returns whether the code is about a pod's volumes, ports, probes or arguments.
 bool is_about_own_pod(std::string_view code) {
   return is_one_of(code, {code::config_unkept_path.code, code::config_unwritable_path.code,
                           code::config_closed_port.code, code::manifest_health_check.code,
                           code::manifest_swallowed_flag.code});
 }
 
-// A chart gives all its components the same ports, and probes that ask those.
-bool has_probes_of_release(const discovery::Container& container) {
+// Returns whether the container's probes look as a chart makes them for all components: the
+// container belongs to a release, no flag moves its HTTP port, and it declares every probed port.
+bool has_standard_probes(const discovery::Container& container) {
   const TempoContainer& process = container.reader.process;
   const auto is_declared = [&](const ExposedPort& port) { return container.declares(port.number); };
   return !container.release.empty() && !process.may_set(tempo::http_port_flag) &&
          std::ranges::all_of(process.probed_ports, is_declared);
 }
 
-// These findings keep spans or queries from working, so an edit of tempo.yaml may repeat them.
+// Returns whether the finding keeps spans or queries from working.
 bool is_outage(const MountedFinding& finding) {
   return is_one_of(finding.code,
                    {code::config_unexpanded_env.code, code::config_unreachable_receiver.code,
@@ -72,7 +82,8 @@ bool is_outage(const MountedFinding& finding) {
                     code::config_kafka_partitions.code, code::config_metrics_window.code});
 }
 
-// Lines and hashed names change with any edit, so they do not tell two causes apart.
+// Findings are compared by their kind: the code, and the case within that code. Their places would
+// not do, because any edit may shift a line or change the hash in a ConfigMap's name.
 using FindingKind = std::pair<std::string_view, Detail>;
 
 FindingKind kind_of(const MountedFinding& finding) {
@@ -80,7 +91,8 @@ FindingKind kind_of(const MountedFinding& finding) {
 }
 
 std::ptrdiff_t count_of_same_kind(const MountedFinding& finding, const MountedVerdict& verdict) {
-  return std::ranges::count_if(verdict.others, [&](const MountedFinding& other) {
+  const auto& nonfatal_findings = verdict.others;
+  return std::ranges::count_if(nonfatal_findings, [&](const MountedFinding& other) {
     return kind_of(other) == kind_of(finding);
   });
 }
@@ -98,10 +110,12 @@ bool is_just_created(const kube::Object& config_map, const policy::Question& que
          kube::last_write_of(config_map, {"data"}) <= created;
 }
 
-// Returns the codes of the findings that the writer got when this ConfigMap was created.
-std::set<std::string, std::less<>> codes_of_config_map_review(const Rollout& rollout,
-                                                              const kube::Object& config_map,
-                                                              const policy::Fetched& fetched) {
+// Replays the review of the ConfigMap's creation, and returns the codes that it reports. `fetched`
+// has the other ConfigMaps that the replay may read. A finding that holds only for some versions of
+// Tempo does not count: such a warning is left to the workload, whose image tells the version.
+std::set<std::string, std::less<>> replay_config_map_review(const Rollout& rollout,
+                                                            const kube::Object& config_map,
+                                                            const policy::Fetched& fetched) {
   const kube::AdmissionRequest request =
       kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, config_map);
   std::set<std::string, std::less<>> codes;
@@ -112,7 +126,7 @@ std::set<std::string, std::less<>> codes_of_config_map_review(const Rollout& rol
   return codes;
 }
 
-// Decides which findings this workload tells its writer, so that a release says each cause once.
+// Decides which findings this workload reports, so that a release gives each warning once.
 class ReleaseWarnings {
  public:
   ReleaseWarnings(const Rollout& rollout, MountedFiles& files, const Workload& workload,
@@ -125,59 +139,98 @@ class ReleaseWarnings {
   }
 
  private:
-  // The stored workload is judged with today's files too, so what a new file causes looks old.
-  [[nodiscard]] bool is_news(const MountedFinding& finding) const {
-    if (rolls_for_new_file() && is_outage(finding)) return true;
-    if (!stored_.stop_tempo.empty())
-      return rolls_for_new_file() && finding.code == code::configmap_defaults_above_limit.code;
-    // The running pods may have started with another port, so a failing probe is always news.
-    return finding.detail == Detail::probes_closed_port ||
-           count_of_same_kind(finding, verdict_) > count_of_same_kind(finding, stored_);
+  [[nodiscard]] bool is_new_workload() const { return !rollout_.request.old_object.present(); }
+
+  [[nodiscard]] bool is_first_install() {
+    const std::string& config_map_name = verdict_.with_config;
+    const auto config_map = files_.read(config_map_name);
+    return config_map && is_just_created(*config_map, rollout_.question);
   }
 
-  [[nodiscard]] bool is_caused_by_own_pod(const MountedFinding& finding) {
-    if (finding.detail == Detail::probes_closed_port)
-      return !std::ranges::all_of(workload_.containers(), has_probes_of_release);
-    if (is_about_own_pod(finding.code)) return true;
-    if (finding.code == code::config_kafka_partitions.code) return true;  // No distributor sees it.
-    if (!rollout_.request.old_object.present())
-      return finding.code == code::config_unexpanded_env.code && !is_first_install();
-    if (!std::ranges::equal(stored_.setups, verdict_.setups, have_same_arguments))
-      return count_of_same_kind(finding, verdict_) > count_of_same_kind(finding, stored_);
-    const bool is_of_release = !std::ranges::all_of(workload_.containers(), &std::string::empty,
-                                                    &discovery::Container::release);
-    return !is_of_release && !rolls_for_new_file() && stored_.with_config == verdict_.with_config;
-  }
-
-  // Returns whether the pods restart for a new tempo.yaml. A dry run has not stored that file.
+  // Returns whether the pods restart for a new tempo.yaml, whose checksum charts put on the pod
+  // template. A dry run does not count, because it has not stored the new file.
   [[nodiscard]] bool rolls_for_new_file() const {
     const ChecksumChange checksum = checksum_change_in(rollout_.request);
     return checksum.after != checksum.before && !rollout_.request.dry_run;
   }
 
-  [[nodiscard]] bool is_first_install() {
-    const auto config = files_.read(verdict_.with_config);
-    return config && is_just_created(*config, rollout_.question);
+  [[nodiscard]] bool keeps_tempo_yaml() const {
+    const bool mounts_same_config_map = stored_.with_config == verdict_.with_config;
+    return !rolls_for_new_file() && mounts_same_config_map;
   }
 
-  // A limit's rule may select only the ConfigMap with the tenants. The review of tempo.yaml has
-  // read that one too, unless a first install had not stored it yet.
-  [[nodiscard]] bool was_reported_beside_tenants(const MountedFinding& finding) {
-    policy::Fetched fetched = rollout_.question.fetched;
-    if (!rollout_.request.old_object.present())
-      for (auto& [name, config_map] : fetched.config_maps)
-        config_map = {.failure = "it does not exist", .is_absent = true};
-    const auto config = files_.read(finding.config_map);
-    return config && codes_of_config_map_review(rollout_, *config, fetched).contains(finding.code);
+  [[nodiscard]] bool occurs_more_often_now(const MountedFinding& finding) const {
+    return count_of_same_kind(finding, verdict_) > count_of_same_kind(finding, stored_);
   }
 
+  [[nodiscard]] bool is_news(const MountedFinding& finding) const {
+    // The stored workload was checked with the new file too, so whatever that file causes looks
+    // old. An outage is worth the risk of repeating a warning.
+    if (rolls_for_new_file() && is_outage(finding)) return true;
+
+    // If the old Tempo cannot load the files, as in a major upgrade, its findings are no basis for
+    // a comparison. Only defaults above a limit then count, because the new Tempo may raise them.
+    const bool had_fatal_finding = !stored_.stop_tempo.empty();
+    if (had_fatal_finding)
+      return rolls_for_new_file() && finding.code == code::configmap_defaults_above_limit.code;
+
+    // The running pods may have started with another port, so a failing probe is news anyway.
+    return finding.detail == Detail::probes_closed_port || occurs_more_often_now(finding);
+  }
+
+  // Returns whether the finding is particular to this workload, so that the review of the
+  // distributor cannot be relied on to report it.
+  [[nodiscard]] bool is_caused_by_own_pod(const MountedFinding& finding) {
+    // If standard probes fail, the distributor's probes fail too.
+    if (finding.detail == Detail::probes_closed_port)
+      return !std::ranges::all_of(workload_.containers(), has_standard_probes);
+    if (is_about_own_pod(finding.code)) return true;
+    // Only the components that read from Kafka show a mistake in its partitions.
+    if (finding.code == code::config_kafka_partitions.code) return true;
+    return is_new_workload() ? is_caused_by_added_component(finding)
+                             : is_caused_by_pod_edit(finding);
+  }
+
+  // A component that joins a running release may lack the flag -config.expand-env that the others
+  // have. In a first install, the distributor is created too, and warns of that flag for all.
+  [[nodiscard]] bool is_caused_by_added_component(const MountedFinding& finding) {
+    return finding.code == code::config_unexpanded_env.code && !is_first_install();
+  }
+
+  [[nodiscard]] bool is_caused_by_pod_edit(const MountedFinding& finding) const {
+    const bool changes_arguments =
+        !std::ranges::equal(stored_.setups, verdict_.setups, have_same_arguments);
+    if (changes_arguments) return occurs_more_often_now(finding);
+
+    // If tempo.yaml stays too, the cause is another edit of the pod, such as a new image. Within a
+    // release, such an edit usually reaches the distributor as well.
+    const bool is_outside_release = std::ranges::all_of(workload_.containers(), &std::string::empty,
+                                                        &discovery::Container::release);
+    return is_outside_release && keeps_tempo_yaml();
+  }
+
+  // Returns whether the review of the finding's ConfigMap has reported the same code. For most
+  // codes, one cached replay of that ConfigMap by itself gives the answer.
   [[nodiscard]] bool was_reported_for_config_map(const MountedFinding& finding) {
     if (finding.code == code::configmap_defaults_above_limit.code)
-      return was_reported_beside_tenants(finding);
+      return was_default_above_limit_reported(finding);
     const auto [codes, is_first] = codes_by_config_map_.try_emplace(finding.config_map);
     if (const auto object = files_.read(finding.config_map); object && is_first)
-      codes->second = codes_of_config_map_review(rollout_, *object, policy::nothing_fetched);
+      codes->second = replay_config_map_review(rollout_, *object, policy::nothing_fetched);
     return codes->second.contains(finding.code);
+  }
+
+  // The defaults are in tempo.yaml, but the rule that limits them may select only the ConfigMap
+  // with the tenants. The review of tempo.yaml fetches that ConfigMap, so this replay needs it too.
+  [[nodiscard]] bool was_default_above_limit_reported(const MountedFinding& finding) {
+    policy::Fetched seen_by_review = rollout_.question.fetched;
+    // An install may store tempo.yaml first, and its review then found no other ConfigMap.
+    if (is_new_workload())
+      for (auto& [name, config_map] : seen_by_review.config_maps)
+        config_map = {.failure = "it does not exist", .is_absent = true};
+    const auto config = files_.read(finding.config_map);
+    return config &&
+           replay_config_map_review(rollout_, *config, seen_by_review).contains(finding.code);
   }
 
   const Rollout& rollout_;
