@@ -1,5 +1,5 @@
-// These functions take out of a decision what its reader may not see: the values of a Secret, and
-// those of a stored ConfigMap (the original) with which a written copy was compared.
+// Findings quote the files that they are about. These functions remove from a decision the quotes
+// that its reader may have no right to see.
 #pragma once
 
 #include <string_view>
@@ -8,11 +8,17 @@
 
 namespace tempo_admission::policy {
 
+// Removes the values of a Secret from the decision on that Secret. Each message is replaced by the
+// general meaning of its code.
 void forget_secret(Decision& decision);
 
-// Removes from `update` all that it quotes of the original. `update` is the decision on the copy as
-// a replacement of the original, and `creation` is the decision on the copy alone. What both
-// decisions say comes from the copy, and may stay.
-void forget_original(std::string_view original, const Decision& creation, Decision& update);
+// Before an upgrade, a Helm hook can try out the new contents of a ConfigMap by creating a copy,
+// such as "tempo-config-preflight" for "tempo-config". The webhook fetches the stored original to
+// compare the two, but must not quote it, because any pod can ask the webhook.
+//
+// So the copy is judged twice: `update` is the decision on it as an update of the original, and
+// `creation` is the decision on it as a new object. A finding that only `update` has may quote the
+// original, and this function removes its values. `original_name` is the stored ConfigMap's name.
+void forget_original(std::string_view original_name, const Decision& creation, Decision& update);
 
 }  // namespace tempo_admission::policy

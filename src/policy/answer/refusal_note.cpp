@@ -1,5 +1,12 @@
-// This file words the advice that follows the errors of a denial: how to confirm an intended loss
-// of traces, how to revoke a token meanwhile, and which pods to restart.
+// This file words the advice that follows the errors of a denial. It helps in two situations.
+//
+// The user intends a refused loss of traces, such as a shorter retention. The advice says how to
+// confirm the loss: by an entry in the policy's suppressions or, if the policy lets the owners of a
+// namespace confirm, by an entry in a ConfigMap there.
+//
+// The user must revoke a token, which is a tenant's credential for Tempo. Tokens are listed in a
+// ConfigMap, the "declaration", and a CronJob issues and revokes them to match that list. While an
+// update is refused, a leaked token may stay valid. The advice names a smaller edit that passes.
 #include "policy/answer/refusal_note.hpp"
 
 #include <algorithm>
@@ -35,6 +42,21 @@ bool refuses_a_loss(const Decision& decision) {
   });
 }
 
+// Returns a line that counts the owners' expired and invalid entries, which may explain why a loss
+// is still refused. Returns "" if there are no such entries, or if no loss is refused.
+std::string note_on_ignored_entries(const Model& model, const Decision& decision) {
+  std::vector<std::string> counts;
+  std::size_t expired = 0;
+  for (const Finding& finding : decision.findings)
+    if (denies(finding)) expired = std::max(expired, finding.expired_confirmations);
+  if (expired > 0) counts.push_back(std::to_string(expired) + " expired");
+  for (const auto& [fault, count] : model.ignored_confirmations.by_fault)
+    counts.push_back(std::to_string(count) + ' ' + fault);
+  if (counts.empty() || !refuses_a_loss(decision)) return {};
+  return std::string("\n  ignored entries of the ConfigMap ") + confirmations_config_map + ": " +
+         joined(counts);
+}
+
 // Returns whether the write changes tempo.yaml, which Tempo reads only at its start. A preflight
 // copy, which only tries out a change, does not count: no Tempo reads it.
 bool changes_config(const Model& model, const Question& question, const Decision& decision) {
@@ -53,14 +75,21 @@ std::string selector_of_release(const kube::AdmissionRequest& request) {
   return std::string(instance_label) + '=' + std::string(release);
 }
 
-// Returns how to revoke a token while an update of the chart tempo-tenants is refused. Both
-// ConfigMaps of that chart have the annotation below.
-std::string note_on_tokens(const kube::AdmissionRequest& request, const Decision& decision) {
+// This project's chart tempo-tenants can write two ConfigMaps: the declaration, and the tenants'
+// limits. Both then have this annotation.
+bool is_of_tenants_chart(const kube::AdmissionRequest& request) {
+  return request.object.annotations().contains("tempo-admission.io/limits");
+}
+
+// A refusal of either ConfigMap fails the chart's upgrade. Returns the advice to revoke a token
+// without Helm, by editing the stored declaration, or "" for any other write. Until an upgrade
+// succeeds, a token that is merely absent from the list can keep working. So the user must list
+// such a token again, as inactive.
+std::string note_on_revoking_without_helm(const kube::AdmissionRequest& request,
+                                          const Decision& decision) {
   const bool is_update = request.operation == kube::Operation::update || decision.is_of_copy;
   const std::string selector = selector_of_release(request);
-  if (!is_update || selector.empty() ||
-      !request.object.annotations().contains("tempo-admission.io/limits"))
-    return {};
+  if (!is_update || selector.empty() || !is_of_tenants_chart(request)) return {};
   const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
   const ShellCommand find_declaration = kubectl.with(
       {"get", "configmap", "-o", "name", "-l", selector + ",tempo-admission.io/tenants=true"});
@@ -69,31 +98,18 @@ std::string note_on_tokens(const kube::AdmissionRequest& request, const Decision
          kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
 }
 
-// A namespace's owners confirm losses with entries in a ConfigMap. If a loss is refused, this
-// returns a line that counts their expired and invalid entries. Otherwise it returns "".
-std::string note_on_ignored_entries(const Model& model, const Decision& decision) {
-  std::vector<std::string> counts;
-  std::size_t expired = 0;
-  for (const Finding& finding : decision.findings)
-    if (denies(finding)) expired = std::max(expired, finding.expired_confirmations);
-  if (expired > 0) counts.push_back(std::to_string(expired) + " expired");
-  for (const auto& [fault, count] : model.ignored_confirmations.by_fault)
-    counts.push_back(std::to_string(count) + ' ' + fault);
-  if (counts.empty() || !refuses_a_loss(decision)) return {};
-  return std::string("\n  ignored entries of the ConfigMap ") + confirmations_config_map + ": " +
-         joined(counts);
-}
-
-// Returns the advice to revoke a token by itself, after a change of access was refused. That works
-// only under a rule with `ratchet`, which tolerates old errors, and only if the user may write at
-// all. Returns "" where it would not work.
-std::string note_on_revoking(const Policy& policy, const Question& question,
-                             const Decision& decision) {
+// An update of a declaration may be refused for errors that the stored declaration has too. A rule
+// with `ratchet` tolerates such old errors in an update that only takes access away. Returns the
+// advice to make that update instead of a rotation, which gives the token a new password. Returns
+// "" if the refused write changes nobody's access, or if the revocation would be refused too.
+std::string note_on_revoking_despite_errors(const Policy& policy, const Question& question,
+                                            const Decision& decision) {
   const auto& rules = policy.model().texts;
   const auto stops_revocation = [&](const Finding& finding) {
     const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
-    return denies(finding) &&
-           (finding.what.cause == Cause::caller || rule == rules.end() || !rule->ratchet);
+    const bool is_user_forbidden = finding.what.cause == Cause::caller;
+    const bool tolerates_old_errors = rule != rules.end() && rule->ratchet;
+    return denies(finding) && (is_user_forbidden || !tolerates_old_errors);
   };
   if (question.request.operation != kube::Operation::update ||
       std::ranges::count(decision.changes, TenantChange::What::access, &TenantChange::what) == 0 ||
@@ -105,6 +121,10 @@ std::string note_on_revoking(const Policy& policy, const Question& question,
 
 }  // namespace
 
+// A finding about a loss offers its entry in two formats: `confirmation` for the policy, and
+// `owners_entry` for the owners' ConfigMap. Returns one command that stores all the owners'
+// entries, or "". Clears each `confirmation` that the command replaces, so that the denial shows
+// only one way to confirm.
 std::string take_owners_command(const Policy& policy, const Question& question,
                                 Decision& decision) {
   if (decision.allowed || !owners_may_confirm(policy, question)) return {};
@@ -117,26 +137,33 @@ std::string take_owners_command(const Policy& policy, const Question& question,
   return entries.empty() ? "" : command_to_confirm(question.request.namespace_name, entries);
 }
 
-// Helm appends its next error to the note's last line. That line must therefore hold nothing that
-// the user is meant to copy.
+// Returns all advice for a denial. Helm appends its next error to the note's last line, so that
+// line must hold nothing that the user is meant to copy.
 std::string refusal_note(const Policy& policy, const Question& question, const Decision& decision,
                          const std::string& owners_command) {
   const Model& model = policy.model();
   std::string note = note_on_ignored_entries(model, decision);
-  if (std::ranges::any_of(decision.findings, [](const Finding& finding) {
-        return denies(finding) && !finding.confirmation.empty();
-      }))
+  // Above this note, the denial prints each error with the entry for the policy that confirms it.
+  const auto shows_policy_entry = [](const Finding& finding) {
+    return denies(finding) && !finding.confirmation.empty();
+  };
+  if (std::ranges::any_of(decision.findings, shows_policy_entry))
     note += "\n  with the webhook's Helm chart, add such an entry to the value policy.suppressions";
+  // The command is `kubectl create configmap ... --dry-run=client -o yaml | kubectl apply ...`.
   if (!owners_command.empty())
     note += "\n  if you intend this, confirm it and try again:\n    " + owners_command +
             "\n  with GitOps, first commit what it prints up to the pipe";
+  // Helm may have put the refused file's checksum on the pods, and a retry then does not roll them.
   if (refuses_a_loss(decision) && changes_config(model, question, decision))
     note += "\n  then restart the pods that do not roll";
-  const std::string token_note = note_on_tokens(question.request, decision);
-  return note + (token_note.empty() ? note_on_revoking(policy, question, decision) : token_note);
+  const std::string chart_note = note_on_revoking_without_helm(question.request, decision);
+  return note + (chart_note.empty() ? note_on_revoking_despite_errors(policy, question, decision)
+                                    : chart_note);
 }
 
-// The command excludes memcached and the gateway, which the charts give Tempo's name label too.
+// Returns the advice to restart Tempo's pods after a change of tempo.yaml, with a command if the
+// object's labels identify the pods. The command excludes memcached and the gateway, which have
+// Tempo's name label too.
 std::optional<std::string> restart_advice(const Policy& policy, const Question& question,
                                           const Decision& decision) {
   if (!changes_config(policy.model(), question, decision)) return std::nullopt;

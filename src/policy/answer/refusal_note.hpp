@@ -1,5 +1,8 @@
-// These functions word what follows the errors of a denial: how to confirm a loss, and what the
-// refusal means for the rest of its release.
+// These functions tell a user how to go on after the webhook has refused a write.
+//
+// A write that loses stored traces, as by a shorter retention, passes once the user confirms the
+// loss. A confirmation is an entry in the policy's suppressions. If the policy allows it, the
+// owners of a namespace can instead put the entry into a ConfigMap there.
 #pragma once
 
 #include <optional>
@@ -11,17 +14,21 @@
 
 namespace tempo_admission::policy {
 
-// Returns the command with which the namespace's owners confirm all refused losses of traces, and
-// clears the `confirmation` of those findings. Returns "" if owners may not confirm.
+// Returns the kubectl command with which the namespace's owners confirm all refused losses, or ""
+// if there is nothing that they may confirm. The command replaces the entries for the policy that
+// the findings offer, so those entries are removed from `decision`.
 [[nodiscard]] std::string take_owners_command(const Policy& policy, const Question& question,
                                               Decision& decision);
 
-// Returns further lines for the denial, each after a line break, or "" if there is nothing to add.
+// Returns the lines of advice that follow the errors of a denial, each after a line break, or "" if
+// there is no advice. `owners_command` is the result of take_owners_command().
 [[nodiscard]] std::string refusal_note(const Policy& policy, const Question& question,
                                        const Decision& decision, const std::string& owners_command);
 
-// Returns the advice to restart the pods after a confirmed write of tempo.yaml. They may not roll,
-// because the refused attempt may have given them the new checksum already.
+// Returns the advice to restart Tempo's pods, or nullopt if the write leaves tempo.yaml alone. It
+// is meant for a write that was refused, confirmed and repeated. In the first attempt, Helm may
+// have updated the workloads although their ConfigMap was refused. The pods then have the checksum
+// of the new file already, so the second attempt does not restart them.
 [[nodiscard]] std::optional<std::string> restart_advice(const Policy& policy,
                                                         const Question& question,
                                                         const Decision& decision);

@@ -1,5 +1,6 @@
-// This file chooses the warnings for whoever writes an object. It leaves out those that the writer
-// has had before, or will get when the workload is written.
+// This file chooses the warnings that kubectl or Helm prints to the writer of an object. To keep
+// them few, it leaves out a warning that the writer got for an earlier write, or will get when
+// Tempo's workload is written.
 #include "policy/answer/writer_warnings.hpp"
 
 #include <algorithm>
@@ -30,9 +31,10 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the finding is worth a warning only when its file changes. These findings may
-// never be marked as old, so they would repeat on every write: those in an object that no rule
-// selects, those that hold only for some versions of Tempo, and credentials in plain text.
+// Returns whether the finding is worth a warning only when its file changes. Usually a rule notices
+// that the stored object has the same finding, and the warning is not repeated. That is not assured
+// for findings in an object that no rule selects, findings that hold only for some versions of
+// Tempo, and credentials in plain text.
 bool warns_once_per_file(const Finding& finding) {
   return finding.evidence.has(Evidence::unlabelled) || finding.what.is_of_some_versions ||
          finding.what.code == code::configmap_plaintext_credential.code;
@@ -81,7 +83,8 @@ void drop_unchanged_variables(const kube::AdmissionRequest& request,
                               std::vector<Finding>& findings) {
   std::map<std::string, std::set<std::uint32_t>> lines_by_key;
   std::erase_if(findings, [&](const Finding& finding) {
-    if (!finding.evidence.has(Evidence::one_reading)) return false;
+    const bool depends_on_expansion = finding.evidence.has(Evidence::one_reading);
+    if (!depends_on_expansion) return false;
     const auto [lines, is_first] = lines_by_key.try_emplace(finding.key);
     if (is_first) lines->second = unchanged_variables(request, finding.key);
     return lines->second.contains(finding.what.position.line);
@@ -102,8 +105,23 @@ std::vector<Finding> worth_a_warning(const Model& model, const Question& questio
   return kept;
 }
 
+// Returns a warning for each loss of traces that passes because the user has confirmed it. If there
+// is such a loss and tempo.yaml changes, the advice to restart the pods follows.
+std::vector<std::string> warnings_of_confirmed_losses(const Policy& policy,
+                                                      const Question& question,
+                                                      const Decision& decision,
+                                                      std::string_view object_name) {
+  std::vector<std::string> warnings = confirmed_losses(decision, object_name);
+  if (auto advice = restart_advice(policy, question, decision); advice && !warnings.empty())
+    warnings.push_back(*std::move(advice));
+  return warnings;
+}
+
 }  // namespace
 
+// Returns the warnings about the outcome of the write, and then the warnings about its findings,
+// which caller_warnings() words. `owners_command` is the kubectl command with which the namespace's
+// owners can confirm a refused loss of traces, or "".
 std::vector<std::string> warnings_for_writer(const Policy& policy, const Question& question,
                                              const Decision& decision,
                                              const std::string& owners_command) {
@@ -112,13 +130,13 @@ std::vector<std::string> warnings_for_writer(const Policy& policy, const Questio
       request.name.empty() ? request.object.generate_name() : request.name;
   if (request.is_core("Service")) return caller_warnings(decision.findings, name);
   std::vector<std::string> warnings;
-  if (decision.allowed && !decision.is_of_copy) {
-    warnings = confirmed_losses(decision, name);
-    // The advice to restart is needed only after a confirmed loss of traces.
-    if (auto advice = restart_advice(policy, question, decision); advice && !warnings.empty())
-      warnings.push_back(*std::move(advice));
+  if (decision.allowed) {
+    // A Helm hook may try out a change on a copy of the ConfigMap. Such a copy loses no traces.
+    if (!decision.is_of_copy)
+      warnings = warnings_of_confirmed_losses(policy, question, decision, name);
   } else if (policy.model().has_strict_updates) {
-    // Helm may print only the last of several denials, but it prints every warning.
+    // Under the policy's `strictUpdates`, the workloads of a refused ConfigMap may be refused too.
+    // Helm may print only the last denial, but it prints every warning.
     warnings = denial_as_warnings(decision.findings, request.name, owners_command);
   }
   std::ranges::move(caller_warnings(worth_a_warning(policy.model(), question, decision), name),
