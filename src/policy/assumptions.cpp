@@ -1,13 +1,14 @@
-// This file answers what a policy assumes about Tempo, mostly from its rules for Tempo's files.
+// This file answers what a policy assumes about Tempo. Most answers come from `texts`, the policy's
+// rules for the files in ConfigMaps, such as tempo.yaml and the per-tenant overrides.
 #include "tempo_admission/policy/assumptions.hpp"
 
+#include <algorithm>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include <algorithm>
-#include <cstddef>
 #include "policy/judge/files/held_files.hpp"
 #include "policy/judge/files/tempo_version.hpp"
 #include "policy/judge/review.hpp"
@@ -24,18 +25,24 @@
 
 namespace tempo_admission::policy {
 
-// Each rule for tempo.yaml may name its own version of Tempo. Otherwise the images in `setup` or
-// the caller's wishes in `terms` decide. The object is only planned, so it has no label to ask.
+// Returns the version of Tempo for which each applicable rule checks tempo.yaml. A version can come
+// from the command line (`terms`), from the policy, or from Tempo's image (`setup`). `config_map`
+// has the name and labels that a chart will give to the file's ConfigMap, and only selects the
+// rules.
 std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
-                                           const Terms& terms, const kube::PlannedObject& object,
+                                           const Terms& terms,
+                                           const kube::PlannedObject& config_map,
                                            std::string_view namespace_name) {
   const Model& model = policy.model();
   const VersionFacts facts{.settings = model.tempo, .setup = setup, .terms = terms};
+  // choose_version() can also read the version label of an existing ConfigMap, but there is none.
+  const kube::Object no_object = kube::Object();
   std::vector<ChosenVersion> choices;
-  for (const std::size_t rule : rules_selecting(model, TextFormat::config, object, namespace_name))
-    choices.push_back(choose_version(facts, model.texts[rule], kube::Object()));
-  // An empty rule stands for none: it names no version.
-  if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), kube::Object()));
+  for (const std::size_t rule :
+       rules_selecting(model, TextFormat::config, config_map, namespace_name))
+    choices.push_back(choose_version(facts, model.texts[rule], no_object));
+  // If no rule applies, an empty rule leaves the choice to the other sources.
+  if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), no_object));
   return choices;
 }
 
@@ -43,6 +50,7 @@ std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const 
   return expands_env(policy.model(), setup, terms);
 }
 
+// Returns whether some rule requires the tenant "*" in the overrides.
 bool requires_an_entry(const Policy& policy) {
   return std::ranges::any_of(policy.model().texts, [](const TextRule& rule) {
     return rule.format == TextFormat::overrides && rule.mode != Mode::off &&
@@ -50,6 +58,8 @@ bool requires_an_entry(const Policy& policy) {
   });
 }
 
+// Returns the main ConfigMap key, such as "overrides.yaml", of each active rule for this kind of
+// file. If a rule lists several keys, the first is its main key.
 std::vector<std::string> keys_for(const Policy& policy, TextFormat format) {
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts)

@@ -1,5 +1,7 @@
-// These functions tell what a policy assumes about a Tempo and its files. They serve code that
-// builds or reads a Setup, which describes the files and flags that one Tempo runs with.
+// These functions tell what a policy assumes about a Tempo and its files, such as the version for
+// which tempo.yaml is checked. Two other sources can have a say:
+//   - a Setup has what the manifests show of one Tempo: its image, flags and files;
+//   - Terms have what the user states on the command line, such as Tempo's version.
 #pragma once
 
 #include <optional>
@@ -16,26 +18,34 @@
 
 namespace tempo_admission::policy {
 
-// Returns one version of Tempo for each rule that may select the object with the setup's
-// tempo.yaml. Without such a rule, returns the version that the policy's `tempo` section chooses.
+// Returns the versions of Tempo for which tempo.yaml is checked: one for each rule that may apply,
+// because each rule can name its own version. If no rule applies, returns a single version.
+//
+// Rules select ConfigMaps by name, labels and namespace. `config_map` has the name and labels that
+// a chart will give to the ConfigMap with tempo.yaml. Whatever is left empty in the last two
+// arguments is not known, and excludes no rule.
 [[nodiscard]] std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
                                                          const Terms& terms,
-                                                         const kube::PlannedObject& object = {},
+                                                         const kube::PlannedObject& config_map = {},
                                                          std::string_view namespace_name = {});
 
 // Returns whether Tempo runs with -config.expand-env, or nullopt if that is not known.
 [[nodiscard]] std::optional<bool> expands_env(const Policy& policy, const Setup& setup,
                                               const Terms& terms);
 
-// Returns the first key of each rule for this format that is not off, in policy order.
+// Returns the keys of a ConfigMap's data under which the policy expects this kind of file, such as
+// "overrides.yaml". Each active rule gives its main key, which is the first that it lists. The keys
+// are in the order of the rules.
 [[nodiscard]] std::vector<std::string> keys_for(const Policy& policy, TextFormat format);
 
-// Returns whether some rule refuses an overrides file that has no entry.
+// Returns whether some rule requires the tenant "*" in Tempo's file of per-tenant overrides. Even
+// an empty file breaks such a rule.
 [[nodiscard]] bool requires_an_entry(const Policy& policy);
 
-// Returns false if every namespace that is not exempt gets the same answer.
+// Returns whether some rule for Tempo's files applies only in certain namespaces.
 [[nodiscard]] bool tells_namespaces_apart(const Policy& policy);
 
+// Returns whether the policy lists the namespace as exempt from its rules.
 [[nodiscard]] bool exempts_namespace(const Policy& policy, std::string_view name);
 
 }  // namespace tempo_admission::policy
