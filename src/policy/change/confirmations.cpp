@@ -1,6 +1,12 @@
-// A confirmation is an entry of the policy's suppressions that lets an intended loss of traces
-// pass. This file matches such entries with the causes of a loss, and writes the entry that a
-// refusal offers. A "block" here is one tenant's part of the overrides file.
+// A change that loses stored traces is refused until the user confirms it with an entry in the
+// policy's suppressions, such as
+//   {code: change/loses-traces, tenants: ["shop"], oldValue: "30d", newValue: "14d"}
+// This file first matches such entries with causes, and then writes the entry that a refusal
+// offers. A cause is one setting whose change loses traces, with its values `before` and `after`.
+// Its `changed_block` names the tenant whose overrides are edited, and is empty for other edits.
+//
+// A name or a value is "hidden" if the webhook knows it only from a ConfigMap that it fetched. Any
+// pod can ask the webhook, so an offered entry must not show anything hidden.
 #include "policy/change/confirmations.hpp"
 
 #include <algorithm>
@@ -50,8 +56,10 @@ bool has_value_of(const Suppression& entry, const LossCause& cause) {
   const bool is_cut = cause.kind == LossCause::Kind::retention && cause.after->is_known();
   if (!entry.old_value.empty()) return is_cut && is_within_cut(entry, cause);
   if (is_cut && parse_go_duration(entry.new_value) == cause.after->number) return true;
-  return entry.new_value.empty() || entry.new_value == new_value_of(cause) ||
-         entry.new_value == word_of_setting(cause);
+  if (entry.new_value.empty()) return true;
+  // The two texts differ only if the storage moves. The first is then a digest of the whole new
+  // place, and the second a digest of one setting, such as the bucket. An entry may have either.
+  return entry.new_value == new_value_of(cause) || entry.new_value == new_value_of_setting(cause);
 }
 
 // Returns whether the entry's list of tenants covers the cause.
@@ -60,20 +68,22 @@ bool is_for_tenant(const Suppression& entry, const LossCause& cause) {
   if (entry.new_value.empty())
     return entry.tenants.empty() ||
            matches_any(entry.tenants, cause.tenant.substr(0, max_tenant_bytes));
-  // An entry with a new value lists the edited blocks by their exact names, so "*" is only the
-  // wildcard block. An empty list covers only a change outside the blocks, as in tempo.yaml.
+  // An entry with a new value lists the edited tenants by their exact names, so "*" means only the
+  // overrides of that name. An empty list covers only an edit elsewhere, as in tempo.yaml.
   return entry.tenants.empty() ? cause.changed_block.empty()
                                : is_one_of(cause.changed_block, entry.tenants);
 }
 
-// When a setting becomes a variable, the review of the ConfigMap cannot see its value, and offers
-// an entry with the new value "unknown". The same entry must also satisfy a check that finds the
-// variable's value in the pod (`is_from_literal`).
+// Returns whether the entry confirms that the setting becomes a variable, such as ${RETENTION}. The
+// review of the ConfigMap cannot see the variable's value, and offers an entry with the new value
+// "unknown". The later review of the workload sees the value, and must accept the same entry.
 bool confirms_variable(const Suppression& entry, const LossCause& cause) {
-  return cause.after->is_from_literal && entry.code == code::change_not_known.code &&
+  const bool is_variable_set_by_pod = cause.after->is_from_literal;
+  return is_variable_set_by_pod && entry.code == code::change_not_known.code &&
          entry.new_value == "unknown";
 }
 
+// Returns whether the entry matches the cause by its tenant, field and values.
 bool confirms_values(const Suppression& entry, const LossCause& cause) {
   if (!is_for_tenant(entry, cause) ||
       !(entry.paths.empty() || is_one_of(cause.after->field, entry.paths)))
@@ -82,8 +92,8 @@ bool confirms_values(const Suppression& entry, const LossCause& cause) {
          confirms_variable(entry, cause);
 }
 
-// Returns a word such as "write-0123456789ab". An entry has it as its new value when the real
-// values cannot be shown.
+// Returns a word such as "write-0123456789ab", from a digest of what the request writes. An entry
+// has this word as its new value if it cannot spell out the change, as when the values are hidden.
 std::string digest_word(const char* prefix, const ChangeContext& context) {
   constexpr std::size_t digits = 12;
   return prefix + context.digest_of_write.substr(0, digits);
@@ -121,8 +131,9 @@ bool covers(const Suppression& entry, const LossCause& cause, const ChangeContex
          (confirms_values(entry, cause) || confirms_write(entry, cause, context));
 }
 
-// Adds the tenants whose overrides change to the entry. Returns how many names do not fit.
-std::size_t add_changed_blocks(std::span<const LossCause> causes, Suppression& entry) {
+// Adds the edited tenants to the entry, unless their names are hidden. Returns how many names do
+// not fit.
+std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& entry) {
   std::size_t bytes = 0;
   std::size_t left_out = 0;
   for (const LossCause& cause : causes) {
@@ -136,22 +147,28 @@ std::size_t add_changed_blocks(std::span<const LossCause> causes, Suppression& e
   return left_out;
 }
 
-// Adds the values and the field to the entry. A known place of storage needs no field, because the
-// digest in its new value covers that.
+// Adds the new value to the entry and, for a certain cut of a retention, the old value too.
 void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry) {
   const LossCause& first = causes.front();
-  const bool is_retention = first.kind == LossCause::Kind::retention;
+  const auto hides_old_value = [](const LossCause& cause) { return cause.hidden.before; };
   entry.new_value = new_value_of(first);
-  if (is_retention && first.is_certain() &&
-      std::ranges::none_of(causes, [](const LossCause& cause) { return cause.hidden.before; }))
+  if (first.kind == LossCause::Kind::retention && first.is_certain() &&
+      std::ranges::none_of(causes, hides_old_value))
     entry.old_value = retention_text(*first.before);
+}
+
+// Narrows the entry to the one field of tempo.yaml that changes. Only a new value such as "14d" or
+// "unknown" needs that, because it fits several fields. A value such as "single-tenant" does not.
+void add_confirmed_field(std::span<const LossCause> causes, Suppression& entry) {
+  const LossCause& first = causes.front();
   const auto has_same_field = [&](const LossCause& cause) {
     return cause.after->field == first.after->field;
   };
   const bool is_in_one_field = entry.tenants.empty() && !first.after->field.empty() &&
                                std::ranges::all_of(causes, has_same_field);
-  if (is_in_one_field && (is_retention || !first.after->is_known()))
-    entry.paths = {std::string(first.after->field)};
+  const bool value_fits_other_fields =
+      first.kind == LossCause::Kind::retention || !first.after->is_known();
+  if (is_in_one_field && value_fits_other_fields) entry.paths = {std::string(first.after->field)};
 }
 
 // Returns the names as a JSON list, which is valid YAML whatever characters they contain.
@@ -177,8 +194,9 @@ std::string as_policy_entry(const Suppression& entry) {
   return text + ", reason: intended}";
 }
 
-// Returns the entry as KEY=VALUE words, for the ConfigMap in which a namespace's owners confirm.
-// Returns "" without a date, or if a tenant's name would need quotes.
+// The owners of a namespace can confirm without editing the policy, in a ConfigMap there. Returns
+// the entry in that ConfigMap's format of KEY=VALUE words. Returns "" if the entry has no date, or
+// if a tenant's name would need quotes.
 std::string as_owners_entry(const Suppression& entry) {
   const auto is_plain = [](char c) {
     return is_letter_or_digit(c) || std::string_view("!-_.*()").find(c) != std::string_view::npos;
@@ -212,6 +230,8 @@ std::size_t expired_confirmations_of(const LossCause& cause, const Model& model,
       [&](const Suppression& entry) { return covers(entry, cause, context); }));
 }
 
+// Builds the narrowest entry that confirms the causes, and stores it in the finding in both
+// formats.
 void offer_confirmation(std::span<const LossCause> causes, Naming naming,
                         const ChangeContext& context, Finding& finding) {
   Suppression entry;
@@ -221,12 +241,14 @@ void offer_confirmation(std::span<const LossCause> causes, Naming naming,
   entry.release = context.release;
   if (context.now)
     entry.until = std::chrono::floor<std::chrono::days>(*context.now) + time_to_confirm;
-  const std::size_t left_out = add_changed_blocks(causes, entry);
-  if (naming == Naming::by_values)
+  const std::size_t left_out = add_edited_tenants(causes, entry);
+  if (naming == Naming::by_values) {
     add_confirmed_values(causes, entry);
-  else
-    entry.new_value = digest_word(
-        causes.front().evidence.has(Evidence::workload) ? "rollout-" : "write-", context);
+    add_confirmed_field(causes, entry);
+  } else {
+    const bool is_of_workload = causes.front().evidence.has(Evidence::workload);
+    entry.new_value = digest_word(is_of_workload ? "rollout-" : "write-", context);
+  }
   finding.owners_entry = as_owners_entry(entry);
   finding.confirmation = as_policy_entry(entry);
   if (left_out > 0)

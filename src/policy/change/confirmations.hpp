@@ -1,5 +1,11 @@
-// A confirmation is an entry of the suppressions that lets an intended loss of traces pass. These
-// functions find the entry that covers a cause, and write the narrowest one for a refusal.
+// A change that loses stored traces is refused until the user confirms it with an entry such as
+//   {code: change/loses-traces, tenants: ["shop"], oldValue: "30d", newValue: "14d"}
+// The entry goes into the policy's suppressions. If the policy allows it, the owners of Tempo's
+// namespace can instead put the entry into a ConfigMap there.
+//
+// These functions find and write such entries. A LossCause is one way in which the change loses
+// traces, such as one tenant's shorter retention. The ChangeContext says where and when the change
+// is made, and the Model is the loaded policy.
 #pragma once
 
 #include <cstddef>
@@ -15,27 +21,32 @@
 
 namespace tempo_admission::policy {
 
+// Returns the code of the finding that reports the cause. An entry names that code too.
 [[nodiscard]] inline std::string_view code_of(const LossCause& cause) {
   return cause.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
 }
 
-// Returns whether the name of the tenant whose overrides change must not be shown.
+// Returns whether the change edits the overrides of a tenant whose name must not be printed. A name
+// is hidden if the webhook knows it only from a ConfigMap that it fetched, which the sender of the
+// request may have no right to read.
 [[nodiscard]] inline bool hides_block(const LossCause& cause) {
   return cause.hidden.tenant && cause.changed_block == cause.tenant;
 }
 
-// Returns the first of the policy's suppressions that covers the cause, or null if none does.
+// Returns the first unexpired entry that covers the cause, or null if none does.
 [[nodiscard]] const Suppression* confirmation_of(const LossCause& cause, const Model& model,
                                                  const ChangeContext& context);
 
-// Returns how many entries of the namespace's owners would cover the cause, but have expired.
+// Returns how many entries in the owners' ConfigMap would cover the cause, but have expired.
 [[nodiscard]] std::size_t expired_confirmations_of(const LossCause& cause, const Model& model,
                                                    const ChangeContext& context);
 
-// An entry names the change by its values, or by a digest of the write if those cannot be shown.
+// An entry identifies a change by its old and new values. If the values cannot be printed, the
+// entry has a digest of what the request writes instead.
 enum class Naming : bool { by_values, by_write };
 
-// Gives the finding the entry that confirms these causes, as the policy and as owners write it.
+// Builds the narrowest entry that confirms these causes, for the user to copy. Stores it in the
+// finding in two formats: as YAML for the policy, and as KEY=VALUE words for the owners' ConfigMap.
 void offer_confirmation(std::span<const LossCause> causes, Naming naming,
                         const ChangeContext& context, Finding& finding);
 

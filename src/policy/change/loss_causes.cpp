@@ -35,6 +35,15 @@ LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
   return cause;
 }
 
+// Turns the cause into a possible loss, and records why it is not certain.
+void mark_uncertain(LossCause& cause, std::string_view reason) {
+  cause.missing = reason;
+}
+
+bool is_known_to_be_unset(const Setting& setting) {
+  return setting.is_known() && setting.text.empty();
+}
+
 // Compares two retentions, whose `number` is their length in nanoseconds.
 bool may_get_shorter(const Setting& before, const Setting& after) {
   if (before.is_known() && after.is_known()) return after.number < before.number;
@@ -74,8 +83,9 @@ class Comparison {
 
   std::vector<LossCause> causes() && {
     compare_storage();
-    if (!causes_.empty() && causes_[0].kind == Kind::storage && causes_[0].is_certain())
-      causes_[0].new_place = new_place();
+    const bool storage_certainly_moves =
+        !causes_.empty() && causes_[0].kind == Kind::storage && causes_[0].is_certain();
+    if (storage_certainly_moves) causes_[0].new_place = new_place();
     if (!before_.multitenancy.is_same(after_.multitenancy))
       causes_.push_back(cause_in(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
     compare_tenant_ids();
@@ -84,39 +94,58 @@ class Comparison {
   }
 
  private:
-  // Compares the backend, then the address (bucket and prefix, or path), and stops at the first
-  // difference. Setting a backend or bucket for the first time is no loss. Removing one must
-  // therefore be reported, or two writes could move the storage unnoticed.
+  // Adds a cause if the setting changes, and returns whether it did so.
+  bool add_if_changed(Kind kind, const Setting& before, const Setting& after) {
+    if (before.is_same(after)) return false;
+    causes_.push_back(cause_in(kind, before, after));
+    return true;
+  }
+
+  // Compares the backend, then the address within it, and stops at the first difference.
   void compare_storage() {
-    const auto is_unset = [](const Setting& setting) {
-      return setting.is_known() && setting.text.empty();
-    };
     // There is nothing to lose without a backend, or if the traces vanished with their pod anyway.
-    if (is_unset(before_.backend) || before_.is_on_no_volume) return;
-    if (add_if_changed(Kind::storage, before_.backend, after_.backend)) {
-      if (!is_unset(after_.backend)) return;
-      causes_.back().missing = "no backend is set";
-      return causes_.back().evidence.add(Evidence::unverifiable);
-    }
-    if (before_.address.empty()) return;
-    const bool had_bucket = !is_unset(before_.address.front());
-    for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i)
-      if ((had_bucket || !is_unset(before_.address[i])) &&
-          add_if_changed(Kind::storage, before_.address[i], after_.address[i]))
-        return;
+    if (is_known_to_be_unset(before_.backend) || before_.is_on_no_volume) return;
+    if (add_if_backend_changed() || before_.address.empty() || add_if_address_changed()) return;
     compare_store_and_volumes();
   }
 
-  // Returns a text that identifies the new place of storage. Variables and unchanged flags are left
-  // out, because the review of a ConfigMap does not see them.
+  bool add_if_backend_changed() {
+    if (!add_if_changed(Kind::storage, before_.backend, after_.backend)) return false;
+    // Removing the backend is a possible loss, because the next write could set any backend, and
+    // would pass as the first to set one.
+    if (is_known_to_be_unset(after_.backend)) {
+      mark_uncertain(causes_.back(), "no backend is set");
+      causes_.back().evidence.add(Evidence::unverifiable);
+    }
+    return true;
+  }
+
+  // An address is a bucket and further parts such as a prefix, or else a local path. While there is
+  // no bucket, filling in an empty part loses nothing. With a bucket, even a first prefix is a
+  // move.
+  bool add_if_address_changed() {
+    const bool had_no_bucket = is_known_to_be_unset(before_.address.front());
+    for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i) {
+      if (had_no_bucket && is_known_to_be_unset(before_.address[i])) continue;
+      if (add_if_changed(Kind::storage, before_.address[i], after_.address[i])) return true;
+    }
+    return false;
+  }
+
+  // Returns a text that identifies the new place of storage. A user confirms an intended move with
+  // a digest of this text, so every check must arrive at the same text. The review of a ConfigMap
+  // sees neither the pod's flags nor its variables. So the text omits unchanged settings, which a
+  // flag may set, and has "$" for a variable even where its value is known.
   [[nodiscard]] std::string new_place() const {
+    constexpr const char* same_backend_marker = "in";
     const bool keeps_backend = before_.backend.is_same(after_.backend);
-    std::string place = keeps_backend ? "in" : after_.backend.text;
+    std::string place = keeps_backend ? same_backend_marker : after_.backend.text;
     const auto add_to_place = [&](const Setting* old_setting, const Setting& new_setting) {
       if (keeps_backend && old_setting != nullptr && old_setting->is_same(new_setting)) return;
+      const bool is_variable_set_by_pod = new_setting.is_from_literal;
       place.append(new_setting.field)
           .append("=")
-          .append(new_setting.is_known() && !new_setting.is_from_literal ? new_setting.text : "$")
+          .append(new_setting.is_known() && !is_variable_set_by_pod ? new_setting.text : "$")
           .append("\n");
     };
     for (std::size_t i = 0; i < after_.address.size(); ++i)
@@ -125,6 +154,8 @@ class Comparison {
     return place;
   }
 
+  // Returns whether the endpoint names another host. The repair of an endpoint with which Tempo
+  // could not start does not count.
   [[nodiscard]] bool names_other_host() const {
     return !has_unusable_endpoint(before_) &&
            host_of_store(before_, namespace_name_) != host_of_store(after_, namespace_name_);
@@ -137,8 +168,9 @@ class Comparison {
           {.kind = Kind::bundled_store, .before = &before_.backend, .after = &after_.backend});
     } else if (names_other_host() &&
                add_if_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
-      if (causes_.back().is_certain())
-        causes_.back().missing = "the new endpoint may or may not lead to the same store";
+      const bool knows_both_endpoints = causes_.back().is_certain();
+      if (knows_both_endpoints)
+        mark_uncertain(causes_.back(), "the new endpoint may or may not lead to the same store");
     }
     compare_volumes();
   }
@@ -150,12 +182,13 @@ class Comparison {
       causes_.push_back(cause_in(Kind::claims, before_.claims, after_.claims));
     if (add_if_changed(Kind::volume, before_.volume, after_.volume)) {
       if (!after_.volume.text.empty())
-        causes_.back().missing = "the new volume may or may not have the same files";
+        mark_uncertain(causes_.back(), "the new volume may or may not have the same files");
     } else if (before_.storage_class && after_.storage_class &&
                add_if_changed(Kind::volume, *before_.storage_class, *after_.storage_class)) {
-      causes_.back().missing =
+      mark_uncertain(
+          causes_.back(),
           "a claim cannot change its storage class, so the change is refused or the claim is "
-          "replaced";
+          "replaced");
     }
   }
 
@@ -168,12 +201,6 @@ class Comparison {
       if (after_.tenant_ids.contains(name) && !reachable_ids.contains(id.text))
         causes_.emplace_back(cause_in(Kind::tenant_id, id, after_.tenant_ids.at(name))).tenant =
             name;
-  }
-
-  bool add_if_changed(Kind kind, const Setting& before, const Setting& after) {
-    if (before.is_same(after)) return false;
-    causes_.push_back(cause_in(kind, before, after));
-    return true;
   }
 
   // Without multitenancy, all traces belong to one tenant. Source: pkg/util/auth.go of Tempo.
@@ -203,8 +230,8 @@ class Comparison {
     const Setting& before = *before_.of_idle_module;
     const Setting& after = after_.may_idle_module_run ? *after_.of_idle_module : after_.of_process;
     if (!may_get_shorter(before, after) || is_reported(after)) return;
-    causes_.emplace_back(cause_in(Kind::retention, before, after)).missing =
-        "it is not known whether backend workers run";
+    causes_.push_back(cause_in(Kind::retention, before, after));
+    mark_uncertain(causes_.back(), "it is not known whether backend workers run");
   }
 
   // Both lists are sorted, so one pass pairs them: the name that comes first is next, and each
@@ -243,21 +270,24 @@ class Comparison {
       cause.block_position = applied_block->position;
   }
 
-  // Some blocks may be in a file that was not read, in which case `more_blocks` is unknown. A
-  // change of that file is a possible loss. So is a cut of the process's retention: an unseen block
-  // without a retention takes that one, and not the retention of the default overrides.
+  // Some blocks may be out of sight, as when the overrides file is in another ConfigMap.
+  // `more_blocks` is a placeholder for them, which records the file's path and why they are unseen.
   void compare_unseen_blocks() {
-    const Setting& old_blocks = before_.more_blocks;
-    const Setting& new_blocks = after_.more_blocks;
-    if (add_if_changed(Kind::unseen_blocks, old_blocks, new_blocks) || new_blocks.is_known())
-      return;
+    // If the placeholder changes, other blocks may apply, with any retention.
+    if (add_if_changed(Kind::unseen_blocks, before_.more_blocks, after_.more_blocks)) return;
+    const std::string_view why_unseen = after_.more_blocks.missing;
+    const bool sees_all_blocks = why_unseen.empty();
+    if (sees_all_blocks) return;
+
+    // An unseen block may set no retention. Its tenant then gets the retention of the compactor or
+    // backend worker, and not that of the default overrides.
     const TenantBlock without_retention;
     const Setting& before = before_.retention_with(&without_retention);
     const Setting& after = after_.retention_with(&without_retention);
     if (!may_get_shorter(before, after) || is_reported(after)) return;
     LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
     cause.affects = LossCause::Affects::blocks_without_retention;
-    cause.missing = new_blocks.missing;
+    mark_uncertain(cause, why_unseen);
   }
 
   const RetentionAndStorage& before_;
@@ -274,25 +304,27 @@ std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
   return Comparison(before, after, namespace_name).causes();
 }
 
-// The neighbour is the ConfigMap with Tempo's other file. `alone` has the causes that were found
-// without it, and `beside` those that were found with it.
+// tempo.yaml and the overrides file may be in two ConfigMaps, each the other's neighbour. This
+// merges the causes found in the reviewed ConfigMap `alone` with the causes found in both
+// `together`.
 std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
-                                             const std::vector<LossCause>& beside,
+                                             const std::vector<LossCause>& together,
                                              NeighbourIs trust) {
   std::set<LossCause::Subject> subjects_alone;
-  std::set<LossCause::Subject> subjects_beside;
-  for (const LossCause& cause : beside) subjects_beside.insert(cause.subject());
+  std::set<LossCause::Subject> subjects_together;
+  for (const LossCause& cause : together) subjects_together.insert(cause.subject());
   std::erase_if(alone, [&](const LossCause& cause) {
     // A shorter default retention harms nobody if the neighbour shows that no tenant uses it. That
     // holds only if the neighbour is guarded, which means that a harmful edit of it is refused.
-    const bool is_refuted =
-        trust == NeighbourIs::guarded && cause.affects == LossCause::Affects::others &&
-        cause.changed_block.empty() && !subjects_beside.contains(cause.subject());
-    // Uncertain causes about retention go too, because `beside` knows more about them.
+    const bool is_about_default =
+        cause.affects == LossCause::Affects::others && cause.changed_block.empty();
+    const bool is_refuted = trust == NeighbourIs::guarded && is_about_default &&
+                            !subjects_together.contains(cause.subject());
+    // Uncertain causes about retention go too, because `together` knows more about them.
     return cause.is_about_retention() && (!cause.is_certain() || is_refuted);
   });
   for (const LossCause& cause : alone) subjects_alone.insert(cause.subject());
-  for (const LossCause& cause : beside)
+  for (const LossCause& cause : together)
     if (!subjects_alone.contains(cause.subject()))
       alone.emplace_back(cause).evidence.add(Evidence::neighbour);
   return alone;

@@ -1,6 +1,9 @@
-// These functions compare what keeps traces before and after a change, and know nothing of policies
-// or wording. A "block" here is one tenant's part of the overrides file. The "neighbour" of a
-// ConfigMap is the one with Tempo's other file.
+// These functions compare Tempo's settings before and after a change, and list the ways in which
+// stored traces are lost, such as a shorter retention or another bucket.
+//
+// Tempo has two files: tempo.yaml, and the overrides file with a "block" of settings for each
+// tenant. They are often in two ConfigMaps. When the webhook reviews one of the two, it may fetch
+// the other, which is called the "neighbour".
 #pragma once
 
 #include <cstdint>
@@ -14,7 +17,7 @@
 
 namespace tempo_admission::policy {
 
-// A cause is one way in which a change loses traces, or may. It borrows from both states.
+// A cause is one way in which a change loses traces, or may. It borrows the settings.
 struct LossCause {
   enum class Kind : std::uint8_t {
     retention,
@@ -35,21 +38,25 @@ struct LossCause {
   Kind kind = Kind::retention;
   const Setting* before = nullptr;
   const Setting* after = nullptr;
-  std::string_view missing = {};  // This says why the loss is uncertain, or is empty.
+  // This says which knowledge is missing to be certain of the loss. It is empty for a certain loss.
+  std::string_view missing = {};
+  // These circumstances, such as that only the neighbour shows the loss, decide whether to refuse.
   EvidenceSet evidence = {};
-  // If the storage certainly moves, this has all its settings that differ. It is never shown.
+  // If the storage certainly moves, this lists its new settings. Only a digest of the text is
+  // printed, with which the user can confirm a move to exactly this place.
   std::string new_place = {};
 
   Affects affects = Affects::others;
   std::string_view tenant = {};
-  // This names the block whose change causes the loss: the tenant's, or "*". It is empty if the
-  // cause is in tempo.yaml.
+  // This says whose block was edited to cause the loss: `tenant` itself, or the wildcard "*". It is
+  // empty if the cause is in tempo.yaml.
   std::string_view changed_block = {};
-  bool loses_block = false;          // The changed block is removed.
+  bool loses_block = false;          // The edit removes that whole block.
   Position block_position = {};      // The block that applies afterwards, if any, is here.
   bool lasts_until_restart = false;  // The loss ends once the pods read the new tempo.yaml.
-  bool is_of_onboarded = false;      // The tenant had neither a block nor a way to write.
-  // These flags mark what is from a fetched ConfigMap, and so must not be shown.
+  bool is_of_onboarded = false;      // The change adds the tenant, so it should have no traces yet.
+  // These flags mark what the webhook knows only from a ConfigMap that it fetched. Any pod can ask
+  // the webhook, so no answer may show those parts.
   struct Hidden {
     bool before = false;
     bool after = false;
@@ -68,6 +75,7 @@ struct LossCause {
   }
   [[nodiscard]] bool is_certain() const { return missing.empty(); }
   [[nodiscard]] bool rests_on_neighbour() const { return evidence.has(Evidence::neighbour); }
+  // Returns whether the write only takes back the previous change of the object, as in a rollback.
   [[nodiscard]] bool is_undo() const { return evidence.has(Evidence::undo); }
 };
 
@@ -76,15 +84,18 @@ struct LossCause {
                                                          const RetentionAndStorage& after,
                                                          std::string_view namespace_name = {});
 
-// A neighbour is guarded if a later change of it is refused when it loses traces beside this
-// object.
+// A neighbour is guarded if the webhook will refuse an edit of the neighbour that loses traces.
+// Only then can a review rely on what the neighbour says today.
 enum class NeighbourIs : bool { unguarded, guarded };
 
-// Joins the causes found in an object `alone` with those found `beside` its neighbour. The latter
-// replace the uncertain causes about retention. A guarded neighbour also cancels the cut of a
-// default retention, if it shows that no tenant uses that default.
+// Merges the results of two comparisons: of the reviewed ConfigMap `alone`, and of both ConfigMaps
+// `together`. The second knows more, so its causes replace the uncertain causes about retention.
+//
+// A shorter default retention is dropped too if the neighbour shows that no tenant uses the
+// default. That takes a guarded neighbour, or its next edit could put a tenant on the default
+// unchecked.
 [[nodiscard]] std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
-                                                           const std::vector<LossCause>& beside,
+                                                           const std::vector<LossCause>& together,
                                                            NeighbourIs trust);
 
 // Returns the cause for a change of which nothing is known. It borrows `unknown`, which says what

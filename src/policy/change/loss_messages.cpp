@@ -1,6 +1,10 @@
-// This file words the findings about lost traces: the message says who loses what, and the hint how
-// to keep it. `writer` names the chart, or the kind of tempo-operator's resource, that generates
-// tempo.yaml. A value is "hidden" if it comes from a stored ConfigMap, which no answer may quote.
+// This file words the findings about a change that loses stored traces: the message says who loses
+// what, and the hint says how to keep the traces. A cause is one setting whose change loses traces.
+// Its `changed_block` names the tenant whose overrides are edited, and is empty for other edits.
+//
+// A hint should name the key that the user edits. So `chart_or_kind` names the Helm chart, or the
+// kind of tempo-operator's resource, that generates tempo.yaml. A name or a value is "hidden" if it
+// comes from a ConfigMap that the webhook fetched, which no answer may quote.
 #include "policy/change/loss_messages.hpp"
 
 #include <algorithm>
@@ -30,35 +34,36 @@ namespace {
 
 constexpr std::string_view arrow = " \u2192 ";
 
-// A row says from which `key` a writer fills a retention `field` of tempo.yaml. Sources: the
-// values.yaml of Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
+// A row says from which `key` a chart or a resource fills a retention `field` of tempo.yaml.
+// Sources: the values.yaml of Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
 struct RetentionKey {
-  std::string_view writer;
+  std::string_view chart_or_kind;
   std::string_view field;
   std::string_view key;
   std::string_view location = "the chart's values";
-  // The chart may have a more usual key for the same field, to which --fix moves a retention. `key`
-  // overrides it, so a hint names `usual_key` only if the user's Helm values are known.
+  // A chart may have a more usual key for the same field, which works only while `key` is not set.
   std::string_view usual_key = {};
 };
 constexpr auto retention_keys = std::to_array<RetentionKey>({
-    {.writer = "tempo", .field = "compactor.compaction.block_retention", .key = "tempo.retention"},
-    {.writer = "tempo",
+    {.chart_or_kind = "tempo",
+     .field = "compactor.compaction.block_retention",
+     .key = "tempo.retention"},
+    {.chart_or_kind = "tempo",
      .field = "backend_worker.compaction.block_retention",
      .key = "tempo.backendWorker.compaction.block_retention"},
-    {.writer = "tempo-distributed",
+    {.chart_or_kind = "tempo-distributed",
      .field = "compactor.compaction.block_retention",
      .key = "compactor.config.compaction.block_retention"},
-    {.writer = "tempo-distributed",
+    {.chart_or_kind = "tempo-distributed",
      .field = "backend_worker.compaction.block_retention",
      .key = "backendWorker.config.compaction.block_retention",
      .location = "the chart's values",
      .usual_key = "backendScheduler.config.provider.compaction.compaction.block_retention"},
-    {.writer = "TempoStack",
+    {.chart_or_kind = "TempoStack",
      .field = "compactor.compaction.block_retention",
      .key = "spec.retention.global.traces",
      .location = "the resource"},
-    {.writer = "TempoMonolithic",
+    {.chart_or_kind = "TempoMonolithic",
      .field = "compactor.compaction.block_retention",
      .key = "spec.extraConfig.tempo.compactor.compaction.block_retention",
      .location = "the resource"},
@@ -113,10 +118,12 @@ struct FixedWords {
   LossCause::Kind kind;
   const char* message;
   const char* hint;
-  // A suppression names the change by this word.
-  const char* new_value = nullptr;  // If this is null, the value follows from the setting.
+  // A user confirms an intended loss with a suppression whose `newValue` names the result of the
+  // change. This is that value, or null if it depends on the setting.
+  const char* new_value = nullptr;
 };
 
+// In the hints, "blocks" are the files in which Tempo stores traces.
 constexpr auto fixed_words = std::to_array<FixedWords>({
     {.kind = LossCause::Kind::unseen_blocks,
      .message = "the tenants' overrides may change",
@@ -144,7 +151,8 @@ const FixedWords* fixed_words_for(const LossCause& cause) {
   return row == fixed_words.end() ? nullptr : row;
 }
 
-std::string storage_loss_message(const LossCause& cause) {
+// Returns the message for any cause other than a changed retention.
+std::string other_loss_message(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   const std::string field(cause.after->field);
   if (const FixedWords* words = fixed_words_for(cause)) return words->message;
@@ -170,39 +178,43 @@ bool has_place_in_users_file(const Setting& setting) {
   return setting.layer != nullptr && setting.layer->in_users_file(setting.position).known();
 }
 
+// Returns the key to recommend for a retention that the user is not known to have set. Without the
+// Helm values, `key` may be set unseen, and advice to set `usual_key` would then have no effect.
+std::string_view key_to_recommend(const RetentionKey& row, const Setting& retention) {
+  const bool knows_helm_values = retention.layer != nullptr && retention.layer->made_for;
+  return knows_helm_values && !row.usual_key.empty() ? row.usual_key : row.key;
+}
+
 // Returns the hint for a retention that is set outside the tenants' overrides.
-std::string how_to_set_for_all(const LossCause& cause, std::string_view writer,
+std::string how_to_set_for_all(const LossCause& cause, std::string_view chart_or_kind,
                                const std::string& value) {
   if (!cause.after->flag.empty())
     return "to keep them, set the flag -" + std::string(cause.after->flag) + " to " + value;
-  const auto key_row = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
-    return row.writer == writer && row.field == cause.after->field;
-  });
   // If the user wrote the retention, the hint points to that place. It may be under a key such as
   // tempo.structuredConfig, which overrides the key in retention_keys.
-  if (!writer.empty() && has_place_in_users_file(*cause.after))
+  if (!chart_or_kind.empty() && has_place_in_users_file(*cause.after))
     return "to keep them, change this retention to " + value +
-           (writer == "TempoStack" ? " (spec.retention.global.traces, unless extraConfig has one)"
-                                   : "");
-  // `made_for` is set on a text that was generated from a chart and its values.
-  const bool knows_values = cause.after->layer != nullptr && cause.after->layer->made_for;
+           (chart_or_kind == "TempoStack"
+                ? " (spec.retention.global.traces, unless extraConfig has one)"
+                : "");
+  const auto key_row = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
+    return row.chart_or_kind == chart_or_kind && row.field == cause.after->field;
+  });
   if (key_row != retention_keys.end())
-    return "to keep them, set " +
-           std::string(knows_values && !key_row->usual_key.empty() ? key_row->usual_key
-                                                                   : key_row->key) +
-           ": " + value + " in " + std::string(key_row->location);
+    return "to keep them, set " + std::string(key_to_recommend(*key_row, *cause.after)) + ": " +
+           value + " in " + std::string(key_row->location);
   const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
   return "to keep them, set " + field + " to " + value;
 }
 
-std::string how_to_keep_retention(const LossCause& cause, std::string_view writer) {
+std::string how_to_keep_retention(const LossCause& cause, std::string_view chart_or_kind) {
   if (!cause.before->is_known()) return "check that the retention does not get shorter";
   if (cause.before->number == for_ever)
     return "to keep them, leave compaction disabled, or set a retention that covers them all";
   const auto value =
       in_largest_unit(static_cast<std::uint64_t>(cause.before->number), units_for_go);
   const std::string entry = "compaction.block_retention: " + value;
-  if (writer == "TempoStack" && !cause.changed_block.empty())
+  if (chart_or_kind == "TempoStack" && !cause.changed_block.empty())
     return "to keep them, set spec.retention.perTenant." + std::string(cause.changed_block) +
            ".traces: " + value + ", beside the tenant's limits";
   // The change removes the tenant's overrides. The hint asks for its limits too: with only a
@@ -212,14 +224,14 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view write
   if (!cause.changed_block.empty())
     return "to keep them, set " + entry +
            (cause.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
-  return how_to_set_for_all(cause, writer, value);
+  return how_to_set_for_all(cause, chart_or_kind, value);
 }
 
-std::string how_to_keep(const LossCause& cause, std::string_view writer) {
+std::string how_to_keep(const LossCause& cause, std::string_view chart_or_kind) {
   if (const FixedWords* words = fixed_words_for(cause)) return words->hint;
   switch (cause.kind) {
     case LossCause::Kind::retention:
-      return how_to_keep_retention(cause, writer);
+      return how_to_keep_retention(cause, chart_or_kind);
     case LossCause::Kind::volume:
       return "keep the volume, or copy its blocks to the new place first";
     case LossCause::Kind::multitenancy:
@@ -230,7 +242,7 @@ std::string how_to_keep(const LossCause& cause, std::string_view writer) {
       return "keep the tenantId, or give the old one to another tenantName until its traces have "
              "expired";
     default:
-      if (writer == "TempoStack")
+      if (chart_or_kind == "TempoStack")
         return "keep the old bucket, or copy the blocks first; if the operator's ConfigMap is then "
                "refused, a new pod may get the new credentials and the old bucket";
       return "keep the old place, or copy the blocks to the new one first";
@@ -238,7 +250,7 @@ std::string how_to_keep(const LossCause& cause, std::string_view writer) {
 }
 
 // Returns a hint that shows neither the retention nor which field of a stored tempo.yaml applies.
-std::string how_to_keep_hidden(const LossCause& cause, std::string_view writer,
+std::string how_to_keep_hidden(const LossCause& cause, std::string_view chart_or_kind,
                                std::string_view namespace_name) {
   const ShellCommand tenants_command{"tempo-admission", "tenants", "--cluster", "-n",
                                      namespace_name};
@@ -248,7 +260,7 @@ std::string how_to_keep_hidden(const LossCause& cause, std::string_view writer,
            "retention" +
            where_to_look;
   return (cause.hidden.after ? "keep the current retention"
-                             : how_to_set_for_all(cause, writer, "the current retention")) +
+                             : how_to_set_for_all(cause, chart_or_kind, "the current retention")) +
          where_to_look;
 }
 
@@ -281,6 +293,7 @@ std::string retention_text(const Setting& retention) {
   return in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
 }
 
+// Returns the nanoseconds of a text such as "14d", "336h" or "unlimited", or else nullopt.
 std::optional<std::int64_t> retention_in(std::string_view text) {
   constexpr std::int64_t hours_of_day = 24;
   if (text == "unlimited") return for_ever;
@@ -291,12 +304,9 @@ std::optional<std::int64_t> retention_in(std::string_view text) {
   return *hours * hours_of_day;
 }
 
-std::string new_value_of(const LossCause& cause) {
-  return cause.new_place.empty() ? word_of_setting(cause)
-                                 : "place-" + short_digest(cause.new_place);
-}
-
-std::string word_of_setting(const LossCause& cause) {
+// Returns the `newValue` with which a suppression confirms the change of the cause's one setting. A
+// string such as a bucket's name may come from a credential, so only its digest is used.
+std::string new_value_of_setting(const LossCause& cause) {
   const Setting& after = *cause.after;
   if (const FixedWords* words = fixed_words_for(cause); words && words->new_value)
     return words->new_value;
@@ -310,33 +320,42 @@ std::string word_of_setting(const LossCause& cause) {
          short_digest(std::string(after.field) + after.text);
 }
 
-Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view writer) {
+// Returns the `newValue` that a finding offers. A move of the storage can change several settings
+// at once, such as the bucket and the prefix, so it gets one digest of them all (`new_place`).
+std::string new_value_of(const LossCause& cause) {
+  return cause.new_place.empty() ? new_value_of_setting(cause)
+                                 : "place-" + short_digest(cause.new_place);
+}
+
+Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view chart_or_kind) {
   const LossCause& cause = causes.front();
   const bool is_certain = cause.is_certain();
   std::string message = cause.kind == LossCause::Kind::retention ? retention_loss_message(causes)
-                                                                 : storage_loss_message(cause);
+                                                                 : other_loss_message(cause);
   if (!is_certain) message.append("; traces may be lost: ").append(cause.missing);
   Diagnostic description =
       diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, Position(),
-                 std::move(message), how_to_keep(cause, writer));
+                 std::move(message), how_to_keep(cause, chart_or_kind));
   description.from_policy = true;
   return description;
 }
 
 // The message leaves out why a loss is uncertain, because that may name a variable of a stored
 // file.
-Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_view writer,
+Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_view chart_or_kind,
                                 std::string_view namespace_name) {
   const LossCause& cause = causes.front();
   const bool is_retention = cause.kind == LossCause::Kind::retention;
   std::string message =
-      is_retention ? hidden_retention_loss_message(causes) : storage_loss_message(cause);
+      is_retention ? hidden_retention_loss_message(causes) : other_loss_message(cause);
   if (!cause.is_certain()) message += "; traces may be lost";
+  // Only hints about a retention quote values. The other hints need `chart_or_kind` only for a
+  // TempoStack, whose values are in the request and so are never hidden.
   Diagnostic description =
       diagnostic(cause.is_certain() ? code::change_loses_traces : code::change_not_known,
                  Position(), std::move(message),
-                 is_retention ? how_to_keep_hidden(cause, writer, namespace_name)
-                              : how_to_keep(cause, /*writer=*/std::string_view()));
+                 is_retention ? how_to_keep_hidden(cause, chart_or_kind, namespace_name)
+                              : how_to_keep(cause, /*chart_or_kind=*/std::string_view()));
   description.from_policy = true;
   return description;
 }
