@@ -1,5 +1,9 @@
-// Reads and writes the record of the annotations that the webhook has added to a Service, with a
-// line "KEY RULE DIGEST" for each. A claim is an annotation that a rule gives the Service.
+// When a rule of the policy changes, the webhook updates the annotations that it has added to a
+// Service, but must leave the values of other webhooks alone. To tell them apart, it keeps a record
+// in one more annotation, with a line "KEY RULE DIGEST" for each value that it has added.
+//
+// This file reads and writes that record. A claim is one annotation that one rule wants on the
+// Service.
 #include "policy/services/added_annotations.hpp"
 
 #include <cstddef>
@@ -12,6 +16,7 @@
 #include <variant>
 #include <vector>
 
+#include "policy/model/service_rule.hpp"
 #include "policy/model/value_template.hpp"
 #include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/base/fnv.hpp"
@@ -30,7 +35,10 @@ std::string digest_of_value(std::string_view value) {
 
 }  // namespace
 
-std::optional<std::string_view> built_in_value(const Claim& claim) {
+// Returns the fixed value that the claim's key has in the built-in rule of the same name, if any.
+// The webhook recognizes these values as its own without a record. They are repeated here from
+// presets/default.yaml, because the loaded policy may have overridden them.
+std::optional<std::string_view> value_of_built_in_rule(const Claim& claim) {
   const std::string& key = claim.annotation->key;
   const std::string& rule = claim.rule->name;
   if (is_one_of(rule, {"component-metrics", "single-binary-metrics", "bitnami-metrics"})) {
@@ -43,14 +51,19 @@ std::optional<std::string_view> built_in_value(const Claim& claim) {
   return std::nullopt;
 }
 
-// A port from a template needs no record, because the stored Service shows whether the template has
-// produced it.
-bool needs_record(const Claim& claim) {
-  if (claim.is_templated()) return claim.annotation->key != scraped_port_key;
-  const auto* value = std::get_if<ValueTemplate>(&claim.annotation->value);
-  return value == nullptr || value->literal() != built_in_value(claim);
+// Returns whether the webhook needs an entry in the record to recognize the claim's value later.
+// A value is read from a file, filled in from the Service as "{{ namespace }}" is, or fixed text.
+bool needs_record_entry(const Claim& claim) {
+  const auto& [key, source] = *claim.annotation;
+  const bool is_from_file = std::holds_alternative<InjectedValue>(source);
+  if (is_from_file) return true;
+  // A filled-in prometheus.io/port is recognized by filling it in again for the stored Service.
+  if (claim.depends_on_service()) return key != scraped_port_key;
+  const auto fixed_text = std::get<ValueTemplate>(source).literal();
+  return fixed_text != value_of_built_in_rule(claim);
 }
 
+// Anyone can edit the record, so its length is capped and lines without three parts are dropped.
 AddedAnnotations::AddedAnnotations(std::string_view text) {
   for (std::size_t lines = 0; !text.empty() && lines < max_recorded_annotations; ++lines) {
     const std::string_view line = take_line(text);
@@ -63,6 +76,7 @@ AddedAnnotations::AddedAnnotations(std::string_view text) {
   }
 }
 
+// Returns the name of the rule that has added exactly this value, or "" if no rule has.
 std::string_view AddedAnnotations::rule_of(std::string_view key, std::string_view value) const {
   const auto entry = entries_.find(key);
   if (entry == entries_.end() || entry->second.digest != digest_of_value(value)) return {};

@@ -15,8 +15,9 @@ namespace tempo_admission::policy {
 
 // Returns the fixed value that the built-in rule of the same name gives this key, such as
 // "/metrics" for prometheus.io/path. Such values are recognized without a record.
-[[nodiscard]] std::optional<std::string_view> built_in_value(const Claim& claim);
-[[nodiscard]] bool needs_record(const Claim& claim);
+[[nodiscard]] std::optional<std::string_view> value_of_built_in_rule(const Claim& claim);
+// Returns whether the webhook needs an entry in the record to recognize the claim's value later.
+[[nodiscard]] bool needs_record_entry(const Claim& claim);
 
 // Reads and writes the record, whose text has a line "KEY RULE DIGEST" for each annotation. Other
 // lines are dropped.

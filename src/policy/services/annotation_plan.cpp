@@ -1,6 +1,9 @@
-// Plans the patch of a Service's annotations. A claim is an annotation that a rule gives the
-// Service. An unmet claim becomes an addition, which the patch writes, or a deviation, which stays.
-// The record is an annotation that lists what the webhook has added.
+// Plans the patch that gives a Service the annotations which the policy's rules want. A claim is
+// one annotation that one rule wants. The plan has two lists: the additions are the values to
+// write, and the deviations are the annotations that will still differ from their claim afterwards.
+//
+// Only the additions of enforced rules are sent to the API server. Rules that warn or audit are
+// planned too, to show what they would do.
 #include "policy/services/annotation_plan.hpp"
 
 #include <algorithm>
@@ -50,6 +53,7 @@ class AnnotationPatch {
 
 }  // namespace
 
+// Returns the value as it may be shown. A value that a rule reads from a file may be secret.
 std::string redacted_value(const Claim& claim, std::string_view value) {
   const auto* injected = std::get_if<InjectedValue>(&claim.annotation->value);
   return injected != nullptr ? "<from file " + injected->file + ">" : std::string(value);
@@ -65,54 +69,66 @@ AnnotationPlan::AnnotationPlan(ServiceWrite& write) : write_(write) {
 void AnnotationPlan::plan(const Claim& claim) {
   const auto present = write_.service().annotations().find(claim.annotation->key);
   auto wanted = write_.wanted().value_of(claim);
-  if (!wanted)
+  // A value such as {{ label "team" }} is a template, and fails if the Service lacks that label.
+  if (!wanted.has_value())
     return deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
-  if (!present) return add_or_put_back(claim, *std::move(wanted));
+  if (!present) return plan_missing(claim, *std::move(wanted));
   if (*present == *wanted) return;
   // The webhook replaces only a value that it wrote itself: one whose template now gives another
   // result, one whose rule has changed, or one that comes back from a backup.
-  const bool may_replace = write_.follows_service(claim, *present) ||
-                           write_.follows_rule(claim, *present) ||
-                           write_.renews_own_value(claim, *present);
+  const bool may_replace = write_.may_change_with_service(claim, *present) ||
+                           write_.may_change_with_rule(claim, *present) ||
+                           write_.may_renew_restored_value(claim, *present);
   if (may_replace)
     additions_.push_back({.claim = claim, .value = *std::move(wanted), .replaced = present});
   else
     deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
 }
 
-// Plans an annotation that the written Service lacks. It usually gets the rule's value. The stored
-// value is put back instead for a live load balancer, which must not change, and for a rule that
-// may add nothing in this operation (`only_keeps`).
-void AnnotationPlan::add_or_put_back(const Claim& claim, std::string wanted) {
-  const auto& key = claim.annotation->key;
-  const auto stored = write_.stored().annotations().find(key);
-  const bool prefers_stored_value =
-      stored && write_.keeps_stored_value(claim) && !write_.follows_service(claim, *stored);
-  // A client may remove what a client wrote, unless the rule demands exactly that value.
-  const bool is_put_back =
-      prefers_stored_value &&
-      (kube::author_of_annotation(write_.stored(), key) != kube::Author::client ||
-       (claim.rule->makes_demands() && *stored == wanted));
-  if (claim.only_keeps && !is_put_back) return;
-  if (is_put_back && *stored != wanted)
-    deviations_.push_back(
-        {.claim = claim, .value = stored, .wanted = std::exchange(wanted, std::string(*stored))});
-  additions_.push_back({.claim = claim, .value = std::move(wanted)});
+// An update drops an annotation that had the value `stored`. Returns whether to put that value back
+// instead of treating the annotation as new.
+bool AnnotationPlan::should_put_back(const Claim& claim, std::string_view stored,
+                                     std::string_view wanted) const {
+  // The stored value matters only on an existing load balancer, which a cloud may replace when an
+  // annotation changes, and for a rule that may add nothing in updates.
+  if (!write_.must_keep_stored_value(claim)) return false;
+  // A value that the webhook keeps in step with the Service, such as a port, is filled in anew.
+  if (write_.may_change_with_service(claim, stored)) return false;
+  const kube::Author author = kube::author_of_annotation(write_.stored(), claim.annotation->key);
+  if (author != kube::Author::client) return true;
+  // A client, such as Helm, may remove what a client wrote, unless the rule insists on that value.
+  return claim.rule->makes_demands() && stored == wanted;
+}
+
+// Plans an annotation that the written Service lacks.
+void AnnotationPlan::plan_missing(const Claim& claim, std::string wanted) {
+  const auto stored = write_.stored().annotations().find(claim.annotation->key);
+  const bool is_put_back = stored && should_put_back(claim, *stored, wanted);
+  if (is_put_back && *stored != wanted) {
+    // The patch writes the stored value, so the annotation will still differ from the claim.
+    deviations_.push_back({.claim = claim, .value = stored, .wanted = std::move(wanted)});
+    additions_.push_back({.claim = claim, .value = std::string(*stored)});
+  } else if (is_put_back || claim.may_add) {
+    additions_.push_back({.claim = claim, .value = std::move(wanted)});
+  }
 }
 
 // If a rule cannot fill in prometheus.io/port, drops all its prometheus.io/ additions, because
 // Prometheus would scrape every port. The additions of other rules stay, so that a rule in audit
 // cannot undo an enforced one.
 void AnnotationPlan::drop_scraping_without_port() {
-  for (const Deviation& unfilled : deviations_) {
-    if (unfilled.value || unfilled.claim.annotation->key != scraped_port_key) continue;
+  for (const Deviation& deviation : deviations_) {
+    const bool port_stays_absent =
+        !deviation.value && deviation.claim.annotation->key == scraped_port_key;
+    if (!port_stays_absent) continue;
     std::erase_if(additions_, [&](const Addition& addition) {
-      return addition.claim.rule == unfilled.claim.rule &&
+      return addition.claim.rule == deviation.claim.rule &&
              addition.claim.annotation->key.starts_with("prometheus.io/");
     });
   }
 }
 
+// Gives up all additions if the API server would refuse the patched annotations as too large.
 void AnnotationPlan::drop_what_does_not_fit() {
   if (additions_.empty()) return;
   const std::size_t bytes = bytes_after_patch();
@@ -138,16 +154,25 @@ const Addition* AnnotationPlan::addition_of(const Claim& claim) const {
   return nullptr;
 }
 
+// Returns the planned value of the annotation, or "" if there is none. The plan also previews the
+// rules that only warn or audit, so their additions fill in a missing key. They never hide a value
+// that the Service really has.
 std::string_view AnnotationPlan::value_after(std::string_view key) const {
-  for (const Addition& addition : additions_)
-    if (addition.claim.annotation->key == key &&
-        (!addition.replaced || addition.claim.is_enforced()))
-      return addition.value;
+  for (const Addition& addition : additions_) {
+    if (addition.claim.annotation->key != key) continue;
+    const bool fills_missing_key = !addition.replaced;
+    if (fills_missing_key || addition.claim.is_enforced()) return addition.value;
+  }
   return write_.service().annotations().find(key).value_or("");
 }
 
-// Returns whether the patch writes a key that the record lists. Its entry must then be updated,
-// whoever owns the record, or the value would not be recognized after a restore from a backup.
+// The patch also maintains the record, by which the webhook recognizes its own values in later
+// writes. The record is the annotation `added_annotation`. Each of its entries has a key, the rule
+// that added the key, and a digest of the value.
+
+// Returns whether the patch writes a key that the record lists. The entry must then be updated even
+// if a client owns the record, as after a restore from a backup, or the new value would not be
+// recognized.
 bool AnnotationPlan::writes_recorded_key(const Claim& claim) const {
   return claim.is_enforced() && addition_of(claim) != nullptr &&
          write_.service().annotations().contains(added_annotation) &&
@@ -177,18 +202,21 @@ bool AnnotationPlan::may_write_record() const {
   return std::ranges::any_of(write_.wanted().claims(), &Claim::is_enforced);
 }
 
-// Returns the new text of the record, or nullopt if the patch leaves the record alone.
+// Returns the new text of the record, or nullopt if the patch leaves the record alone. Every claim
+// needs an entry, except for the values of the built-in rules, which are recognized without one. An
+// existing entry is always kept up to date.
 std::optional<std::string> AnnotationPlan::new_record() const {
   const std::vector<Claim>& claims = write_.wanted().claims();
   const auto written_record = write_.service().annotations().find(added_annotation);
-  if (!written_record && std::ranges::none_of(claims, needs_record)) return std::nullopt;
+  if (!written_record && std::ranges::none_of(claims, needs_record_entry)) return std::nullopt;
   if (!may_write_record()) return std::nullopt;
   AddedAnnotations record = write_.record();
   for (const Claim& claim : claims) {
     const auto& key = claim.annotation->key;
-    const bool lacks_entry =
-        (needs_record(claim) || record.has(key)) && record.rule_of(key, value_after(key)).empty();
-    if (lacks_entry && belongs_in_record(claim)) record.set(claim, value_after(key));
+    if (!needs_record_entry(claim) && !record.has(key)) continue;
+    const std::string_view value = value_after(key);
+    const bool is_value_recorded = !record.rule_of(key, value).empty();
+    if (!is_value_recorded && belongs_in_record(claim)) record.set(claim, value);
   }
   record.keep_if([&](std::string_view key) { return !value_after(key).empty(); });
   std::string text = record.text();
@@ -198,6 +226,8 @@ std::optional<std::string> AnnotationPlan::new_record() const {
   return text;
 }
 
+// Moves the additions into the decision as two patches. The patch of the enforced rules is sent.
+// The patch of the other rules is held back and only shown, so its values are redacted.
 void AnnotationPlan::hand_out(Decision& decision) && {
   const kube::StringMap present = write_.service().annotations();
   AnnotationPatch sent(present);
@@ -210,7 +240,7 @@ void AnnotationPlan::hand_out(Decision& decision) && {
   }
   for (Addition& addition : additions_) {
     const Claim& claim = addition.claim;
-    decision.rules[claim.hit].would_patch = true;
+    decision.rules[claim.rule_index].would_patch = true;
     AnnotationPatch& patch = claim.is_enforced() ? sent : held_back;
     auto value =
         claim.is_enforced() ? std::move(addition.value) : redacted_value(claim, addition.value);

@@ -30,6 +30,8 @@ struct Deviation {
   Claim claim;
   std::optional<std::string_view> value;  // It is nullopt if the annotation stays absent.
   Result<std::string> wanted;             // An error says why the template has no value.
+
+  [[nodiscard]] bool template_failed() const { return !wanted.has_value(); }
 };
 
 // Says that all additions were given up, because the annotations would be too large with them.
@@ -52,7 +54,8 @@ class AnnotationPlan {
   [[nodiscard]] const std::optional<Overflow>& overflow() const { return overflow_; }
   // Returns null if the claim adds nothing.
   [[nodiscard]] const Addition* addition_of(const Claim& claim) const;
-  // Returns the value of the annotation after the patch, or "" if there is none.
+  // Returns the value of the annotation after the patch, or "" if there is none. A missing
+  // annotation counts as added even if its rule only warns or audits.
   [[nodiscard]] std::string_view value_after(std::string_view key) const;
 
   // Sets `decision.patch` to the changes of the enforced rules, and `decision.would_patch` to those
@@ -61,7 +64,9 @@ class AnnotationPlan {
 
  private:
   void plan(const Claim& claim);
-  void add_or_put_back(const Claim& claim, std::string wanted);
+  void plan_missing(const Claim& claim, std::string wanted);
+  [[nodiscard]] bool should_put_back(const Claim& claim, std::string_view stored,
+                                     std::string_view wanted) const;
   void drop_scraping_without_port();
   void drop_what_does_not_fit();
   [[nodiscard]] std::size_t bytes_after_patch() const;

@@ -1,4 +1,6 @@
-// Explains why no rule concerns a Service that has Tempo's labels.
+// Answers a user's question "why was my Service not annotated?". If no rule of the policy selects a
+// Service of Tempo's, the answer names the rule that comes nearest, for example "rule
+// 'component-metrics' needs a TCP port named http-metrics".
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -25,17 +27,21 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Ranks how nearly a rule selects a Service, the nearest last. A rule that the owner has narrowed,
-// or turned off, tells more than one for another component.
-enum class Closeness : std::uint8_t { other_component, other_ports, other_type, left_out };
+// Says how close a rule came to selecting a Service. A greater value is closer.
+enum class Closeness : std::uint8_t {
+  other_component,  // The rule asks for other labels or another chart.
+  other_ports,
+  other_type,
+  only_restricted  // The rule is off, or is restricted, for example to other namespaces.
+};
 
 struct MissedCondition {
   Closeness closeness;
   std::string words;  // They complete a sentence that starts with the rule's name.
 };
 
-// Returns whether the built-in policies skip this Service on purpose. presets/default.yaml says
-// why.
+// Returns whether the built-in policies (the presets) skip this Service on purpose, so that there
+// is nothing to explain. Memcached's Service, for example, does not show whether it has metrics.
 bool is_left_out_by_presets(const kube::Object& service) {
   const auto label = [&](std::string_view key) { return service.labels().find(key).value_or(""); };
   const std::string_view component = label("app.kubernetes.io/component");
@@ -52,18 +58,19 @@ std::string type_wanted_by(const ServiceRule& rule) {
   return "is only for Services that are " + joined(traits, " and ");
 }
 
+// Lists why the rule does not apply to the Service. The list is never empty.
 std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   const std::vector<kube::ServicePort> ports = request.object.service_ports();
   std::vector<MissedCondition> missed;
   if (rule.mode == Mode::off)
-    missed.push_back({.closeness = Closeness::left_out, .words = "is off"});
+    missed.push_back({.closeness = Closeness::only_restricted, .words = "is off"});
   if (const Mismatch cause = mismatch(rule.filter, request.object, request);
       cause != Mismatch::none) {
     const bool is_for_other_component = cause == Mismatch::labels || cause == Mismatch::chart;
-    missed.push_back(
-        {.closeness = is_for_other_component ? Closeness::other_component : Closeness::left_out,
-         .words = missed_condition(rule.filter, request)});
+    missed.push_back({.closeness = is_for_other_component ? Closeness::other_component
+                                                          : Closeness::only_restricted,
+                      .words = missed_condition(rule.filter, request)});
   }
   if (!takes_type(rule, request.object))
     missed.push_back({.closeness = Closeness::other_type, .words = type_wanted_by(rule)});
@@ -76,47 +83,53 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
          .words = "is not for a Service with a port named " + joined(rule.without_ports, " or ")});
   // If every other condition is met, only the rule's `operations` can have left the Service out.
   if (missed.empty())
-    missed.push_back(
-        {.closeness = Closeness::left_out, .words = "adds nothing in this operation (operations)"});
+    missed.push_back({.closeness = Closeness::only_restricted,
+                      .words = "adds nothing in this operation (operations)"});
   return missed;
 }
 
-// Names the rules that skip the Service because of one of its annotations. A rule is named only if
-// it had something to add, and the policy itself does not set the annotation that causes the skip.
+// Returns whether some rule wants an annotation with this key on the Service.
+bool policy_sets_annotation(const WantedAnnotations& wanted, std::string_view key) {
+  return std::ranges::any_of(wanted.claims(),
+                             [&](const Claim& claim) { return claim.annotation->key == key; });
+}
+
+// A Service can opt out of a rule with an annotation, such as prometheus.io/scrape: "false". Names
+// the rules that would otherwise have added something, or returns nullopt if there are none.
 std::optional<std::string> skipped_by_annotation(const WantedAnnotations& wanted,
                                                  const kube::Object& service) {
   const auto is_missing = [&](const AnnotationRule& annotation) {
     return !service.annotations().contains(annotation.key);
   };
   std::vector<std::string> skips;
-  for (const ServiceRule* rule : wanted.hits())
-    for (const LabelGlobs& skip : rule->skip_when_annotation) {
-      const auto gives_skip_key = [&](const Claim& claim) {
-        return claim.annotation->key == skip.key;
-      };
-      if (has_any({skip}, service.annotations()) &&
-          std::ranges::any_of(rule->annotations, is_missing) &&
-          std::ranges::none_of(wanted.claims(), gives_skip_key))
-        skips.push_back("rule " + in_quotes(rule->name) + " skips it because of its annotation " +
-                        skip.key + " (skipWhenAnnotation)");
+  for (const ServiceRule* rule : wanted.selecting_rules())
+    for (const LabelGlobs& opt_out : rule->skip_when_annotation) {
+      if (!has_any({opt_out}, service.annotations())) continue;
+      if (std::ranges::none_of(rule->annotations, is_missing)) continue;
+      // An opt-out that the policy itself sets is intended, and needs no explanation.
+      if (policy_sets_annotation(wanted, opt_out.key)) continue;
+      skips.push_back("rule " + in_quotes(rule->name) + " skips it because of its annotation " +
+                      opt_out.key + " (skipWhenAnnotation)");
     }
   return skips.empty() ? std::nullopt : std::optional(joined(skips, "; "));
 }
 
-// A policy that extends a built-in one has lost the rules that it turns off. This function puts
-// them back in the mode `off`, so that they can be named.
+// When a policy extends a preset and turns a built-in rule off, loading removes that rule. Returns
+// `rules` with the removed rules added in the mode `off`, so that the answer can name them.
 std::vector<ServiceRule> with_removed_rules(std::vector<ServiceRule> rules) {
   static const Policy built_in = load_policy(*preset("default")).value().policy;
-  const auto is_kept = [&](const ServiceRule& built_in_rule) {
+  const auto is_in_policy = [&](const ServiceRule& built_in_rule) {
     return std::ranges::count(rules, built_in_rule.name, &ServiceRule::name) > 0;
   };
-  if (std::ranges::none_of(built_in.model().services, is_kept)) return rules;
+  const bool seems_to_extend_preset = std::ranges::any_of(built_in.model().services, is_in_policy);
+  if (!seems_to_extend_preset) return rules;
   for (const ServiceRule& built_in_rule : built_in.model().services)
-    if (!is_kept(built_in_rule)) rules.emplace_back(built_in_rule).mode = Mode::off;
+    if (!is_in_policy(built_in_rule)) rules.emplace_back(built_in_rule).mode = Mode::off;
   return rules;
 }
 
-// Describes the first unmet condition of the rule that has the fewest. Closeness breaks a tie.
+// The nearest rule misses the fewest conditions, and Closeness breaks a tie. Returns a sentence
+// with the name of that rule and its first missed condition.
 std::optional<std::string> miss_of_nearest_rule(const Review& review) {
   std::optional<std::string> nearest;
   std::size_t fewest_misses = 0;
@@ -144,10 +157,10 @@ std::optional<std::string> why_no_rule_selects(const Policy& policy, const Quest
   const Review review{question, in_namespace(policy, question).model()};
   const bool is_exempted = is_exempt(review.model.exempt, request);
   if (const WantedAnnotations wanted(review, request.object);
-      !is_exempted && !wanted.hits().empty())
+      !is_exempted && !wanted.selecting_rules().empty())
     return skipped_by_annotation(wanted, request.object);
-  if (!is_recognized(policy, request.object) || is_left_out_by_presets(request.object))
-    return std::nullopt;
+  const bool belongs_to_tempo = is_recognized(policy, request.object);
+  if (!belongs_to_tempo || is_left_out_by_presets(request.object)) return std::nullopt;
   if (is_exempted) return "the policy exempts this namespace or user";
   return miss_of_nearest_rule(review);
 }

@@ -1,6 +1,9 @@
-// Decides which findings a write of a Service gets. A claim is an annotation that a rule gives the
-// Service, and a demand is the claim of a rule with `required` or `exact`. The plan lists the
-// additions, which the patch makes, and the deviations, which stay different from their rule.
+// Decides which findings the creation or update of a Service gets: for annotations that are not as
+// the policy's rules want them, and for mistakes in well-known annotations such as Prometheus's.
+//
+// A claim is one annotation that one rule wants on the Service. An enforced rule patches its claims
+// in, while a rule that warns or audits only reports them. Each write is judged twice: in the
+// mutating phase before the patch, and in the validating phase after it.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -72,33 +75,59 @@ bool scrapes_memberlist(std::string_view scrape, std::string_view port,
          });
 }
 
-// Adds the findings about one write to the decision: unmet claims, and faults in well-known
-// annotations. Each write is judged twice: in the mutating phase before the patch, and in the
-// validating phase after it. The class borrows its arguments.
+// Adds the findings about one write to the decision, given the plan of its patch. The class borrows
+// its arguments.
 class ServiceJudge {
  public:
   ServiceJudge(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
       : write_(write),
         plan_(plan),
         decision_(decision),
-        faults_(lint_annotations(write.service(), write.stored())) {}
+        lint_faults_(lint_annotations(write.service(), write.stored())) {}
 
   void judge() {
+    // Two options make a rule's claims mandatory: `exact` forbids another value, and `required` a
+    // missing key. These checks mark an annotation as handled, so that it is not reported twice.
     for (const Claim& claim : write_.wanted().claims())
       if (claim.is_exact) refuse_other_value(claim);
-    for (const Claim& demand : write_.wanted().demands()) check_presence(demand);
+    for (const Claim& claim : write_.wanted().mandatory_claims()) check_presence(claim);
+    // A deviation is an annotation that will still differ from its claim after the patch.
     for (const Deviation& deviation : plan_.deviations())
-      if (!is_settled(deviation.claim)) report(deviation);
-    if (const auto& overflow = plan_.overflow()) report(*overflow);
+      if (!is_handled(deviation.claim)) report_deviation(deviation);
+    if (const auto& overflow = plan_.overflow()) report_too_large(*overflow);
     check_memberlist();
     report_lint_faults();
+    // An addition is a value that the patch writes, or would write if its rule were enforced.
     for (const Addition& addition : plan_.additions())
-      if (!is_settled(addition.claim)) report(addition);
+      if (!is_handled(addition.claim)) report_if_unapplied(addition);
   }
 
  private:
+  void mark_handled(const Claim& claim) { handled_.push_back(claim.annotation); }
+
+  [[nodiscard]] bool is_handled(const Claim& claim) const {
+    return std::ranges::count(handled_, claim.annotation) > 0;
+  }
+
   [[nodiscard]] bool is_validating() const {
     return write_.review().phase == kube::Phase::validate;
+  }
+
+  // A finding is old if the stored Service had it too. An old finding only warns, even if the
+  // policy has raised its severity, so that the Service stays writable.
+  static EvidenceSet old_if(bool is_old) { return evidence_if(is_old, Evidence::old_annotation); }
+
+  void add_finding(Finding finding, EvidenceSet evidence = {}) {
+    finding.evidence = evidence;
+    write_.review().collector().add(std::move(finding), decision_);
+  }
+
+  // Adds the finding, as old if the stored Service broke the claim in the same way. `value` is the
+  // wrong value, or nullopt if the annotation is missing.
+  void add_unmet_claim(Finding finding, const Claim& claim, std::optional<std::string_view> value) {
+    const bool is_old =
+        value ? write_.already_differed(claim, *value) : write_.already_lacked(claim);
+    add_finding(std::move(finding), old_if(is_old));
   }
 
   // Returns the value to judge, counting a planned addition as made. The exception is an enforced
@@ -114,115 +143,47 @@ class ServiceJudge {
     const auto value = final_value(claim);
     const auto wanted = write_.wanted().value_of(claim);
     if (!value || wanted == *value || write_.already_differed(claim, *value)) return;
-    add_finding(as_error(different_value(write_, {.claim = claim, .value = value, .wanted = wanted},
-                                         Purpose::refusal)));
-    settled_.push_back(claim.annotation);
+    add_finding(
+        as_error(refused_value(write_, {.claim = claim, .value = value, .wanted = wanted})));
+    mark_handled(claim);
   }
 
-  // Reports a demanded annotation that is newly missing: as an error under `required`, and as a
+  // Returns whether any rule plans to add the claim's key. An enforced claim can rely only on
+  // enforced rules, because the additions of other rules are never sent.
+  [[nodiscard]] bool is_key_planned(const Claim& claim) const {
+    return std::ranges::any_of(plan_.additions(), [&](const Addition& addition) {
+      if (claim.is_enforced() && !addition.claim.is_enforced()) return false;
+      return addition.claim.annotation->key == claim.annotation->key;
+    });
+  }
+
+  // Reports a mandatory annotation that is newly missing: as an error under `required`, and as a
   // warning under `exact` alone.
-  void check_presence(const Claim& demand) {
-    if (write_.service().annotations().contains(demand.annotation->key) ||
-        write_.already_lacked(demand))
+  void check_presence(const Claim& claim) {
+    if (write_.service().annotations().contains(claim.annotation->key) ||
+        write_.already_lacked(claim))
       return;
-    const bool is_planned = std::ranges::any_of(plan_.additions(), [&](const Addition& addition) {
-      return addition.claim.annotation->key == demand.annotation->key &&
-             (addition.claim.is_enforced() || !demand.is_enforced());
-    });
-    const bool must_be_present_now = demand.rule->required && is_validating();
-    if (is_planned && !must_be_present_now) return;
-    settled_.push_back(demand.annotation);
-    // Another webhook may still add the key, so the finding waits for the validating phase.
-    if (!is_validating()) return;
-    const auto wanted = write_.wanted().value_of(demand);
-    Finding finding = is_planned && wanted ? not_added(write_, {.claim = demand, .value = *wanted},
-                                                       code::service_missing_annotation)
-                                           : lacking_annotation(write_, demand);
-    add_finding(demand.rule->required ? as_error(std::move(finding)) : std::move(finding));
-  }
-
-  [[nodiscard]] bool is_settled(const Claim& claim) const {
-    return std::ranges::count(settled_, claim.annotation) > 0;
-  }
-
-  void report(const Deviation& deviation) {
-    const auto& [claim, value, wanted] = deviation;
-    if (!value) {
-      // The annotation is absent because its template failed. That matters only if the rule may add
-      // annotations in this operation.
-      if (!claim.only_keeps) add_with_ratchet(unresolved_template(write_, deviation), claim, value);
-    } else if (claim.is_exact || (wanted && is_worth_a_warning(deviation))) {
-      add_with_ratchet(different_value(write_, deviation, Purpose::advice), claim, value);
-    } else if (!wanted && write_.follows_service(claim, *value)) {
-      // The template once gave this value and now fails, so the value may be stale.
-      add_finding(unresolved_template(write_, deviation));
+    const bool is_planned = is_key_planned(claim);
+    if (!is_validating()) {
+      // Another webhook may still add the key, so the finding waits for the validating phase.
+      if (!is_planned) mark_handled(claim);
+      return;
     }
+    // Without `required`, the usual report of an unapplied addition is enough.
+    if (is_planned && !claim.rule->required) return;
+    mark_handled(claim);
+    const auto wanted = write_.wanted().value_of(claim);
+    Finding finding = is_planned && wanted.has_value()
+                          ? unapplied_addition(write_, {.claim = claim, .value = *wanted},
+                                               code::service_missing_annotation)
+                          : missing_without_addition(write_, claim);
+    add_finding(claim.rule->required ? as_error(std::move(finding)) : std::move(finding));
   }
 
-  void report(const Addition& addition) {
-    // The patch is about to make this addition, so there is nothing to report.
-    if (!is_validating() && addition.claim.is_enforced()) return;
-    const FindingInfo& info = !is_validating()    ? code::service_would_patch
-                              : addition.replaced ? code::service_different_value
-                                                  : code::service_missing_annotation;
-    add_with_ratchet(not_added(write_, addition, info), addition.claim, addition.replaced);
-  }
-
-  void report(const Overflow& overflow) {
-    const bool is_no_larger =
-        write_.service().annotations().total_bytes() <= write_.stored().annotations().total_bytes();
-    add_finding(annotation_finding(*overflow.rule, code::service_annotations_too_large, /*key=*/{},
-                                   "the annotations would take " + std::to_string(overflow.bytes) +
-                                       " bytes; Kubernetes allows 262144",
-                                   "nothing was added"),
-                old_if(is_no_larger && write_.was_under(*overflow.rule)));
-  }
-
-  // Returns true for a deprecated annotation that a rule itself writes. Only the policy's author
-  // can fix that, and is warned when the policy loads.
-  [[nodiscard]] bool is_reported_with_policy(const AnnotationFault& fault) const {
-    if (fault.info != &code::annotation_deprecated) return false;
-    const std::string_view value = write_.service().annotations().find(fault.key).value_or("");
-    return std::ranges::any_of(write_.wanted().claims(), [&](const Claim& claim) {
-      return claim.annotation->key == fault.key &&
-             (write_.wanted().value_of(claim) == value ||
-              !write_.record().rule_of(fault.key, value).empty());
-    });
-  }
-
-  void report_lint_faults() {
-    if (faults_.empty()) return;
-    const kube::Object& stored = write_.stored();
-    const std::vector<AnnotationFault> stored_faults = lint_annotations(stored, stored);
-    for (AnnotationFault& fault : faults_) {
-      if (is_reported_with_policy(fault)) continue;
-      const auto is_same = [&](const AnnotationFault& stored_fault) {
-        return stored_fault.info == fault.info && stored_fault.key == fault.key;
-      };
-      const ServiceRule& rule = rule_that_gives(fault.key);
-      const bool is_old =
-          std::ranges::any_of(stored_faults, is_same) && write_.was_under(rule) &&
-          stored.annotations().find(fault.key) == write_.service().annotations().find(fault.key);
-      add_finding(annotation_finding(rule, *fault.info, fault.key, std::move(fault.message),
-                                     std::move(fault.hint)),
-                  old_if(is_old));
-    }
-  }
-
-  // Returns whether to warn of a value that differs from the rule's. A rule that may add nothing in
-  // this operation warns only for a live load balancer. An unreadable value has its own finding.
-  [[nodiscard]] bool is_worth_a_warning(const Deviation& deviation) {
-    if (deviation.claim.only_keeps && !write_.is_live_load_balancer()) return false;
-    const std::string& key = deviation.claim.annotation->key;
-    const bool is_unreadable = std::ranges::any_of(faults_, [&](const AnnotationFault& fault) {
-      return fault.key == key && fault.info == &code::annotation_bad_value;
-    });
-    return !is_unreadable && !corrects_guessed_port(deviation);
-  }
-
-  // Returns whether a user has corrected the scraped port from 3100 to 3200. A named targetPort
-  // hides the pods' port, so the template guesses the Service's own, 3100. The pods may have moved
-  // to 3200, so the user's value is trusted.
+  // Returns whether a user has corrected prometheus.io/port from 3100 to 3200. The rule's value is
+  // a template, such as {{ port "http-metrics" }}. A named targetPort hides the pods' port, so the
+  // template guesses the Service's own, 3100. The pods may have moved to 3200, so the user's value
+  // is trusted.
   [[nodiscard]] bool corrects_guessed_port(const Deviation& deviation) {
     const auto is_guess = [](const kube::ServicePort& port) {
       return port.port == 3100 && !port.target_name.empty();
@@ -234,17 +195,106 @@ class ServiceJudge {
            std::ranges::any_of(write_.wanted().ports(), is_guess);
   }
 
+  // Returns whether to warn of a value that differs from the rule's.
+  [[nodiscard]] bool is_worth_a_warning(const Deviation& deviation) {
+    // A rule for other operations, such as a rule for CREATE during an update, stays silent. The
+    // exception is an existing load balancer: the webhook does not apply a changed rule there,
+    // because the cloud might replace the balancer, so the writer has to be told.
+    if (!deviation.claim.may_add && !write_.is_live_load_balancer()) return false;
+    const std::string& key = deviation.claim.annotation->key;
+    // An unreadable value gets a finding from the lint instead.
+    const bool is_unreadable = std::ranges::any_of(lint_faults_, [&](const AnnotationFault& fault) {
+      return fault.key == key && fault.info == &code::annotation_bad_value;
+    });
+    return !is_unreadable && !corrects_guessed_port(deviation);
+  }
+
+  void report_deviation(const Deviation& deviation) {
+    const Claim& claim = deviation.claim;
+    const std::optional<std::string_view>& value = deviation.value;
+    if (!value) {
+      // The annotation is absent because its template cannot be filled in. That matters only if the
+      // rule may add annotations in this operation.
+      if (claim.may_add) add_unmet_claim(unresolved_template(write_, deviation), claim, value);
+    } else if (claim.is_exact || (!deviation.template_failed() && is_worth_a_warning(deviation))) {
+      add_unmet_claim(different_value(write_, deviation), claim, value);
+    } else if (deviation.template_failed() && write_.may_change_with_service(claim, *value)) {
+      // The webhook should keep this value in step with the Service, and no longer can.
+      add_finding(unresolved_template(write_, deviation));
+    }
+  }
+
+  void report_if_unapplied(const Addition& addition) {
+    // The patch is about to make this addition, so there is nothing to report.
+    if (!is_validating() && addition.claim.is_enforced()) return;
+    const FindingInfo& info = !is_validating()    ? code::service_would_patch
+                              : addition.replaced ? code::service_different_value
+                                                  : code::service_missing_annotation;
+    add_unmet_claim(unapplied_addition(write_, addition, info), addition.claim, addition.replaced);
+  }
+
+  void report_too_large(const Overflow& overflow) {
+    const bool is_no_larger =
+        write_.service().annotations().total_bytes() <= write_.stored().annotations().total_bytes();
+    add_finding(annotation_finding(*overflow.rule, code::service_annotations_too_large, /*key=*/{},
+                                   "the annotations would take " + std::to_string(overflow.bytes) +
+                                       " bytes; Kubernetes allows 262144",
+                                   "nothing was added"),
+                old_if(is_no_larger && write_.already_selected_by(*overflow.rule)));
+  }
+
+  // Every finding names a rule. Returns the rule that claims the key, or else the first rule that
+  // selects the Service.
+  [[nodiscard]] const ServiceRule& rule_to_report_for(std::string_view key) const {
+    for (const Claim& claim : write_.wanted().claims())
+      if (claim.annotation->key == key) return *claim.rule;
+    return *write_.wanted().selecting_rules().front();
+  }
+
+  // Returns true for a deprecated annotation that a rule itself writes. Only the policy's author
+  // can fix that, and is warned when the policy loads.
+  [[nodiscard]] bool is_reported_with_policy(const AnnotationFault& fault) const {
+    if (fault.info != &code::annotation_deprecated) return false;
+    const std::string_view value = write_.service().annotations().find(fault.key).value_or("");
+    return std::ranges::any_of(write_.wanted().claims(), [&](const Claim& claim) {
+      if (claim.annotation->key != fault.key) return false;
+      if (write_.wanted().value_of(claim) == value) return true;
+      // The webhook records on the Service what it adds, so an earlier value of a rule counts too.
+      return !write_.record().rule_of(fault.key, value).empty();
+    });
+  }
+
+  // Reports the mistakes in well-known annotations, whether or not a rule claims them.
+  void report_lint_faults() {
+    if (lint_faults_.empty()) return;
+    const kube::Object& stored = write_.stored();
+    const std::vector<AnnotationFault> stored_faults = lint_annotations(stored, stored);
+    for (AnnotationFault& fault : lint_faults_) {
+      if (is_reported_with_policy(fault)) continue;
+      const auto is_same = [&](const AnnotationFault& stored_fault) {
+        return stored_fault.info == fault.info && stored_fault.key == fault.key;
+      };
+      const ServiceRule& rule = rule_to_report_for(fault.key);
+      const bool is_old =
+          std::ranges::any_of(stored_faults, is_same) && write_.already_selected_by(rule) &&
+          stored.annotations().find(fault.key) == write_.service().annotations().find(fault.key);
+      add_finding(annotation_finding(rule, *fault.info, fault.key, std::move(fault.message),
+                                     std::move(fault.hint)),
+                  old_if(is_old));
+    }
+  }
+
   void check_memberlist() {
     const auto port = plan_.value_after(scraped_port_key);
     const auto scrape = plan_.value_after(kube::scrape_annotation);
     if (!scrapes_memberlist(scrape, port, write_.service())) return;
-    const ServiceRule& rule = rule_that_gives(scraped_port_key);
+    const ServiceRule& rule = rule_to_report_for(scraped_port_key);
     const auto stored = [&](std::string_view key) {
       return write_.stored().annotations().find(key).value_or("");
     };
-    const bool is_old =
-        write_.was_under(rule) && scrapes_memberlist(stored(kube::scrape_annotation),
-                                                     stored(scraped_port_key), write_.stored());
+    const bool is_old = write_.already_selected_by(rule) &&
+                        scrapes_memberlist(stored(kube::scrape_annotation),
+                                           stored(scraped_port_key), write_.stored());
     add_finding(
         annotation_finding(
             rule, code::service_scrapes_memberlist,
@@ -255,35 +305,11 @@ class ServiceJudge {
         old_if(is_old));
   }
 
-  // Returns the rule that claims the key, or else the first rule that selects the Service.
-  [[nodiscard]] const ServiceRule& rule_that_gives(std::string_view key) const {
-    for (const Claim& claim : write_.wanted().claims())
-      if (claim.annotation->key == key) return *claim.rule;
-    return *write_.wanted().hits().front();
-  }
-
-  static EvidenceSet old_if(bool is_old) { return evidence_if(is_old, Evidence::old_annotation); }
-
-  void add_finding(Finding finding, EvidenceSet evidence = {}) {
-    finding.evidence = evidence;
-    write_.review().collector().add(std::move(finding), decision_);
-  }
-
-  // Applies the ratchet: a finding that the stored Service had too is marked as old, so that it
-  // only warns even if the policy has raised its severity.
-  void add_with_ratchet(Finding finding, const Claim& claim,
-                        std::optional<std::string_view> value) {
-    const bool is_old =
-        value ? write_.already_differed(claim, *value) : write_.already_lacked(claim);
-    add_finding(std::move(finding), old_if(is_old));
-  }
-
   ServiceWrite& write_;
   const AnnotationPlan& plan_;
   Decision& decision_;
-  std::vector<AnnotationFault> faults_;
-  // The check of a demand has reported these annotations, or will in the validating phase.
-  std::vector<const AnnotationRule*> settled_;
+  std::vector<AnnotationFault> lint_faults_;
+  std::vector<const AnnotationRule*> handled_;
 };
 
 }  // namespace
@@ -294,7 +320,7 @@ void judge_service(const Review& review, Decision& decision) {
       request.operation == kube::Operation::create || request.operation == kube::Operation::update;
   if (!is_write || !request.object.present() || report_unreadable_labels(review, decision)) return;
   ServiceWrite write(review);
-  const std::vector<const ServiceRule*>& rules = write.wanted().hits();
+  const std::vector<const ServiceRule*>& rules = write.wanted().selecting_rules();
   if (rules.empty()) return;
   for (const ServiceRule* rule : rules)
     decision.rules.push_back({.rule = static_cast<std::size_t>(rule - review.model.services.data()),

@@ -1,6 +1,10 @@
-// Words the findings about a Service and their hints. A claim is an annotation that a rule gives
-// the Service. An addition is a claim that the patch would write, and a deviation one that stays
-// unmet.
+// Words the findings about a Service's annotations. Each finding has a message, and a hint on what
+// to do.
+//
+// A Claim is one annotation that one rule wants on the Service. An Addition is a value that the
+// webhook plans to write for a claim. A Deviation is a claim that stays unmet: the Service keeps
+// another value, or the rule's value is a template, such as {{ label "team" }}, that cannot be
+// filled in.
 #include "policy/services/service_findings.hpp"
 
 #include <algorithm>
@@ -43,52 +47,82 @@ Finding claim_finding(const Claim& claim, const FindingInfo& info, std::string m
                             std::move(hint));
 }
 
-// Sets a hint on how to repair the value, with a kubectl command if possible. If the rule is
-// enforced on updates, the command removes the annotation, and the webhook adds the right value in
-// the same request. Otherwise the command writes the value itself.
+// A value that the rule reads from a file may be secret, so no hint shows it.
+bool has_value_from_file(const Claim& claim) {
+  return std::holds_alternative<InjectedValue>(claim.annotation->value);
+}
+
+bool is_added_in_updates(const Claim& claim) {
+  return claim.is_enforced() && covers(claim.rule->filter, kube::Operation::update);
+}
+
+// Returns the kubectl command that gives the annotation the wanted value. Where possible, the
+// command only removes the annotation, and the webhook adds the right value in the same request.
+ShellCommand annotation_repair_command(const ServiceWrite& write, const Claim& claim,
+                                       const std::string& wanted) {
+  const kube::AdmissionRequest& request = write.review().request;
+  const std::string& key = claim.annotation->key;
+  const ShellCommand annotate = write.review().terms.kubectl.with(
+      {"annotate", "service", request.name, "-n", request.namespace_name});
+  if (is_added_in_updates(claim)) return annotate.with({key + '-'});
+  return annotate.with({"--overwrite", key + '=' + wanted});
+}
+
+// Replaces the finding's hint with advice on how to repair the value, with a command if possible.
 Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& claim,
                     const std::string& wanted) {
-  const kube::AdmissionRequest& request = write.review().request;
-  const auto& [key, source] = *claim.annotation;
   std::string& hint = finding.what.hint;
+  // A cloud may replace or expose an existing load balancer whose annotations change.
   if (write.is_live_load_balancer()) {
     hint = "the webhook changes no value of a live load balancer; write it in the Service";
     return finding;
   }
-  const bool is_put_back =
-      claim.is_enforced() && covers(claim.rule->filter, kube::Operation::update);
-  hint = "fix it where the Service is written";
-  // A command needs the Service's name, and must not show a value from a file, which may be secret.
-  if (request.name.empty() || (!is_put_back && std::holds_alternative<InjectedValue>(source)))
+  const bool webhook_adds_value = is_added_in_updates(claim);
+  const bool command_would_show_secret = !webhook_adds_value && has_value_from_file(claim);
+  const bool has_name = !write.review().request.name.empty();
+  if (!has_name || command_would_show_secret) {
+    hint = "fix it where the Service is written";
     return finding;
-  const bool is_in_no_manifest =
-      write.stored().present() && write.author_of(key) != kube::Author::client;
-  hint = is_in_no_manifest ? "" : hint + "; if it is not written there, ";
-  // The step marks where the command begins in the hint.
-  finding.step = Step{.start = hint.size(), .needs_webhook = is_put_back};
-  const ShellCommand annotate = write.review().terms.kubectl.with(
-      {"annotate", "service", request.name, "-n", request.namespace_name});
-  const ShellCommand repair =
-      is_put_back ? annotate.with({key + '-'}) : annotate.with({"--overwrite", key + '=' + wanted});
-  hint += "run: " + repair.text();
+  }
+  const bool may_be_in_manifest =
+      !write.stored().present() || write.author_of(claim.annotation->key) == kube::Author::client;
+  const std::string_view advice =
+      may_be_in_manifest ? "fix it where the Service is written; if it is not written there, " : "";
+  hint = std::string(advice) + "run: " + annotation_repair_command(write, claim, wanted).text();
+  // The step marks where the advice ends and the command begins.
+  finding.step = Step{.start = advice.size(), .needs_webhook = webhook_adds_value};
   return finding;
 }
 
-// Tells the user how to get a write accepted that a rule with `exact` has refused.
+// A rule with the option `exact` refuses any value but its own. Returns the advice on how to get
+// the refused write accepted.
 std::string way_to_exact_value(ServiceWrite& write, const Deviation& deviation) {
   const Claim& claim = deviation.claim;
-  if (!deviation.wanted) {
+  if (deviation.template_failed()) {
+    // Removing the annotation is a way out only if no rule requires its key.
     const bool is_required =
-        std::ranges::any_of(write.wanted().demands(), [&](const Claim& demand) {
-          return demand.rule->required && demand.annotation->key == claim.annotation->key;
+        std::ranges::any_of(write.wanted().mandatory_claims(), [&](const Claim& mandatory) {
+          return mandatory.rule->required && mandatory.annotation->key == claim.annotation->key;
         });
     return std::string("give the Service what the value needs") +
            (is_required ? "" : ", or remove the annotation in the same write");
   }
-  const bool is_hidden = std::holds_alternative<InjectedValue>(claim.annotation->value);
-  if (!is_hidden) return "set the annotation to that value";
-  return claim.only_keeps ? "ask the owner of the policy for that value"
-                          : "leave the annotation out, and the webhook adds it";
+  if (!has_value_from_file(claim)) return "set the annotation to that value";
+  // The user cannot see the value, but the webhook supplies it if the rule adds in this operation.
+  return claim.may_add ? "leave the annotation out, and the webhook adds it"
+                       : "ask the owner of the policy for that value";
+}
+
+// Returns the finding that the Service's value is not the rule's. The hint is the reason that the
+// policy's author has given for the rule, if any.
+Finding deviation_finding(const ServiceWrite& write, const Deviation& deviation) {
+  const Claim& claim = deviation.claim;
+  const std::string complaint =
+      deviation.template_failed()
+          ? " cannot have the value of the rule: " + deviation.wanted.error().message
+          : " is not " + shown_value(claim, *deviation.wanted) + ", the value of the rule";
+  return claim_finding(claim, code::service_different_value,
+                       service_and_key(write, claim) + complaint, claim.rule->reason);
 }
 
 }  // namespace
@@ -104,21 +138,22 @@ Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std
       .what = diagnostic(info, Position(), std::move(message), std::move(hint), std::move(path))};
 }
 
-Finding different_value(ServiceWrite& write, const Deviation& deviation, Purpose purpose) {
-  const auto& [claim, value, wanted] = deviation;
-  const std::string complaint =
-      wanted ? " is not " + shown_value(claim, *wanted) + ", the value of the rule"
-             : " cannot have the value of the rule: " + wanted.error().message;
-  Finding finding = claim_finding(claim, code::service_different_value,
-                                  service_and_key(write, claim) + complaint, claim.rule->reason);
-  if (purpose == Purpose::refusal) {
-    std::string& hint = finding.what.hint;
-    hint += (hint.empty() ? "" : "; ") + way_to_exact_value(write, deviation);
-  }
-  if (purpose == Purpose::refusal || !wanted) return finding;
-  return with_repair(std::move(finding), write, claim, *wanted);
+// Words a different value that is tolerated, and can be repaired later.
+Finding different_value(ServiceWrite& write, const Deviation& deviation) {
+  Finding finding = deviation_finding(write, deviation);
+  if (deviation.template_failed()) return finding;
+  return with_repair(std::move(finding), write, deviation.claim, *deviation.wanted);
 }
 
+// Words a different value for which the write is refused.
+Finding refused_value(ServiceWrite& write, const Deviation& deviation) {
+  Finding finding = deviation_finding(write, deviation);
+  std::string& hint = finding.what.hint;
+  hint += (hint.empty() ? "" : "; ") + way_to_exact_value(write, deviation);
+  return finding;
+}
+
+// Words a template that cannot be filled in. The Service keeps its present value, if it has one.
 Finding unresolved_template(ServiceWrite& write, const Deviation& deviation) {
   const Claim& claim = deviation.claim;
   const std::string& reason = deviation.wanted.error().message;
@@ -133,9 +168,10 @@ Finding unresolved_template(ServiceWrite& write, const Deviation& deviation) {
                            : "only this annotation is left out");
 }
 
-// The message is the same in both phases, so that the API server, which drops duplicates, shows it
-// once.
-Finding not_added(ServiceWrite& write, const Addition& addition, const FindingInfo& info) {
+// Words a planned addition that was not made, because the rule only warns or audits, or because the
+// mutating webhook did not run. The mutating and the validating webhook use the same message, so
+// that the API server, which drops duplicate warnings, shows it once.
+Finding unapplied_addition(ServiceWrite& write, const Addition& addition, const FindingInfo& info) {
   const Claim& claim = addition.claim;
   const std::string& key = claim.annotation->key;
   const std::string shown = shown_value(claim, addition.value);
@@ -153,14 +189,15 @@ Finding not_added(ServiceWrite& write, const Addition& addition, const FindingIn
   return finding;
 }
 
-Finding lacking_annotation(ServiceWrite& write, const Claim& demand) {
-  const auto wanted = write.wanted().value_of(demand);
+// Words a mandatory annotation that is missing, and that the webhook cannot add in this write.
+Finding missing_without_addition(ServiceWrite& write, const Claim& claim) {
+  const auto wanted = write.wanted().value_of(claim);
   const std::string complaint =
-      wanted
-          ? " is missing and is not added in this write; set it to " + shown_value(demand, *wanted)
+      wanted.has_value()
+          ? " is missing and is not added in this write; set it to " + shown_value(claim, *wanted)
           : " is missing and cannot be added: " + wanted.error().message;
-  return claim_finding(demand, code::service_missing_annotation,
-                       service_and_key(write, demand) + complaint, demand.rule->reason);
+  return claim_finding(claim, code::service_missing_annotation,
+                       service_and_key(write, claim) + complaint, claim.rule->reason);
 }
 
 }  // namespace tempo_admission::policy

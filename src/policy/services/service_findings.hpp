@@ -1,8 +1,12 @@
-// Words the findings about a Service and their hints. It knows nothing of when they apply. A claim
-// is an annotation that a rule gives the Service.
+// Words the findings about a Service's annotations. Each finding has a message, and a hint on what
+// to do. The caller decides which finding applies.
+//
+// A Claim is one annotation that one rule wants on the Service. An Addition is a value that the
+// webhook plans to write for a claim. A Deviation is a claim that stays unmet: the Service keeps
+// another value, or the rule's value is a template, such as {{ label "team" }}, that cannot be
+// filled in.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -20,21 +24,24 @@ namespace tempo_admission::policy {
                                          std::string_view key, std::string message,
                                          std::string hint);
 
-// The Service has another value than the claim gives it. With `refusal`, the hint is the rule's
-// reason and a write that passes. Otherwise it says how to repair the stored value.
-enum class Purpose : std::uint8_t { advice, refusal };
-[[nodiscard]] Finding different_value(ServiceWrite& write, const Deviation& deviation,
-                                      Purpose purpose);
+// Returns the finding that the Service has another value than the rule wants, for a write that is
+// tolerated. The hint says how to repair the value later.
+[[nodiscard]] Finding different_value(ServiceWrite& write, const Deviation& deviation);
+
+// Returns the same finding for a write that the rule refuses. The hint says what to change so that
+// the write is accepted.
+[[nodiscard]] Finding refused_value(ServiceWrite& write, const Deviation& deviation);
 
 // Returns the finding that the template of a value cannot be filled in.
 [[nodiscard]] Finding unresolved_template(ServiceWrite& write, const Deviation& deviation);
 
-// Returns the finding that an addition was not made, because of the rule's mode or because the
-// mutation did not run.
-[[nodiscard]] Finding not_added(ServiceWrite& write, const Addition& addition,
-                                const FindingInfo& info);
+// Returns the finding that a planned addition was not made, because the rule only warns or audits,
+// or because the mutating webhook did not run. `info` gives the code of the finding.
+[[nodiscard]] Finding unapplied_addition(ServiceWrite& write, const Addition& addition,
+                                         const FindingInfo& info);
 
-// Returns the finding that the Service lacks an annotation which the rule demands and does not add.
-[[nodiscard]] Finding lacking_annotation(ServiceWrite& write, const Claim& demand);
+// Returns the finding that a mandatory annotation is missing, and that the webhook cannot add it in
+// this write.
+[[nodiscard]] Finding missing_without_addition(ServiceWrite& write, const Claim& claim);
 
 }  // namespace tempo_admission::policy

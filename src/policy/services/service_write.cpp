@@ -1,6 +1,8 @@
-// Works out where the value of a Service's annotation comes from, and so whether the webhook may
-// change it. A claim is an annotation that a rule gives the Service, and the record is an
-// annotation that lists what the webhook has added.
+// An annotation of a Service may differ from what a rule of the policy wants. This file decides
+// whether the webhook may replace the value, and whether the difference is older than this write.
+//
+// A claim is one annotation that one rule wants on the Service. service() is the object of the
+// request, and stored() is the object before an update.
 #include "policy/services/service_write.hpp"
 
 #include <algorithm>
@@ -16,117 +18,145 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether the Service was read from a cluster, and is not being written. The command `scan`
-// says so, and `check` knows the output of `kubectl get` by its resourceVersion.
-bool ServiceWrite::is_from_cluster() const {
-  return review_.terms.is_stored || (!review_.has_writer() && !stored().present() &&
-                                     service().metadata()["resourceVersion"].string());
+// The command `scan` lists the Services of a cluster, and presents each as a creation with this
+// flag set.
+bool ServiceWrite::is_asked_by_scan() const {
+  return review_.terms.is_stored;
 }
 
+// Returns whether a command inspects an existing Service, which nobody is writing. Besides `scan`,
+// that is the command `check` on the output of `kubectl get`, which has a resourceVersion.
+bool ServiceWrite::is_read_from_cluster() const {
+  if (is_asked_by_scan()) return true;
+  const bool is_asked_by_api_server = review_.has_writer();
+  return !is_asked_by_api_server && !is_update() &&
+         service().metadata()["resourceVersion"].string();
+}
+
+// Returns whether the Service has a load balancer already. A cloud may replace or expose a load
+// balancer whose annotations change, so an edited rule must not change them.
 bool ServiceWrite::is_live_load_balancer() const {
   return is_load_balancer(service()) &&
-         (is_from_cluster() || !becomes_load_balancer(review_.request));
+         (is_read_from_cluster() || !becomes_load_balancer(review_.request));
 }
 
-// Falls back to the stored record, because an update may have stripped all annotations.
+// Returns the record: the annotation in which the webhook lists the values that it has added, and
+// their rules. The stored record is the fallback, because an update may strip all annotations.
 AddedAnnotations ServiceWrite::record() const {
   const auto written_record = service().annotations().find(added_annotation);
   return AddedAnnotations(
       written_record.value_or(stored().annotations().find(added_annotation).value_or("")));
 }
 
-// A client counts as the author if it owns the key in the stored Service. Otherwise the new Service
-// decides.
+// Tells from managedFields whether a client, such as Helm, or some webhook wrote the annotation. A
+// client is the author if it owns the key in the stored or in the new Service.
 kube::Author ServiceWrite::author_of(std::string_view key) const {
   const auto stored_author = kube::author_of_annotation(stored(), key);
   return stored_author == kube::Author::client ? stored_author
                                                : kube::author_of_annotation(service(), key);
 }
 
-// Returns whether the stored Service has this value, and a template yields it for that Service. For
-// an enforced claim, only the templates of enforced rules count.
-bool ServiceWrite::is_from_template(const Claim& claim, std::string_view value) {
-  const auto& key = claim.annotation->key;
-  if (!claim.is_templated() || stored().annotations().find(key) != value) return false;
-  return std::ranges::any_of(wanted_of_stored().claims(), [&](const Claim& stored_claim) {
-    return stored_claim.annotation->key == key && stored_claim.is_templated() &&
-           wanted_of_stored().value_of(stored_claim) == value &&
-           (stored_claim.is_enforced() || !claim.is_enforced());
-  });
-}
-
-bool ServiceWrite::follows_service(const Claim& claim, std::string_view value) {
-  return !claim.only_keeps && is_from_template(claim, value) &&
-         author_of(claim.annotation->key) == kube::Author::webhook;
-}
-
-// Returns whether a rule of this policy added the value, so that it may change with the rule. The
-// value must be recorded or built in, because any other may come from another webhook.
-bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) const {
-  const auto& key = claim.annotation->key;
-  if (keeps_stored_value(claim) || author_of(key) != kube::Author::webhook) return false;
-  if (is_from_cluster() && !follows_at_next_update(claim)) return false;
-  const AddedAnnotations added = record();
-  if (!added.has(key)) return stored().present() && built_in_value(claim) == value;
-  const std::string_view rule = added.rule_of(key, value);
-  return std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
-}
-
-// Returns whether the next update would bring the value in line with its rule. An unknown author is
-// accepted, because `kubectl get` hides who owns a field.
-bool ServiceWrite::follows_at_next_update(const Claim& claim) const {
-  return !is_live_load_balancer() && covers(claim.rule->filter, kube::Operation::update) &&
-         author_of(claim.annotation->key) != kube::Author::client;
-}
-
-// Returns whether to replace an outdated value that the record shows to be the webhook's, even if a
-// client owns it now, as after a restore from a backup.
-bool ServiceWrite::renews_own_value(const Claim& claim, std::string_view value) {
-  // A writer can forge the record, so an enforced rule trusts it for patching but not for
-  // validating.
-  if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
-  const auto& key = claim.annotation->key;
-  const AddedAnnotations added = record();
-  const std::string_view rule = added.rule_of(key, value);
-  if (rule.empty() || review_.terms.is_stored) return false;
-  if (is_from_cluster() && !follows_at_next_update(claim)) return false;
-  // Without `exact`, a value is renewed only when the Service is created. The recorded rule must be
-  // in this policy, or it may belong to another installation of the webhook.
-  if (!claim.is_exact)
-    return !stored().present() &&
-           std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
-  // With `exact`, renewing saves the write from a refusal. An old difference is tolerated anyway,
-  // and a live load balancer must keep its stored value.
-  const bool changes_balancer =
-      is_live_load_balancer() &&
-      wanted_.value_of(claim) != stored().annotations().find(key).value_or("");
-  return !changes_balancer && !already_differed(claim, value);
-}
-
-bool ServiceWrite::was_under(const ServiceRule& rule) {
-  return !counts_as_new() && std::ranges::count(wanted_of_stored().hits(), &rule) > 0;
-}
-
-bool ServiceWrite::already_lacked(const Claim& claim) {
-  return !stored().annotations().contains(claim.annotation->key) && was_under(*claim.rule);
-}
-
-// Returns whether the stored Service had this value, and it was wrong then too. An unchanged value
-// can be newly wrong, for example if the write changes the port that the template reads.
-bool ServiceWrite::already_differed(const Claim& claim, std::string_view value) {
-  if (counts_as_new() || stored().annotations().find(claim.annotation->key) != value) return false;
-  const bool was_claimed =
-      std::ranges::count(wanted_of_stored().claims(), claim.annotation, &Claim::annotation) > 0;
-  return was_claimed && wanted_of_stored().value_of(claim) != value;
-}
-
+// Returns the rules that select the stored Service, and their claims on it.
 WantedAnnotations& ServiceWrite::wanted_of_stored() {
   if (!wanted_of_stored_) wanted_of_stored_.emplace(review_, stored());
   return *wanted_of_stored_;
 }
 
-bool ServiceWrite::counts_as_new() const {
-  return !stored().present() || becomes_load_balancer(review_.request);
+// A rule's value can be a template, such as {{ port "http-metrics" }}. Returns whether the stored
+// Service has `value`, and a template gives that Service the same value. For an enforced claim, the
+// templates of rules that only warn or audit do not count, because such rules write nothing.
+bool ServiceWrite::is_from_template(const Claim& claim, std::string_view value) {
+  const auto& key = claim.annotation->key;
+  if (!claim.depends_on_service() || stored().annotations().find(key) != value) return false;
+  return std::ranges::any_of(wanted_of_stored().claims(), [&](const Claim& stored_claim) {
+    return stored_claim.annotation->key == key && stored_claim.depends_on_service() &&
+           wanted_of_stored().value_of(stored_claim) == value &&
+           (stored_claim.is_enforced() || !claim.is_enforced());
+  });
+}
+
+// Returns whether the webhook filled in the value from a template, and may fill it in again, for
+// example after the port has changed. `may_add` is false if the rule is for other operations, as a
+// rule for CREATE is during an update.
+bool ServiceWrite::may_change_with_service(const Claim& claim, std::string_view value) {
+  return claim.may_add && is_from_template(claim, value) &&
+         author_of(claim.annotation->key) == kube::Author::webhook;
+}
+
+// For a Service that is only inspected, returns whether its next update could give it the claim's
+// value. An unknown author is accepted, because `kubectl get` hides managedFields.
+bool ServiceWrite::next_update_may_replace(const Claim& claim) const {
+  return !is_live_load_balancer() && covers(claim.rule->filter, kube::Operation::update) &&
+         author_of(claim.annotation->key) != kube::Author::client;
+}
+
+// A recorded rule that this policy lacks may belong to another installation of the webhook.
+bool ServiceWrite::policy_has_rule(std::string_view name) const {
+  return std::ranges::count(review_.model.services, name, &ServiceRule::name) > 0;
+}
+
+// Returns whether a rule of this policy added the value, and an edit of the rule may change it.
+bool ServiceWrite::may_change_with_rule(const Claim& claim, std::string_view value) const {
+  const auto& key = claim.annotation->key;
+  // The stored value stays on a live load balancer, and if the rule is for other operations.
+  if (must_keep_stored_value(claim)) return false;
+  if (author_of(key) != kube::Author::webhook) return false;
+  if (is_read_from_cluster() && !next_update_may_replace(claim)) return false;
+  // Some webhook wrote the value, and the record tells whether this webhook did.
+  const AddedAnnotations added = record();
+  if (added.has(key)) return policy_has_rule(added.rule_of(key, value));
+  // The rules that ship with the program write no record, and are known by their fixed values.
+  return is_update() && value_of_built_in_rule(claim) == value;
+}
+
+// A backup has the values that the webhook once added, and their record. After a restore, a client
+// owns those values, and they may be outdated. Returns whether to replace such a value.
+bool ServiceWrite::may_renew_restored_value(const Claim& claim, std::string_view value) {
+  // A writer can forge the record, so an enforced rule trusts it for patching but not for
+  // validating.
+  if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
+  const auto& key = claim.annotation->key;
+  const AddedAnnotations added = record();
+  const std::string_view recorded_rule = added.rule_of(key, value);
+  if (recorded_rule.empty() || is_asked_by_scan()) return false;
+  if (is_read_from_cluster() && !next_update_may_replace(claim)) return false;
+  // An ordinary rule tolerates other values, and renews a value only when the Service is created.
+  if (!claim.is_exact) return !is_update() && policy_has_rule(recorded_rule);
+  // A rule with the option `exact` would refuse the outdated value, so it renews in updates too.
+  const bool would_change_load_balancer =
+      is_live_load_balancer() &&
+      wanted_.value_of(claim) != stored().annotations().find(key).value_or("");
+  if (would_change_load_balancer) return false;
+  // A difference that the stored Service had too is not refused, and so needs no renewal.
+  return !already_differed(claim, value);
+}
+
+// The remaining functions tell whether a fault is old, because an old fault must not block an
+// update. No fault is old when a Service becomes a load balancer, because the cloud then builds
+// the balancer from the annotations.
+bool ServiceWrite::creates_service_or_load_balancer() const {
+  return !is_update() || becomes_load_balancer(review_.request);
+}
+
+bool ServiceWrite::already_selected_by(const ServiceRule& rule) {
+  return !creates_service_or_load_balancer() &&
+         std::ranges::count(wanted_of_stored().selecting_rules(), &rule) > 0;
+}
+
+bool ServiceWrite::already_lacked(const Claim& claim) {
+  return !stored().annotations().contains(claim.annotation->key) &&
+         already_selected_by(*claim.rule);
+}
+
+// Returns whether the stored Service had this value, and it was wrong then too. An unchanged value
+// can be newly wrong, for example if the write changes the port that the template reads.
+bool ServiceWrite::already_differed(const Claim& claim, std::string_view value) {
+  if (creates_service_or_load_balancer() ||
+      stored().annotations().find(claim.annotation->key) != value)
+    return false;
+  const bool was_claimed =
+      std::ranges::count(wanted_of_stored().claims(), claim.annotation, &Claim::annotation) > 0;
+  return was_claimed && wanted_of_stored().value_of(claim) != value;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,9 @@
-// Describes one write of a Service: what the new and the stored object have, and who wrote it. It
-// knows nothing of patches or findings. A claim is an annotation that a rule gives the Service.
+// An annotation of a Service may differ from what a rule of the policy wants. The webhook may then
+// replace a value that it added itself, but not the value of a client such as Helm or kubectl. This
+// header tells such cases apart.
+//
+// A claim is one annotation that one rule wants on the Service. Its value may be a template of the
+// policy, such as {{ port "http-metrics" }}, which is filled in from the Service.
 #pragma once
 
 #include <optional>
@@ -14,8 +18,7 @@
 
 namespace tempo_admission::policy {
 
-// Tells where the value of an annotation comes from, and so whether the webhook may change it. It
-// borrows the review.
+// Answers questions about one creation or update of a Service. It borrows the review.
 class ServiceWrite {
  public:
   explicit ServiceWrite(const Review& review)
@@ -23,43 +26,58 @@ class ServiceWrite {
 
   [[nodiscard]] const Review& review() const { return review_; }
   [[nodiscard]] const kube::Object& service() const { return review_.request.object; }
+  // Returns the Service before the update. The object is absent in a creation.
   [[nodiscard]] const kube::Object& stored() const { return review_.request.old_object; }
+  // Returns the claims on the new Service.
   [[nodiscard]] WantedAnnotations& wanted() { return wanted_; }
 
-  // Returns true if the Service has a load balancer already. A cloud may replace or expose one
-  // whose annotations change.
+  // Returns whether the Service has a load balancer already. A cloud may replace or expose a load
+  // balancer whose annotations change.
   [[nodiscard]] bool is_live_load_balancer() const;
-  [[nodiscard]] bool keeps_stored_value(const Claim& claim) const {
-    return claim.only_keeps || is_live_load_balancer();
+  // Returns whether the stored value wins over the rule's value. It does if the rule may add
+  // nothing in this operation, as a rule for CREATE during an update, and on a live load balancer.
+  [[nodiscard]] bool must_keep_stored_value(const Claim& claim) const {
+    return !claim.may_add || is_live_load_balancer();
   }
 
   // Returns the record, an annotation that lists what the webhook has added.
   [[nodiscard]] AddedAnnotations record() const;
   [[nodiscard]] kube::Author author_of(std::string_view key) const;
-  // Returns true if a template gave this value to the stored Service.
+  // Returns whether the stored Service has `value`, and a template gives that Service the same.
   [[nodiscard]] bool is_from_template(const Claim& claim, std::string_view value);
-  // Returns true if a template gave the value and no client wrote it, so that it may change with
-  // the Service.
-  [[nodiscard]] bool follows_service(const Claim& claim, std::string_view value);
-  // Returns true if a rule of this policy has added the value, so that it may change with the rule.
-  [[nodiscard]] bool follows_rule(const Claim& claim, std::string_view value) const;
 
-  // Returns true if the record shows that the webhook once wrote the value, and the write creates
-  // the Service or would be refused for that value. Field managers say nothing here, because
-  // whoever restores a backup owns all of its fields.
-  [[nodiscard]] bool renews_own_value(const Claim& claim, std::string_view value);
+  // The next three functions are the reasons to replace `value` with the claim's value.
 
-  // Returns true if the rule selected the stored Service too, and no load balancer is created.
-  [[nodiscard]] bool was_under(const ServiceRule& rule);
-  // These two return true if the stored Service broke the claim in the same way.
+  // Returns whether the webhook filled in the value from a template, and may fill it in again, for
+  // example after the Service's port has changed.
+  [[nodiscard]] bool may_change_with_service(const Claim& claim, std::string_view value);
+  // Returns whether a rule of this policy added the value, and an edit of the rule may change it.
+  [[nodiscard]] bool may_change_with_rule(const Claim& claim, std::string_view value) const;
+  // Returns whether the value is an outdated value of the webhook's that a client has brought back,
+  // as from a backup, and may be replaced although the client now owns the field.
+  [[nodiscard]] bool may_renew_restored_value(const Claim& claim, std::string_view value);
+
+  // The next three functions tell whether a fault is old, because an old fault must not block an
+  // update. Nothing is old if the write creates the Service, or turns it into a load balancer.
+
+  // Returns whether the rule selected the stored Service too.
+  [[nodiscard]] bool already_selected_by(const ServiceRule& rule);
+  // Returns whether the claim's rule selected the stored Service, which lacked the annotation.
   [[nodiscard]] bool already_lacked(const Claim& claim);
+  // Returns whether the stored Service had `value`, and the claim wanted another value then too.
   [[nodiscard]] bool already_differed(const Claim& claim, std::string_view value);
 
  private:
+  // Returns the claims on the stored Service.
   [[nodiscard]] WantedAnnotations& wanted_of_stored();
-  [[nodiscard]] bool is_from_cluster() const;
-  [[nodiscard]] bool follows_at_next_update(const Claim& claim) const;
-  [[nodiscard]] bool counts_as_new() const;
+  // Returns true if nobody writes the Service, and a command such as `scan` only inspects it.
+  [[nodiscard]] bool is_read_from_cluster() const;
+  // Returns whether the next update of an inspected Service could give it the claim's value.
+  [[nodiscard]] bool next_update_may_replace(const Claim& claim) const;
+  [[nodiscard]] bool is_asked_by_scan() const;
+  [[nodiscard]] bool is_update() const { return stored().present(); }
+  [[nodiscard]] bool policy_has_rule(std::string_view name) const;
+  [[nodiscard]] bool creates_service_or_load_balancer() const;
 
   const Review& review_;
   WantedAnnotations wanted_;

@@ -1,5 +1,9 @@
-// Finds the rules that select a Service (the hits) and the annotations that they give it (the
-// claims), and settles which rule provides a key that several of them name.
+// Finds the rules of the policy that select a Service, and collects their claims. A claim is one
+// annotation that one rule wants on the Service. If several rules claim the same key, this file
+// settles which rule decides the value.
+//
+// By default, a rule only adds what is missing. Two options make its annotations mandatory: `exact`
+// refuses any other value, and `required` refuses a Service that ends up without the annotation.
 #include "policy/services/wanted_annotations.hpp"
 
 #include <algorithm>
@@ -21,7 +25,7 @@
 
 namespace tempo_admission::policy {
 
-bool Claim::is_templated() const {
+bool Claim::depends_on_service() const {
   const auto* value = std::get_if<ValueTemplate>(&annotation->value);
   return value != nullptr && !value->literal();
 }
@@ -32,23 +36,21 @@ WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& s
   std::size_t max_claims = 0;
   for (const auto& rule : model.services) {
     if (!is_selected_by(rule)) continue;
-    if (!may_add(rule) && !rule.makes_demands() && !has_something_to_keep(rule)) continue;
-    hits_.push_back(&rule);
+    const bool is_mandatory = rule.makes_demands();
+    const bool has_work = may_add(rule) || is_mandatory || may_put_back(rule);
+    if (!has_work) continue;
+    selecting_rules_.push_back(&rule);
     max_claims += rule.annotations.size() + model.common_annotations.size();
   }
   claims_.reserve(max_claims);
-  // The first claim on a key wins. Rules with `exact` go first, so that no other rule overrides
-  // them. The annotations that are common to all rules go last.
-  for (const bool is_exact : {true, false})
-    for (std::size_t hit = 0; hit < hits_.size(); ++hit)
-      if (hits_[hit]->is_exact == is_exact) claim_own_annotations(hit);
-  for (std::size_t hit = 0; hit < hits_.size(); ++hit)
-    for (const auto& annotation : model.common_annotations)
-      claim({.annotation = &annotation,
-             .rule = hits_[hit],
-             .hit = hit,
-             .is_exact = false,
-             .only_keeps = !may_add(*hits_[hit])});
+  // Earlier claims take precedence. Rules with `exact` go first, so that no other rule overrides
+  // them. The policy's `commonAnnotations`, which every rule adds besides its own, go last.
+  for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
+    if (selecting_rules_[index]->is_exact) claim_own_annotations(index);
+  for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
+    if (!selecting_rules_[index]->is_exact) claim_own_annotations(index);
+  for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
+    claim_common_annotations(index);
 }
 
 bool WantedAnnotations::is_selected_by(const ServiceRule& rule) {
@@ -56,16 +58,18 @@ bool WantedAnnotations::is_selected_by(const ServiceRule& rule) {
          takes_type(rule, service_) && (!rule.looks_at_ports() || takes_ports(rule, ports()));
 }
 
-// Returns whether the rule's `operations` include this write. Becoming a load balancer counts as a
-// creation.
+// Returns whether the rule's `operations` (CREATE, UPDATE) let it add annotations in this request.
+// A change to the type LoadBalancer counts as a creation, because the cloud creates the balancer
+// then.
 bool WantedAnnotations::may_add(const ServiceRule& rule) const {
   return review_.is_covered_by(rule.filter) ||
          (covers(rule.filter, kube::Operation::create) && becomes_load_balancer(request_));
 }
 
-// Returns whether the stored Service has one of the rule's annotations. Even a rule that may add
-// nothing can put such an annotation back if an update drops it.
-bool WantedAnnotations::has_something_to_keep(const ServiceRule& rule) const {
+// Returns whether the stored Service has one of the rule's annotations. If an update drops such an
+// annotation, even a rule that may add nothing can put it back. A Service can opt out of the rule's
+// own annotations (`skipWhenAnnotation`), but not out of the common annotations.
+bool WantedAnnotations::may_put_back(const ServiceRule& rule) const {
   const auto is_stored = [&](const AnnotationRule& annotation) {
     return request_.old_object.annotations().contains(annotation.key);
   };
@@ -74,44 +78,57 @@ bool WantedAnnotations::has_something_to_keep(const ServiceRule& rule) const {
          std::ranges::any_of(review_.model.common_annotations, is_stored);
 }
 
-void WantedAnnotations::claim_own_annotations(std::size_t hit) {
-  const ServiceRule* rule = hits_[hit];
+void WantedAnnotations::claim_own_annotations(std::size_t rule_index) {
+  const ServiceRule* rule = selecting_rules_[rule_index];
   if (has_any(rule->skip_when_annotation, service_.annotations())) return;
-  const bool only_keeps = !may_add(*rule);
+  const bool rule_may_add = may_add(*rule);
+  const bool is_mandatory = rule->makes_demands();
   for (const auto& annotation : rule->annotations) {
-    const Claim rule_claim{.annotation = &annotation,
-                           .rule = rule,
-                           .hit = hit,
-                           .is_exact = rule->is_exact,
-                           .only_keeps = only_keeps};
-    claim(rule_claim);
-    if (rule->makes_demands()) demands_.push_back(rule_claim);
+    const Claim claim{.annotation = &annotation,
+                      .rule = rule,
+                      .rule_index = rule_index,
+                      .is_exact = rule->is_exact,
+                      .may_add = rule_may_add};
+    add_if_key_is_free(claim);
+    // The key must be present even if another rule decides its value.
+    if (is_mandatory) mandatory_claims_.push_back(claim);
   }
 }
 
-// Adds the claim, unless an earlier one has taken its key. A rule that only warns or audits never
-// takes a key from an enforced rule.
-void WantedAnnotations::claim(const Claim& wanted) {
-  // A rule with nothing to add, to insist on or to put back leaves the key to later rules.
-  if (wanted.only_keeps && !wanted.is_exact &&
-      !request_.old_object.annotations().contains(wanted.annotation->key))
-    return;
-  for (const auto& earlier : claims_) {
-    const bool stands_in_the_way = earlier.is_enforced() || !wanted.is_enforced();
-    if (earlier.annotation->key == wanted.annotation->key && stands_in_the_way) return;
+void WantedAnnotations::claim_common_annotations(std::size_t rule_index) {
+  const ServiceRule* rule = selecting_rules_[rule_index];
+  for (const auto& annotation : review_.model.common_annotations)
+    add_if_key_is_free({.annotation = &annotation,
+                        .rule = rule,
+                        .rule_index = rule_index,
+                        .is_exact = false,
+                        .may_add = may_add(*rule)});
+}
+
+void WantedAnnotations::add_if_key_is_free(const Claim& claim) {
+  const std::string& key = claim.annotation->key;
+  // A claim with nothing to add, to refuse or to put back leaves the key to later rules.
+  if (!claim.may_add && !claim.is_exact && !request_.old_object.annotations().contains(key)) return;
+  for (const Claim& earlier : claims_) {
+    // A rule that only warns or audits patches nothing, so it cannot take a key from an enforced
+    // rule. Both claims stay in that case.
+    if (claim.is_enforced() && !earlier.is_enforced()) continue;
+    if (earlier.annotation->key == key) return;
   }
-  claims_.push_back(wanted);
+  claims_.push_back(claim);
 }
 
 Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
   const auto& [key, source] = *claim.annotation;
-  // An injected value comes from a file. If its contents are unknown, the Service's value is
-  // accepted.
+  // An injected value comes from a file. If that file has not been read, the Service's present
+  // value is accepted.
   if (const auto* injected = std::get_if<InjectedValue>(&source))
     return injected->is_known ? injected->value
                               : std::string(service_.annotations().find(key).value_or(""));
   const auto& value = std::get<ValueTemplate>(source);
   if (const auto literal = value.literal()) return std::string(*literal);
+  // In prometheus.io/port, a template such as {{ port "http" }} must give the pods' port and not
+  // the Service's, because Prometheus connects to the pods directly.
   return render(value, {.namespace_name = request_.namespace_name,
                         .name = request_.name,
                         .object = service_,

@@ -1,5 +1,9 @@
-// Finds the rules that select one Service, and the annotations that they give it. It knows nothing
-// of the values that the Service has, or of findings.
+// A rule of the policy selects Services and lists annotations for them, such as example.com/team:
+// tracing. This header finds the rules that select one Service, and the annotations that the
+// Service should therefore have.
+//
+// By default, a rule only adds what is missing. A rule with the option `exact` also refuses any
+// other value, and a rule with `required` refuses a Service that ends up without the annotation.
 #pragma once
 
 #include <cstddef>
@@ -20,17 +24,19 @@ namespace tempo_admission::policy {
 // Prometheus connects to the pods at this port, not to the Service.
 inline constexpr std::string_view scraped_port_key = "prometheus.io/port";
 
-// A claim is an annotation that a rule gives the Service.
+// A claim is one annotation that one rule wants on the Service.
 struct Claim {
   const AnnotationRule* annotation;
   const ServiceRule* rule;
-  std::size_t hit;  // The rule has this index in WantedAnnotations::hits().
-  bool is_exact = false;
-  bool only_keeps = false;  // The rule's `operations` let it add nothing in this write.
+  std::size_t rule_index;  // This is an index into WantedAnnotations::selecting_rules().
+  bool is_exact = false;   // The rule's option `exact` applies to this annotation.
+  // This is false if the rule is for other operations, as a rule for CREATE is during an update.
+  // The rule can then still put back a stored annotation that the update drops.
+  bool may_add = true;
 
   [[nodiscard]] bool is_enforced() const { return rule->mode == Mode::enforce; }
-  // Returns true if the value is made from the Service, and so can change with it.
-  [[nodiscard]] bool is_templated() const;
+  // Returns whether the value is a template that reads the Service, such as "{{ namespace }}".
+  [[nodiscard]] bool depends_on_service() const;
 };
 
 // Collects the claims on `service`, which is the request's new or stored object. It borrows its
@@ -41,33 +47,39 @@ class WantedAnnotations {
 
   // Returns the rules that select the Service and have something to do in this write, in policy
   // order.
-  [[nodiscard]] const std::vector<const ServiceRule*>& hits() const { return hits_; }
-  // Returns the claims whose value counts, because no earlier rule provides their key.
+  [[nodiscard]] const std::vector<const ServiceRule*>& selecting_rules() const {
+    return selecting_rules_;
+  }
+  // Returns the claims that decide the values. If several rules want the same key, the claims that
+  // lose are left out.
   [[nodiscard]] const std::vector<Claim>& claims() const { return claims_; }
-  // Returns the annotations listed in every rule with `required` or `exact`, whichever rule
-  // provides the key.
-  [[nodiscard]] const std::vector<Claim>& demands() const { return demands_; }
-  // Returns the value, or an error that says what the Service lacks for the template.
+  // Returns the claims of all rules with `required` or `exact`, for checking that their keys are
+  // present. A claim is listed here even if another rule decides the value.
+  [[nodiscard]] const std::vector<Claim>& mandatory_claims() const { return mandatory_claims_; }
+  // Returns the claim's value for this Service. The error says what the Service lacks to fill in
+  // the template, such as a label.
   [[nodiscard]] Result<std::string> value_of(const Claim& claim);
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
  private:
   [[nodiscard]] bool is_selected_by(const ServiceRule& rule);
   [[nodiscard]] bool may_add(const ServiceRule& rule) const;
-  [[nodiscard]] bool has_something_to_keep(const ServiceRule& rule) const;
-  void claim_own_annotations(std::size_t hit);
-  void claim(const Claim& wanted);
+  [[nodiscard]] bool may_put_back(const ServiceRule& rule) const;
+  void claim_own_annotations(std::size_t rule_index);
+  void claim_common_annotations(std::size_t rule_index);
+  void add_if_key_is_free(const Claim& claim);
 
   const Review& review_;
   const kube::AdmissionRequest& request_;
   const kube::Object& service_;
   std::optional<std::vector<kube::ServicePort>> ports_;
-  std::vector<const ServiceRule*> hits_;
+  std::vector<const ServiceRule*> selecting_rules_;
   std::vector<Claim> claims_;
-  std::vector<Claim> demands_;
+  std::vector<Claim> mandatory_claims_;
 };
 
-// Returns whether the write makes the cloud create a load balancer. The Service then counts as new.
+// Returns whether the request creates a Service of the type LoadBalancer, or changes a Service to
+// that type.
 [[nodiscard]] bool becomes_load_balancer(const kube::AdmissionRequest& request);
 
 }  // namespace tempo_admission::policy
