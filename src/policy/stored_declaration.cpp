@@ -1,11 +1,15 @@
-// This file checks a stored ConfigMap as if it were created now, and reads the tenants that it
-// declares. It rejects a preflight copy, which is only written to try out a change.
+// Users list the tenants, access policies and tokens that they want in a ConfigMap. That list is a
+// declaration, and its items are the declared objects. Before the command `provision` creates the
+// objects, this file checks the ConfigMap against the policy, as if it were created now, and reads
+// the declaration.
 #include "tempo_admission/policy/stored_declaration.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "policy/judge/files/config_map_text.hpp"
@@ -24,6 +28,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::policy {
@@ -47,10 +52,62 @@ std::set<std::string> keys_of_declaration(const Policy& policy, const Decision& 
   return keys;
 }
 
+// Reads the objects from `parts`, the files of a declaration. `backend` names the system in which
+// the objects are to be created.
+Result<tempo::DeclaredObjects> objects_declared_in(
+    const std::vector<tempo::DeclaredTenantsPart>& parts, const Policy& policy,
+    std::string_view backend) {
+  if (parts.empty())
+    return failure(
+        "no rule of the policy judges it as declared tenants; the built-in policy needs the label "
+        "tempo-admission.io/tenants: \"true\", the key tenants.yaml and a namespace other than "
+        "kube-system");
+  return tempo::read_declared_objects(parts, policy.model().text_limits, backend);
+}
+
+// Reads the declaration from a ConfigMap for which the policy has made `decision`. If the
+// declaration must not be provisioned, the result has the reason in place of the objects.
+StoredDeclaration read_checked_declaration(const Policy& policy, const Decision& decision,
+                                           Readings& files) {
+  std::vector<tempo::DeclaredTenantsPart> parts;
+  std::string whole_text;
+  bool is_readable = true;
+  for (const std::string& key : keys_of_declaration(policy, decision))
+    for (const ConfigMapText& file : files.texts(key)) {
+      is_readable = is_readable && !file.fault;
+      parts.push_back({.key = file.key, .text = file.text()});
+      whole_text += file.text();
+    }
+  auto objects = objects_declared_in(parts, policy, files.backend());
+  const bool is_valid = is_readable && objects.has_value();
+  const bool is_forbidden = has_error(decision.findings);
+  if (is_valid && !is_forbidden)
+    return {.findings = decision.findings,
+            .text = std::move(whole_text),
+            .objects = std::move(objects)};
+
+  // The declaration is unusable. The caller still gets whatever can be read of the objects as they
+  // are written, so that it can revoke access. If no rule has led to a file, the usual key is
+  // tried.
+  if (parts.empty())
+    for (const ConfigMapText& file : files.texts("tenants.yaml"))
+      parts.push_back({.key = file.key, .text = file.text()});
+  std::string reason = !is_readable || is_forbidden ? std::string("the declaration has errors")
+                                                    : objects.error().message;
+  return {.findings = decision.findings,
+          .text = std::move(whole_text),
+          .objects = failure(std::move(reason)),
+          .written = tempo::read_written_objects(parts, policy.model().text_limits),
+          .is_only_forbidden = is_valid && is_forbidden};
+}
+
 }  // namespace
 
 StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Object& config_map,
                                           std::chrono::sys_seconds now) {
+  // A Helm hook writes a preflight copy only to learn whether the policy would allow a declaration.
+  // The webhook leaves the copy's changes of access out of the audit log, so the copy must grant
+  // nothing.
   if (is_preflight_declaration(config_map))
     return {.findings = {},
             .text = {},
@@ -58,40 +115,14 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
   kube::AdmissionRequest creation =
       kube::config_map_request(config_map.namespace_name(), /*stored=*/kube::Object(), config_map);
   creation.dry_run = true;
+  // Unlike a request from the API server, this request has no user whose rights could be checked.
   const Terms terms{.asker = Asker::command};
   const Question question{.request = creation, .now = now, .terms = terms};
   const Decision decision = decide(policy, question);
-  StoredDeclaration stored{.findings = decision.findings, .text = {}, .objects = {}};
-  // `readings` extracts the files from the ConfigMap, within the budget of work in `effort`.
-  Effort effort(policy.model().text_steps);
-  Readings readings({question, policy.model()}, config_map, effort);
-  std::vector<tempo::DeclaredTenantsPart> parts;
-  bool is_readable = true;
-  for (const std::string& key : keys_of_declaration(policy, decision))
-    for (const ConfigMapText& text : readings.texts(key)) {
-      is_readable = is_readable && !text.fault;
-      parts.push_back({.key = text.key, .text = text.text()});
-      stored.text += text.text();
-    }
-  if (parts.empty())
-    stored.objects = failure(
-        "no rule of the policy judges it as declared tenants; the built-in policy needs the label "
-        "tempo-admission.io/tenants: \"true\", the key tenants.yaml and a namespace other than "
-        "kube-system");
-  else
-    stored.objects =
-        tempo::read_declared_objects(parts, policy.model().text_limits, readings.backend());
-  if (!is_readable || has_error(stored.findings)) {
-    stored.is_only_forbidden = is_readable && stored.objects.has_value();
-    stored.objects = failure("the declaration has errors");
-  }
-  if (stored.objects) return stored;
-  // The declaration is unusable, but the caller still gets whatever can be read of it.
-  if (parts.empty())
-    for (const ConfigMapText& text : readings.texts("tenants.yaml"))
-      parts.push_back({.key = text.key, .text = text.text()});
-  stored.written = tempo::read_written_objects(parts, policy.model().text_limits);
-  return stored;
+  // Readings extracts the files from the ConfigMap, within a budget of work.
+  Effort budget(policy.model().text_steps);
+  Readings files({question, policy.model()}, config_map, budget);
+  return read_checked_declaration(policy, decision, files);
 }
 
 }  // namespace tempo_admission::policy
