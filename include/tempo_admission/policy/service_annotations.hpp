@@ -1,4 +1,7 @@
-// These functions explain the policy's rules for Services to code that sees more than one review.
+// The policy has rules that add annotations to Services. These functions answer questions about
+// those rules for other parts of the program, such as the commands `check` and `scan`, which tell a
+// user why a Service was not annotated. Where a function takes a Question, the Service is the
+// object of `question.request`.
 #pragma once
 
 #include <optional>
@@ -15,7 +18,7 @@ namespace tempo_admission::policy {
 
 // In this annotation, the webhook records the annotations that it has added to a Service.
 inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
-// Returns whether the value of that annotation says that the webhook has added this key and value.
+// Returns whether `record`, the value of that annotation, lists this key with this value.
 [[nodiscard]] bool is_recorded(std::string_view record, std::string_view key,
                                std::string_view value);
 
@@ -28,21 +31,26 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
 [[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
                                                             const Question& question);
 
-// Returns the condition that the nearest rule has missed, if no rule selects a Service of Tempo's.
-// Names the rule if the Service opts out of it. Returns nullopt for any other Service, and for
-// those that the built-in policies leave out on purpose.
+// Explains why a Service of Tempo's gets no annotations, for example "rule 'component-metrics'
+// needs a TCP port named http-metrics". The sentence names the rule with the fewest unmet
+// conditions, or the rules of which the Service has opted out.
+//
+// Returns nullopt if there is nothing to explain: the rules apply, the Service is not Tempo's, or
+// it is not meant to be annotated, like memcached's.
 [[nodiscard]] std::optional<std::string> why_no_rule_selects(const Policy& policy,
                                                              const Question& question);
 
-// Returns the files from which rules with `exact` take their values.
+// A rule can read an annotation's value from a file, usually of a mounted Secret. With the option
+// `exact`, the rule refuses any other value, so a Service cannot be checked without that file.
+// Returns the names of all such files.
 [[nodiscard]] std::vector<std::string> files_of_exact_values(const Policy& policy);
 
-// Returns whether the object is known as Tempo's by the name label, or by one of the charts in
-// `recognize`.
+// Returns whether the object belongs to Tempo: it has the label app.kubernetes.io/name: tempo, or
+// comes from a chart that the policy lists under `recognize`.
 [[nodiscard]] bool is_recognized(const Policy& policy, const kube::Object& object);
 
-// Returns whether the rules are likely to have the Service of this workload scraped. Charts give
-// both the same name and labels.
+// Returns whether the rules are likely to tell Prometheus to scrape the Service of this workload.
+// The workload stands in for its Service, because charts give both the same name and labels.
 [[nodiscard]] bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload);
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,7 @@
-// This header reads the tenants that a stored ConfigMap declares, for a caller that acts on them.
-// It knows nothing of clusters or of provisioning.
+// Users list the tenants, access policies and tokens that they want in a ConfigMap, usually under
+// the key tenants.yaml. That list is a declaration, and its items are the declared objects. The
+// command `provision` creates the objects, and uses this header to check and read the declaration
+// first.
 #pragma once
 
 #include <chrono>
@@ -16,15 +18,25 @@ namespace tempo_admission::policy {
 
 struct StoredDeclaration {
   std::vector<Finding> findings;
-  std::string text;  // This has the values of the checked keys, one after the other.
+  // The declaration's files, concatenated. A hash of this text identifies what was provisioned.
+  std::string text;
+  // The tenants, access policies and tokens, or the reason why they must not be provisioned.
   Result<tempo::DeclaredObjects> objects;
-  // If `objects` is an error, this has what can be read anyway.
+
+  // The remaining members are set only if `objects` is an error.
+
+  // The objects as the user wrote them, unvalidated and as far as they can be read. With these, the
+  // caller can still revoke access.
   tempo::DeclaredObjects written = {};
-  bool is_only_forbidden = false;  // `written` is complete, but the policy refuses it.
+  // This is true if the declaration is valid in itself, and only the policy forbids it.
+  bool is_only_forbidden = false;
+};
+bool is_only_forbidden = false;  // `written` is complete, but the policy refuses it.
 };
 
-// Judges the ConfigMap as if it were created now. There are no objects if it has an error, whatever
-// the mode of the rule, or if no rule for declared tenants judges it. It is pure and thread-safe.
+// Checks a ConfigMap from the cluster as if it were created now, and reads its declaration.
+// `objects` is an error if no rule for declarations selects the ConfigMap, or if any finding is an
+// error, even under a rule that is not enforced. The function is pure and thread-safe.
 [[nodiscard]] StoredDeclaration read_stored_declaration(const Policy& policy,
                                                         const kube::Object& config_map,
                                                         std::chrono::sys_seconds now);
