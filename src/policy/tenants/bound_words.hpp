@@ -1,5 +1,5 @@
-// Writes the words that help a team to understand the bound (a limit's min or max) that it has
-// broken.
+// A limit of the policy can give a field of Tempo a min and a max, which are called its "bounds".
+// These functions write parts of the message for a team whose value breaks a bound.
 #pragma once
 
 #include <string>
@@ -12,21 +12,25 @@
 
 namespace tempo_admission::policy {
 
-// Returns `number` in the unit of the bound, such as "12MB" for 12000000 and the bound "5MB".
-// `text` is the number's usual wording, and whatever follows its first word is kept. Returns `text`
-// itself if the bound has no single unit.
+// Rewrites `text`, which starts with `number`, in the unit of the bound, so that the two are easy
+// to compare. For the bound "5MB", "12000000 (the default)" becomes "12MB (the default)". Returns
+// `text` unchanged if the bound has no unit or several, as "5000" and "1h30m" do.
 [[nodiscard]] std::string in_unit_of(const tempo::FieldValue& bound, long double number,
                                      const std::string& text);
 
-// Returns a value of the policy as Tempo reads it in its files, where a size has no unit.
+// Returns a value of the policy as a user must write it in a tenant's entry in Tempo's overrides
+// file. Sizes have no unit there, so "5MB" becomes "5000000".
 [[nodiscard]] std::string as_in_entry(const tempo::FieldValue& value);
 
 // Extends the message of a finding about `min` or `max`. The addition says if the bound is only for
 // some namespaces, and if an exception for this tenant has ended.
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault);
 
-// Says what the limit's `min`, `max` and `allowed` demand of the `subject`, such as "the
-// retention".
+// Describes a broken limit without quoting the user's file. The result has three parts:
+//  - `field`, the path in tempo.yaml of the setting that breaks the limit;
+//  - a sentence that starts with `subject`, such as "the retention must be at least 10d" for the
+//    subject "the retention";
+//  - the reason that the policy gives for the limit.
 [[nodiscard]] BrokenLimit broken_limit(const Limit& limit, std::string_view subject,
                                        std::string_view field);
 

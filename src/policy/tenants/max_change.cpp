@@ -1,10 +1,8 @@
 // Checks `maxChange`, the percentage by which one write may change a tenant's field, and words the
-// hint for a larger change.
+// hint for a larger change. With 50%, a write from 100 to 400 is told to go to 150 first.
 //
-// An "amount" is a number that Tempo takes literally, unlike a 0 that means "no limit". A
-// "placeholder" is a value such as ${RATE}, which Tempo fills in from its environment. In
-// FieldLimits, `written` has all of the policy's limits on the field. `refusing` leaves out the
-// demands that the policy suppresses or lowers to a warning.
+// The policy may also put limits on the field, such as a min, a max or a list of allowed values.
+// Where small steps cannot lead to a value within the limits, a larger change passes.
 #include "policy/tenants/max_change.hpp"
 
 #include <algorithm>
@@ -30,8 +28,8 @@ namespace {
 
 using LimitsOnField = std::vector<const Limit*>;
 
-// Returns nullopt for an absent field, and for a number that tells Tempo to use no limit or its
-// global setting.
+// Returns the field's "amount": a number that Tempo takes literally. Returns nullopt for an absent
+// field, and for a number such as 0 where that tells Tempo to use no limit or its global setting.
 std::optional<long double> amount_at(std::string_view path, const TenantFields& fields) {
   const tempo::Field* field = fields.find(path);
   const auto number = field != nullptr ? number_in(field->value) : std::nullopt;
@@ -41,6 +39,12 @@ std::optional<long double> amount_at(std::string_view path, const TenantFields& 
       *number <= 0 && (zero == ZeroMeans::unlimited || zero == ZeroMeans::unlimited_if_written);
   const bool uses_global_setting = zero == ZeroMeans::global && *number == 0;
   return is_unlimited || uses_global_setting ? std::nullopt : number;
+}
+
+// Returns whether the field has a placeholder such as ${RATE}, which Tempo fills in from its
+// environment.
+bool has_placeholder_at(const std::string& path, const TenantFields& fields) {
+  return !fields.placeholders_of(path).empty();
 }
 
 bool meets_all(const LimitsOnField& limits, long double amount) {
@@ -54,7 +58,7 @@ bool meets_all(const LimitsOnField& limits, long double amount) {
 
 // Returns the min, max or allowed value that is nearest to `amount` and meets all limits. Returns
 // null if there is none.
-const tempo::FieldValue* nearest_admitted(const LimitsOnField& limits, long double amount) {
+const tempo::FieldValue* nearest_within_limits(const LimitsOnField& limits, long double amount) {
   const tempo::FieldValue* nearest = nullptr;
   long double least_distance = 0;
   const auto consider = [&](const tempo::FieldValue& value) {
@@ -73,31 +77,39 @@ const tempo::FieldValue* nearest_admitted(const LimitsOnField& limits, long doub
   return nearest;
 }
 
+bool has_any_max(const LimitsOnField& limits) {
+  return std::ranges::any_of(limits, [](const Limit* limit) { return limit->max.has_value(); });
+}
+
+// Every change from 0 exceeds the percentage, so the field's limits decide instead. This returns
+// the limits that can refuse a write, if they include a max. Otherwise it returns all limits that
+// are written in the policy, so that a tenant whose max is suppressed or only warns can leave 0.
+const LimitsOnField& limits_for_leaving_zero(const FieldLimits& field_limits) {
+  return has_any_max(field_limits.refusing) ? field_limits.refusing : field_limits.written;
+}
+
+// A max is required, or a writer could reach any value by going to 0 first.
+bool may_leave_zero_for(long double new_amount, const FieldLimits& field_limits) {
+  const LimitsOnField& limits = limits_for_leaving_zero(field_limits);
+  return has_any_max(limits) && meets_all(limits, new_amount);
+}
+
 constexpr const char* ask_for_suppression =
     "have tenants/change-too-large suppressed for this tenant in the policy";
 
-// Returns the hint for a refused change from 0, or nullopt if it passes. Every change from 0
-// exceeds the percentage, so the field's limits decide instead. They must include a max, or a
-// writer could reach any value by going to 0 first.
-std::optional<std::string> step_from_zero(long double amount, const FieldLimits& field_limits) {
-  const auto has_cap = [](const LimitsOnField& limits) {
-    return std::ranges::any_of(limits, [](const Limit* limit) { return limit->max.has_value(); });
-  };
-  // If no max refuses, a suppressed or lowered one is used, so that the tenant can still leave 0.
-  const LimitsOnField& limits =
-      has_cap(field_limits.refusing) ? field_limits.refusing : field_limits.written;
-  if (!has_cap(limits))
-    return std::string(
-               "a value can rise from 0 only under a limit with max, and the policy has none; ") +
-           ask_for_suppression;
-  if (meets_all(limits, amount)) return std::nullopt;
-  return "choose a value within the tenant's limits";
+// Returns the hint for a change that may_leave_zero_for() has refused.
+std::string hint_for_leaving_zero(const FieldLimits& field_limits) {
+  if (has_any_max(limits_for_leaving_zero(field_limits)))
+    return "choose a value within the tenant's limits";
+  return std::string(
+             "a value can rise from 0 only under a limit with max, and the policy has none; ") +
+         ask_for_suppression;
 }
 
 // Returns a hint that names, if possible, the furthest whole value that one write can reach on the
-// way to the `goal`.
-std::string next_of_several_steps(const MaximumChange& max_change, const tempo::FieldValue& stored,
-                                  long double goal, const LimitsOnField& limits) {
+// way from the stored value to the `goal`. A step of a duration is rounded down to whole seconds.
+std::string hint_for_smaller_steps(const MaximumChange& max_change, const tempo::FieldValue& stored,
+                                   long double goal, const LimitsOnField& limits) {
   const long double start = number_in(stored).value_or(0);
   if (!meets_all(limits, goal)) return "choose a value within the tenant's limits";
   if (std::holds_alternative<double>(stored.value) || start < 0 || goal < 0)
@@ -124,7 +136,7 @@ bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& bef
   const auto new_amount = amount_at(max_change.path, after);
   // Removing the amount is always too large a change, because the next write could bring it back
   // with any value. So is a placeholder, which may stand for any number.
-  if (!new_amount || !after.placeholders_of(max_change.path).empty()) return true;
+  if (!new_amount || has_placeholder_at(max_change.path, after)) return true;
   const bool is_unchanged =
       *new_amount == *old_amount || (std::isnan(*new_amount) && std::isnan(*old_amount));
   const double allowed_change_times_100 =
@@ -134,33 +146,44 @@ bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& bef
                             allowed_change_times_100);
 }
 
-// Decides on a change that exceeds the percentage. Returns a hint on what to write instead, or
-// nullopt if the field's limits justify the change.
+// Returns the step that the writer should take in place of a change that exceeds the percentage,
+// worded as a hint. Returns nullopt if the change passes all the same, which it does in three
+// cases.
 std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
                                             const TenantFields& before, const TenantFields& after,
                                             const FieldLimits& field_limits) {
   const LimitsOnField& limits = field_limits.refusing;
-  const bool is_literal = after.placeholders_of(max_change.path).empty();
-  // If a limit forbids the field, its removal is the one change that passes.
-  if (std::ranges::any_of(limits,
-                          [&](const Limit* limit) { return forbids(*limit, max_change.path); })) {
+  const bool is_literal = !has_placeholder_at(max_change.path, after);
+
+  // Case 1: a limit forbids the field, and the write removes the field.
+  const bool is_field_forbidden = std::ranges::any_of(
+      limits, [&](const Limit* limit) { return forbids(*limit, max_change.path); });
+  if (is_field_forbidden) {
     if (is_literal && after.find(max_change.path) == nullptr) return std::nullopt;
     return "remove the field";
   }
+
   const tempo::FieldValue& stored = before.find(max_change.path)->value;
   const long double old_amount = number_in(stored).value_or(0);
   const auto new_amount = is_literal ? amount_at(max_change.path, after) : std::nullopt;
-  std::optional<std::string> hint = "set it to " + as_in_entry(stored) + ", or near that";
-  if (new_amount)
-    hint = old_amount == 0 ? step_from_zero(*new_amount, field_limits)
-                           : next_of_several_steps(max_change, stored, *new_amount, limits);
-  // If the stored value already breaks a limit, a small step might break it too. The value may
-  // therefore jump to the nearest one that meets all limits, however far that is.
-  const tempo::FieldValue* nearest =
-      meets_all(limits, old_amount) ? nullptr : nearest_admitted(limits, old_amount);
-  if (!hint || nearest == nullptr) return hint;
-  if (new_amount == number_in(*nearest)) return std::nullopt;
-  return "set it to " + as_in_entry(*nearest) + " first, the nearest value within its limits";
+
+  // Case 2: the value goes from 0 to an amount within the limits.
+  if (old_amount == 0 && new_amount && may_leave_zero_for(*new_amount, field_limits))
+    return std::nullopt;
+
+  // Case 3: the stored value already breaks a limit, and jumps to the nearest value that meets all
+  // limits. The distance does not matter, because a smaller step would still break the limit.
+  if (!meets_all(limits, old_amount)) {
+    if (const tempo::FieldValue* nearest = nearest_within_limits(limits, old_amount)) {
+      if (new_amount == number_in(*nearest)) return std::nullopt;
+      return "set it to " + as_in_entry(*nearest) + " first, the nearest value within its limits";
+    }
+  }
+
+  // Any other change is refused.
+  if (!new_amount) return "set it to " + as_in_entry(stored) + ", or near that";
+  if (old_amount == 0) return hint_for_leaving_zero(field_limits);
+  return hint_for_smaller_steps(max_change, stored, *new_amount, limits);
 }
 
 }  // namespace tempo_admission::policy

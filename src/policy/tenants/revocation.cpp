@@ -1,9 +1,7 @@
-// Recognises a "revocation": an update that only takes access away from a declaration, which lists
-// tenants, access policies and tokens. An old mistake should not block such an update, so the
-// findings that the stored declaration already had are told apart as "inherited".
-//
-// A "realm" is a tenant to which an access policy grants access. A "judgement" has the findings of
-// one declaration. If there are too many, the rest are `unlisted`: they have a code but no message.
+// A "declaration" lists tenants, access policies and tokens. A "revocation" is an update of it that
+// only takes access away, for example by setting a leaked token to inactive. An old mistake in the
+// declaration should not block such an update. This file recognises a revocation, and tells which
+// of its findings are "inherited", which means that the stored declaration already had them.
 #include "policy/tenants/revocation.hpp"
 
 #include <algorithm>
@@ -35,6 +33,7 @@ using Objects = tempo::DeclaredObjects;
 // budget of work for a request.
 constexpr std::uint64_t instructions_per_compared_node = 2000;
 
+// A time that is empty or invalid counts as "never".
 bool ends_no_later(const std::string& time, const std::string& other) {
   constexpr auto never = std::chrono::sys_seconds::max();
   return parse_rfc3339(time).value_or(never) <= parse_rfc3339(other).value_or(never);
@@ -45,6 +44,7 @@ bool is_within(const Objects::Tenant& tenant, const Objects::Tenant& other) {
   return tenant.cluster == other.cluster && tenant.secret_namespace == other.secret_namespace;
 }
 
+// A "realm" is a tenant to which an access policy grants access.
 auto realms_of(const Objects::AccessPolicy& policy) {
   std::set<std::tuple<std::string, std::string, std::set<std::string>>> realms;
   for (const auto& realm : policy.realms)
@@ -83,10 +83,11 @@ bool grants_no_more(const Objects& objects, const Objects& others) {
          are_within(objects.tokens, others.tokens);
 }
 
-// After an upgrade that was stored only in part, a token can work although the stored declaration
-// lacks it. A user revokes such a token by adding it as inactive. This function adds it to `stored`
-// as active, so that the comparison sees access being taken away. Returns whether it added any.
-bool add_unlisted_tokens(const Objects& wanted, Objects& stored) {
+// If a `helm upgrade` of the tenants' chart fails halfway, a token can work although the stored
+// declaration lacks it. A user revokes such a token by declaring it as inactive. This function adds
+// each such token to `stored` as active, so that the comparison sees access being taken away.
+// Returns whether it added any.
+bool add_undeclared_tokens(const Objects& wanted, Objects& stored) {
   const auto count_before = stored.tokens.size();
   for (const auto& [name, token] : wanted.tokens)
     if (!token.is_active && !stored.tokens.contains(name))
@@ -94,9 +95,9 @@ bool add_unlisted_tokens(const Objects& wanted, Objects& stored) {
   return stored.tokens.size() > count_before;
 }
 
-// Returns whether the update moves a token's Secret to another namespace. A token without a
-// namespace of its own uses its tenant's, provided that its access policy has exactly one realm.
-// Removing all other realms can therefore move the Secret.
+// Returns whether the update moves the Secret that holds a token to another namespace. A token
+// without a namespace of its own uses its tenant's, provided that its access policy has exactly one
+// realm. Removing all other realms can therefore move the Secret.
 bool moves_a_secret(const Objects& before, const Objects& after) {
   return std::ranges::any_of(after.tokens, [&](const auto& name_and_object) {
     const Objects::Token& token = name_and_object.second;
@@ -113,6 +114,8 @@ bool moves_a_secret(const Objects& before, const Objects& after) {
 
 }  // namespace
 
+// Returns nullopt if the update is no revocation, or if the declarations cannot be compared in
+// full. A declaration comes with its texts (`parts`) and the result of checking them (`judgement`).
 std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
                                               const JudgedDeclaration& after,
                                               const yaml::Limits& limits) {
@@ -123,19 +126,19 @@ std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
     return std::nullopt;
   Objects stored = tempo::read_written_objects(before.parts, limits);
   const Objects wanted = tempo::read_written_objects(after.parts, limits);
-  const bool adds_entries = add_unlisted_tokens(wanted, stored);
-  // A revocation grants nothing new. If the reverse holds too, the update takes nothing away.
-  if (limits.effort->is_spent() || !grants_no_more(wanted, stored) ||
-      grants_no_more(stored, wanted))
-    return std::nullopt;
+  const bool declares_new_tokens = add_undeclared_tokens(wanted, stored);
+  if (limits.effort->is_spent()) return std::nullopt;
+  const bool grants_less = grants_no_more(wanted, stored) && !grants_no_more(stored, wanted);
+  if (!grants_less) return std::nullopt;
   Revocation revocation(before, after);
-  // A Secret may now be in another namespace. The findings about the namespaces of Secrets are
-  // therefore marked as having grown in number, which keeps them from being inherited.
-  if (adds_entries || moves_a_secret(stored, wanted))
-    revocation.growth_by_code_[code::declared_secret_namespace.code] = 1;
+  // A newly declared token was compared only with its own copy, so it may name any namespace for
+  // its Secret.
+  revocation.may_place_secret_anew_ = declares_new_tokens || moves_a_secret(stored, wanted);
   return revocation;
 }
 
+// Counts by how many findings each code has grown. A judgement has its first findings in
+// `diagnostics`. If there are too many, the rest are `unlisted`: they have a code but no message.
 Revocation::Revocation(const JudgedDeclaration& before, const JudgedDeclaration& after)
     : before_(before), after_(after) {
   for (const auto& finding : before.judgement.diagnostics) {
@@ -147,27 +150,18 @@ Revocation::Revocation(const JudgedDeclaration& before, const JudgedDeclaration&
   for (const auto& finding : after.judgement.unlisted) ++growth_by_code_[finding.code];
 }
 
-bool Revocation::inherits(const Diagnostic& finding) const {
-  if (finding.code == code::declared_secret_in_clear.code) return is_line_stored(finding);
-  // If some stored findings have no message to compare, the count for the code decides alone.
-  return has_not_grown(finding.code) &&
-         (!before_.judgement.unlisted.empty() ||
-          stored_findings_.contains({finding.code, finding.message}));
-}
-
-bool Revocation::inherits(const tempo::UnlistedFinding& finding) const {
-  return has_not_grown(finding.code);
-}
-
-bool Revocation::has_not_grown(std::string_view code) const {
-  const auto growth = growth_by_code_.find(code);
+// Findings with a code can be inherited only if their number has not grown. A finding about the
+// namespace of a Secret also counts as new if the update may have put another Secret there.
+bool Revocation::may_inherit_code(std::string_view finding_code) const {
+  if (may_place_secret_anew_ && finding_code == code::declared_secret_namespace.code) return false;
+  const auto growth = growth_by_code_.find(finding_code);
   return growth != growth_by_code_.end() && growth->second <= 0;
 }
 
-// Returns whether the stored declaration has the finding's line too. All findings about credentials
-// have the same message, so only their lines tell them apart.
+// Returns whether a finding about a credential in clear text is inherited. All such findings have
+// the same message, so this looks for the text of the finding's line in the stored declaration.
 bool Revocation::is_line_stored(const Diagnostic& finding) const {
-  if (finding.part >= after_.parts.size() || !has_not_grown(finding.code)) return false;
+  if (finding.part >= after_.parts.size() || !may_inherit_code(finding.code)) return false;
   std::string_view rest = after_.parts[finding.part].text;
   std::string_view line;
   for (std::uint32_t number = 0; number < finding.position.line; ++number) line = take_line(rest);
@@ -176,6 +170,18 @@ bool Revocation::is_line_stored(const Diagnostic& finding) const {
       if (take_line(stored) == line) return true;
     return false;
   });
+}
+
+bool Revocation::inherits(const Diagnostic& finding) const {
+  if (finding.code == code::declared_secret_in_clear.code) return is_line_stored(finding);
+  // If some stored findings have no message to compare, the count for the code decides alone.
+  return may_inherit_code(finding.code) &&
+         (!before_.judgement.unlisted.empty() ||
+          stored_findings_.contains({finding.code, finding.message}));
+}
+
+bool Revocation::inherits(const tempo::UnlistedFinding& finding) const {
+  return may_inherit_code(finding.code);
 }
 
 }  // namespace tempo_admission::policy

@@ -40,7 +40,7 @@ class Revocation {
 
  private:
   Revocation(const JudgedDeclaration& before, const JudgedDeclaration& after);
-  [[nodiscard]] bool has_not_grown(std::string_view code) const;
+  [[nodiscard]] bool may_inherit_code(std::string_view finding_code) const;
   [[nodiscard]] bool is_line_stored(const Diagnostic& finding) const;
 
   JudgedDeclaration before_;
@@ -49,6 +49,8 @@ class Revocation {
   std::map<std::string_view, int> growth_by_code_;
   // Each pair has the code and the message of a finding of the stored declaration.
   std::set<std::pair<std::string_view, std::string_view>> stored_findings_;
+  // If this is true, no finding about the namespace of a token's Secret is inherited.
+  bool may_place_secret_anew_ = false;
 };
 
 }  // namespace tempo_admission::policy
