@@ -1,10 +1,9 @@
-// Splits a policy into "parts" that can be removed one by one, such as a rule, an annotation or one
-// demand of a limit (its min, its max and so on). A part is untested if the policy's tests do not
-// notice its removal.
+// `policy test` tells a user which parts of a policy no test covers: it removes a part, and sees
+// whether any test notices. This file splits a policy into such parts. A part is a rule, an
+// annotation or the max of a limit, for example.
 //
-// The "preset" is the built-in policy that the policy extends. A "breach" is the finding that a
-// part reports. A "text rule" (in `model.texts`) checks a file in a ConfigMap. A "ceiling" caps a
-// mode, and under_ceiling() returns the weaker of the two: off < audit < warn < enforce.
+// A Model holds the rules of a policy: `services` has those for Services, and `texts` those for
+// files in ConfigMaps. The "preset" is the built-in policy that the user's policy extends.
 #include "tempo_admission/policy/policy_parts.hpp"
 
 #include <algorithm>
@@ -51,8 +50,8 @@ bool turn_off(Setting& setting) {
 // A protection is a key of a rule that makes the rule refuse something.
 struct Protection {
   const char* key;
-  const FindingInfo* breach;
-  bool (*remove_from)(TextRule& rule);  // Returns whether the rule had it.
+  const FindingInfo* breach;            // The rule refuses with this finding.
+  bool (*remove_from)(TextRule& rule);  // Returns whether the rule had the key.
 };
 
 // tests/functional/policy/test_every_key.py fails for a key that is missing here.
@@ -118,18 +117,27 @@ constexpr auto protections = std::to_array<Protection>({
          [](TextRule& rule) { return !std::exchange(rule.allowed_changers, Users()).empty(); }},
 });
 
+// A limit makes one or more "demands" on a field, such as a min, a max or a pattern. A rule's
+// `allowedFields` is stored as a limit too, which has no field and makes no other demand.
+bool stands_for_allowed_fields(const Limit& limit) {
+  return !limit.allowed_fields.empty();
+}
+
+// Returns a name such as "ingestion.rate_limit_bytes above 50MB, for shop". A Refusal describes one
+// demand: `what` the demand refuses ("above 50MB"), and with which `finding`.
 std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
-  if (!limit.allowed_fields.empty()) return "allowedFields";
+  if (stands_for_allowed_fields(limit)) return "allowedFields";
   return limit.path + ' ' + refusal.what + scope_of(limit) +
          (limit.namespaces.empty() ? "" : ", in " + first_few(limit.namespaces, shown_names));
 }
 
-// Removes the demand that reports `breach` from the limit that is written at this position. If
-// Tempo has moved the setting, the list has a copy of that limit for each of its paths.
+// Removes the demand whose finding has the code `breach` from the limit at this position in the
+// policy. If the field's path differs between versions of Tempo, the list has a copy of that limit
+// for each path.
 void remove_demand(std::string_view breach, Position written_at, std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
     if (limit.written_at != written_at) continue;
-    limit.allowed_fields.clear();
+    if (stands_for_allowed_fields(limit)) limit.allowed_fields.clear();
     for (const Demand& demand : limit_demands)
       if (demand.breach->code == breach) demand.remove_from(limit);
   }
@@ -162,8 +170,11 @@ bool have_same_value(const AnnotationRule& left, const AnnotationRule& right) {
          left_value->pieces == right_value->pieces;
 }
 
-// Collects the parts of one policy, each with a function that removes it. Parts that are off are
-// left out.
+// Collects the parts of one policy, each with a function that removes it.
+//
+// Each part has a mode: off < audit < warn < enforce. Parts that are off are left out. A "ceiling"
+// is a cap on a mode, such as a namespace's mode, and under_ceiling() returns the weaker of the
+// two.
 class PartList {
  public:
   PartList(const Policy& policy, const Model& preset, std::chrono::sys_seconds now)
@@ -186,13 +197,21 @@ class PartList {
   }
 
  private:
-  // Adds a part. Only an enforced part changes the webhook's answer, so only its removal can fail a
-  // test. In a weaker mode, it changes just the findings.
+  // Adds a part. An enforced part is covered if its removal fails a test. In a weaker mode, a part
+  // neither refuses nor patches, so it is covered if its removal changes a test's result at all.
   void add(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back({.name = std::move(name),
                       .remove = std::move(remove),
                       .can_fail_test = mode == Mode::enforce});
+  }
+
+  // Adds a whole rule as a part that is covered as soon as the rule selects the object of a test.
+  // No test has to fail without the rule, because what the rule demands is in parts of their own.
+  void add_covered_by_selection(std::string name, Mode mode, std::function<void(Model&)> remove) {
+    if (mode == Mode::off) return;
+    parts_.push_back(
+        {.name = std::move(name), .remove = std::move(remove), .can_fail_test = false});
   }
 
   // Returns the strictest mode that the rule has in any of its namespaces.
@@ -203,21 +222,21 @@ class PartList {
   // Returns the rule's mode for one finding, which a severity or a suppression may lower.
   [[nodiscard]] Mode mode_of(const Rule& rule, const FindingInfo& breach) const {
     const Refusal refusal{.finding = &breach, .what = "", .operations = {}};
-    return under_ceiling(
-        mode_of(rule),
-        weakening_of(refusal, {.namespaces = rule.filter.namespaces}, model_, now_).ceiling);
+    const RefusalScope scope{.namespaces = rule.filter.namespaces};
+    return under_ceiling(mode_of(rule), weakening_of(refusal, scope, model_, now_).ceiling);
   }
 
   // Adds the rule's annotations, its `exact` and its `required`. A rule that the preset lacks is
-  // also a part itself. That part is capped at warn, so any test whose object it selects covers it.
+  // also a part itself.
   void add_service_rule(std::size_t rule_index) {
     const ServiceRule& rule = model_.services[rule_index];
     const std::string name = "services/" + rule.name;
     const auto inherited = std::ranges::find(preset_.services, rule.name, &Rule::name);
     const bool is_new_rule = inherited == preset_.services.end();
     if (is_new_rule)
-      add(name, under_ceiling(mode_of(rule), Mode::warn),
-          [rule_index](Model& model) { model.services[rule_index].mode = Mode::off; });
+      add_covered_by_selection(name, mode_of(rule), [rule_index](Model& model) {
+        model.services[rule_index].mode = Mode::off;
+      });
     const std::size_t first_part = parts_.size();
     add_annotations(name, rule_index,
                     is_new_rule ? std::vector<AnnotationRule>() : inherited->annotations);
@@ -251,17 +270,24 @@ class PartList {
     }
   }
 
+  // Adds the rule's limits, protections and restrictions on changes. A rule that the preset lacks
+  // is also a part itself.
   void add_text_rule(std::size_t rule_index) {
     const TextRule& rule = model_.texts[rule_index];
     // `rule_names` lists the rules for Services first, and then the text rules.
     const std::string name =
         std::string(model_.rule_names[model_.services.size() + rule_index].section) + '/' +
         rule.name;
-    // A rule that the preset lacks is a part itself. If it has limits, they are tested as parts of
-    // their own, so the rule is capped at warn and needs no refusal of its own in a test.
-    if (std::ranges::count(preset_.texts, rule.name, &Rule::name) == 0)
-      add(name, under_ceiling(mode_of(rule), rule.limits.empty() ? Mode::enforce : Mode::warn),
-          [rule_index](Model& model) { model.texts[rule_index].mode = Mode::off; });
+    const bool is_new_rule = std::ranges::count(preset_.texts, rule.name, &Rule::name) == 0;
+    if (is_new_rule) {
+      const auto remove_rule = [rule_index](Model& model) {
+        model.texts[rule_index].mode = Mode::off;
+      };
+      if (rule.limits.empty())
+        add(name, mode_of(rule), remove_rule);
+      else
+        add_covered_by_selection(name, mode_of(rule), remove_rule);
+    }
     add_limits(name + ": ", mode_of(rule), rule.limits,
                [rule_index](Model& model) -> auto& { return model.texts[rule_index].limits; });
     // Removing each protection from a copy shows which of them the rule has.
@@ -284,7 +310,7 @@ class PartList {
           });
   }
 
-  // Adds a part for each demand of each limit that has not ended. `limits_in` finds the same list
+  // Adds a part for each demand of each limit that has not expired. `limits_in` finds the same list
   // in the model that is being edited. Limits with the same position are copies, and count once.
   void add_limits(const std::string& prefix, Mode ceiling, const std::vector<Limit>& limits,
                   const std::function<std::vector<Limit>&(Model&)>& limits_in) {
@@ -294,9 +320,11 @@ class PartList {
       const RefusalScope scope{
           .namespaces = limit.namespaces, .tenants = limit.tenants, .path = limit.path};
       for (const Refusal& refusal : refusals_of(limit)) {
+        // A max implies a second refusal, of the value for "no limit". That is no part of its own.
+        if (refusal.is_implied) continue;
         const Mode mode = std::min({ceiling, limit.mode, highest_ceiling(policy_, limit.namespaces),
                                     weakening_of(refusal, scope, model_, now_).ceiling});
-        if (refusal.is_implied || mode == Mode::off) continue;
+        if (mode == Mode::off) continue;
         add(prefix + name_of_demand(limit, refusal), mode,
             [limits_in, breach = refusal.finding->code, place = limit.written_at](Model& model) {
               remove_demand(breach, place, limits_in(model));
