@@ -1,6 +1,12 @@
-// Every finding gets into a result through FindingCollector. Only this class applies the policy's
-// severities and suppressions, and weighs evidence: what a rule knows about its finding, such as
-// that the fault is old or uncertain.
+// A rule only reports a finding. FindingCollector decides what the finding does, from:
+//  - the policy's severities, which make each code of a finding an error or a warning;
+//  - the policy's suppressions, which turn a code off, for example for one tenant;
+//  - the evidence, which is what the rule knows about its finding. For example, an error only warns
+//    if the evidence says that the stored object already had the same fault.
+//
+// A finding also has a mode: off < audit < warn < enforce. Only an error in the mode enforce
+// refuses a write. A fault that stops Tempo is an error whatever the severities and suppressions
+// say.
 #pragma once
 
 #include <chrono>
@@ -21,51 +27,64 @@ namespace tempo_admission::policy {
 
 // The enforcement says what evidence does to the severity of a finding.
 enum class Enforcement : std::uint8_t {
-  by_severity,  // The severity of its code counts.
-  confirm,      // It is an error, as lost traces are, unless the policy gives its code a severity.
-  warn          // It is a warning, whatever the policy says.
+  // The finding has the severity of its code.
+  by_severity,
+  // The write is risky, so a user must confirm it by adding a suppression to the policy. Until then
+  // the finding is an error, unless the policy sets a severity for its code.
+  confirm,
+  // The finding is a warning, whatever the policy says.
+  warn
 };
 
 // A Handling says how a finding is matched with the policy's suppressions.
 struct Handling {
-  std::string_view path = {};  // If this is set, it is matched instead of the finding's own path.
-  // A finding about lost traces is suppressed only by this entry, which says that the loss is
-  // intended. The rule that made the finding has looked the entry up.
+  // A suppression can be limited to the path of a field. If this path is set, it is matched instead
+  // of the finding's own.
+  std::string_view path = {};
+  // For a finding about lost traces, the caller looks up the suppression that confirms the loss as
+  // intended, and passes it here. No other suppression applies to such a finding.
   const Suppression* confirmation = nullptr;
 };
 
-// A collector adds findings to a result. It borrows the policy's model and the namespace's name. A
-// result has `findings`, `suppressed` and `suppressed_count`, as a Decision does.
+// A collector adds findings to a result, which is any struct with the members `findings`,
+// `suppressed` and `suppressed_count`.
 class FindingCollector {
  public:
   // A result lists this many suppressed findings, and only counts the rest.
   static constexpr std::size_t max_listed_suppressed = 100;
 
-  // If `now` is nullopt, every suppression with an end date counts as expired.
+  // Borrows `model`, which is the loaded policy, and the name of the checked object's namespace. If
+  // `now` is nullopt, every suppression with an end date counts as expired. `write` is either
+  // `stored` or `dry_run`. In a dry run, some findings that depend on other objects only warn,
+  // because the new versions of those objects have not been stored.
   FindingCollector(const Model& model, std::optional<std::chrono::sys_seconds> now,
                    std::string_view namespace_name = {}, Write write = Write::stored)
       : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}
 
-  // Returns the collector for a workload or a resource of the operator, whose mode is
-  // `workloadMode` or `operatorMode`.
+  // Returns a copy for a "rollout": the write of a workload or of a resource of tempo-operator.
+  // `mode` is the policy's mode for such writes, `workloadMode` or `operatorMode`.
   [[nodiscard]] FindingCollector for_rollout(Mode mode) const;
 
-  // Returns the finding's mode, adjusted to the mode that was given to for_rollout(), if any.
+  // Returns the finding's mode, which changes only in a collector from for_rollout():
+  //  - a fault that stops Tempo takes the rollout's mode;
+  //  - a loss of traces keeps its own mode, if the rollout's mode is warn or enforce;
+  //  - any other finding takes the milder of the two modes.
   [[nodiscard]] Mode mode_in_rollout(const Finding& finding) const;
 
-  // Sets the finding's severity and mode from its evidence, and marks whether it counts as old.
+  // Sets the finding's severity and mode, and marks a fault that the stored object already had.
   // add() calls this. Call it again after you add evidence to a finding.
   void weigh(Finding& finding) const;
 
-  // Adds a Finding, or an entry with a member `finding`. Returns false if it is suppressed or
-  // dropped instead. If the result has a `namespace_name`, that replaces the collector's.
+  // Adds a Finding, or an entry with a member `finding`, to `result.findings`. Returns false
+  // instead if the finding is suppressed, or is a notice that only a policy with `strictUpdates`
+  // asks for. If the result has a `namespace_name`, suppressions are matched with that namespace.
   template <class Result>
   bool add(typename decltype(Result::findings)::value_type entry, Result& result,
            const Handling& handling = {}) const {
     std::string_view namespace_name = namespace_name_;
     if constexpr (requires { result.namespace_name; }) namespace_name = result.namespace_name;
     Finding& finding = finding_in(entry);
-    if (drops(finding.evidence)) return false;
+    if (is_unwanted_notice(finding.evidence)) return false;
     weigh(finding);
     const Suppression* suppression = suppression_of(finding.what, namespace_name, handling);
     if (suppression == nullptr) {
@@ -78,33 +97,38 @@ class FindingCollector {
     return false;
   }
 
-  // These functions predict what add() would do, so that a caller can limit its search or choose
-  // its words first. The policy can neither lower nor suppress a finding that stops Tempo.
+  // The functions below predict what add() would do, so that a caller can stop looking for more
+  // findings, or choose its words first. A Diagnostic is a finding's code, place and message.
   [[nodiscard]] Enforcement enforcement_of(EvidenceSet evidence) const;
   [[nodiscard]] Mode mode_of(Mode rule_mode, EvidenceSet evidence) const;
   [[nodiscard]] Severity severity_of(const Diagnostic& problem, EvidenceSet evidence = {}) const;
-  [[nodiscard]] Severity severity_of(const tempo::UnlistedFinding& problem) const;
-  [[nodiscard]] bool is_error(const FindingInfo& info) const;
   [[nodiscard]] bool suppresses(const Diagnostic& problem) const;
+
+  // If a file has very many faults, only the first ones get a Diagnostic. Each of the others is an
+  // UnlistedFinding, which has no message but can still refuse the write.
+  [[nodiscard]] Severity severity_of(const tempo::UnlistedFinding& problem) const;
   [[nodiscard]] bool suppresses(const tempo::UnlistedFinding& problem,
                                 std::string_view tenant) const;
 
-  // Returns false if a severity or a suppression waives this code for the tenant's field.
+  // Returns whether the code that `info` describes is an error under this policy.
+  [[nodiscard]] bool is_error(const FindingInfo& info) const;
+  // Returns whether the code is an error, and is not suppressed for the tenant's field at `path`.
   [[nodiscard]] bool is_error_for(const FindingInfo& info, std::string_view tenant,
                                   std::string_view path = {}) const;
 
-  // Returns true for a needless warning about the spans of a tenant named `defaults`. That is
-  // probably no tenant at all, and another finding says so. If the policy suppresses that other
-  // finding, the tenant is real and the result is false.
+  // A user who writes `defaults:` among the tenants creates a tenant of that name by mistake, and
+  // gets a finding that says so. Returns whether `problem` is a warning that merely follows from
+  // this mistake, such as that the tenant has no rate limit. The caller omits such a warning.
   [[nodiscard]] bool follows_from_name(const Diagnostic& problem) const;
 
   // Returns at most how many CPU instructions it takes to look for the suppression of one finding.
+  // Callers charge this cost to the request's budget of work.
   [[nodiscard]] std::uint64_t instructions() const;
 
  private:
   static Finding& finding_in(Finding& finding) { return finding; }
   static Finding& finding_in(auto& entry) { return entry.finding; }
-  [[nodiscard]] bool drops(EvidenceSet evidence) const;
+  [[nodiscard]] bool is_unwanted_notice(EvidenceSet evidence) const;
   [[nodiscard]] const Suppression* suppression_of(const Diagnostic& problem,
                                                   std::string_view namespace_name,
                                                   const Handling& handling) const;

@@ -1,5 +1,7 @@
 // If it is not known whether Tempo runs with -config.expand-env, its files are checked in two
-// "readings": literally, and with their variables expanded. This file joins the two decisions.
+// "readings": literally, and with their variables expanded. This file joins the two decisions,
+// so that a file passes if it is valid in either reading. For example, `rate_limit_bytes: ${RATE}`
+// is an error only in the literal reading, and so ends as a warning.
 #include "policy/verdict/either_reading.hpp"
 
 #include <algorithm>
@@ -41,29 +43,40 @@ std::vector<Finding*> only_in(Decision& reading, const Decision& other) {
   return exclusive;
 }
 
-// Returns the strictest mode of any error, or Mode::off if there is no error.
-Mode strictest_error(const std::vector<Finding*>& findings) {
+// A finding has the mode of its rule: off < audit < warn < enforce. Returns the strictest mode of
+// any error, or Mode::off if there is no error.
+Mode strictest_error_mode(const std::vector<Finding*>& findings) {
   Mode mode = Mode::off;
   for (const auto* finding : findings)
     if (finding->what.severity == Severity::error) mode = std::max(mode, finding->mode);
   return mode;
 }
 
-// Puts the condition in front of findings that only one reading has, and drops their automatic
-// fixes. They become warnings, because Tempo may run the other way. An error stays an error only if
-// the other reading fails too, under a rule whose mode is at least as strict.
+// Only the collector sets severities. It makes a warning of any finding that is marked as holding
+// in just one reading.
+void lower_to_warning_of_one_reading(Finding& finding, const FindingCollector& collector) {
+  finding.evidence.add(Evidence::one_reading);
+  collector.weigh(finding);
+}
+
+void drop_automatic_fix(Diagnostic& problem) {
+  if (problem.edits.empty()) return;
+  problem.no_edits_because = "it depends on -config.expand-env; pass --expand-env=true or false";
+  problem.edits.clear();
+}
+
+// Puts the condition in front of findings that only one reading has. They become warnings, because
+// Tempo may run the other way. An error stays an error only if the other reading has an error of
+// its own, whose mode (`other_error_mode`) is at least as strict.
 void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
                       Mode other_error_mode, const FindingCollector& collector) {
   for (auto* finding : findings) {
     Diagnostic& problem = finding->what;
     problem.message.insert(0, condition);
-    if (!problem.edits.empty())
-      problem.no_edits_because =
-          "it depends on -config.expand-env; pass --expand-env=true or false";
-    problem.edits.clear();
-    if (problem.severity == Severity::error && finding->mode <= other_error_mode) continue;
-    finding->evidence.add(Evidence::one_reading);
-    collector.weigh(*finding);
+    drop_automatic_fix(problem);
+    const bool fails_both_ways =
+        problem.severity == Severity::error && finding->mode <= other_error_mode;
+    if (!fails_both_ways) lower_to_warning_of_one_reading(*finding, collector);
   }
 }
 
@@ -86,6 +99,7 @@ bool holds_in_both_readings(const Finding& finding) {
   return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited);
 }
 
+// Moves the findings that hold in both readings out of the decision, and returns them.
 Decision take_unconditional_findings(Decision& decision) {
   Decision unconditional;
   for (Finding& finding : std::exchange(decision.findings, {}))
@@ -105,32 +119,35 @@ bool finds_an_error(const Decision& decision) {
 }
 
 Decision joined_readings(Decision literal, Decision expanded, const FindingCollector& collector) {
-  const auto with_flag = only_in(expanded, literal);
-  const auto without_flag = only_in(literal, expanded);
-  const Mode refused_with = strictest_error(with_flag);
-  const Mode refused_without = strictest_error(without_flag);
-  make_conditional(with_flag, "with -config.expand-env: ", refused_without, collector);
-  make_conditional(without_flag, "without -config.expand-env: ", refused_with, collector);
+  const auto only_expanded = only_in(expanded, literal);
+  const auto only_literal = only_in(literal, expanded);
+  const Mode expanded_error_mode = strictest_error_mode(only_expanded);
+  const Mode literal_error_mode = strictest_error_mode(only_literal);
+  make_conditional(only_expanded, "with -config.expand-env: ", literal_error_mode, collector);
+  make_conditional(only_literal, "without -config.expand-env: ", expanded_error_mode, collector);
 
   // The expanded reading's findings go first. A denial lists only the first few errors, and the
   // literal reading may fill that list with one error for each ${VARIABLE}.
   std::vector<Finding> findings;
-  findings.reserve(with_flag.size() + literal.findings.size());
-  for (auto* finding : with_flag) findings.push_back(std::move(*finding));
+  findings.reserve(only_expanded.size() + literal.findings.size());
+  for (auto* finding : only_expanded) findings.push_back(std::move(*finding));
   std::ranges::move(literal.findings, std::back_inserter(findings));
-  literal.findings = std::move(findings);
 
-  // The changes of an update are taken from the reading in which Tempo can run the file.
-  if (refused_without > refused_with) literal.changes = std::move(expanded.changes);
-  if (expanded.suppressed_count > literal.suppressed_count) {
-    literal.suppressed = std::move(expanded.suppressed);
-    literal.suppressed_count = expanded.suppressed_count;
+  Decision joint = std::move(literal);
+  joint.findings = std::move(findings);
+  // The audit record lists the tenants' changes from the reading in which Tempo can run the file.
+  if (literal_error_mode > expanded_error_mode) joint.changes = std::move(expanded.changes);
+  // Adding up the suppressed findings would count twice what both readings have, so the longer
+  // list stands for both.
+  if (expanded.suppressed_count > joint.suppressed_count) {
+    joint.suppressed = std::move(expanded.suppressed);
+    joint.suppressed_count = expanded.suppressed_count;
   }
+  // Each rule that selected the object in either reading is listed once.
   for (const RuleHit& hit : expanded.rules)
-    if (std::ranges::count(literal.rules, hit.rule, &RuleHit::rule) == 0)
-      literal.rules.push_back(hit);
-  join_verdicts(literal, expanded);
-  return literal;
+    if (std::ranges::count(joint.rules, hit.rule, &RuleHit::rule) == 0) joint.rules.push_back(hit);
+  join_verdicts(joint, expanded);
+  return joint;
 }
 
 }  // namespace
@@ -138,9 +155,10 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
 Decision for_either_reading(Decision literal, Decision expanded, Search search,
                             const FindingCollector& collector) {
   Decision unconditional = take_unconditional_findings(expanded);
-  // Joining lowers an error that only one reading has to a warning. That is wrong after a search
-  // that was cut short, which may have missed the same error in the expanded reading.
-  const bool keeps_literal_errors = search != Search::complete && finds_an_error(literal);
+  // The search for findings is cut short when the request has used up its budget of work. The
+  // expanded reading comes second, so it may then lack an error only because it never got that far.
+  // Joining the readings would wrongly make a warning of that error.
+  const bool keeps_literal_errors = search == Search::cut_short && finds_an_error(literal);
   Decision result = keeps_literal_errors
                         ? std::move(literal)
                         : joined_readings(std::move(literal), std::move(expanded), collector);

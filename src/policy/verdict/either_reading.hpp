@@ -1,5 +1,6 @@
-// This header makes one decision for a Tempo that may run with or without -config.expand-env
-// (`expandEnv: auto`). Each of the two cases is a "reading" of its files.
+// Tempo replaces ${VARIABLE} in its files only if it runs with -config.expand-env. If it is not
+// known whether Tempo has that flag, the files are checked in two "readings": literally, and with
+// their variables expanded. This header joins the two decisions into one.
 #pragma once
 
 #include "tempo_admission/policy/decision.hpp"
@@ -7,13 +8,19 @@
 
 namespace tempo_admission::policy {
 
-// This says whether the search for findings reached the end of the files.
+// The search for findings is cut short if the request uses up its budget of work.
 enum class Search : bool { complete, cut_short };
 
-// Joins what the same rules found in the same object with and without -config.expand-env. The
-// result has an error if both have one, for the same reason or for different ones; any
-// other error becomes a warning. A finding of only one reading names that reading and has no edits.
-// The errors of one reading stand if they hold with either flag, or if the search was cut short.
+// Returns the findings of both readings, so that a file passes if it is valid in either reading.
+//
+// A finding that both readings have is kept as it is. So is a finding about lost traces or an
+// inherited retention, which does not depend on the flag.
+//
+// Any other finding gets a prefix such as "with -config.expand-env: ", and loses its automatic fix.
+// It becomes a warning, unless each reading has an error of its own, so that Tempo fails both ways.
+//
+// A search that was cut short cannot show that the expanded file is valid. The errors of the
+// literal reading then stay errors.
 [[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded, Search search,
                                           const FindingCollector& collector);
 

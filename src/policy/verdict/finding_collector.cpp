@@ -1,6 +1,9 @@
-// This file decides whether a finding refuses, warns or is dropped. That depends on the policy's
-// severities and suppressions, and on the evidence: what the rule knows about its finding, such as
-// that the fault is old or uncertain.
+// This file decides whether a finding refuses a write, only warns, or is left out. A finding
+// refuses if its severity is error and its mode is enforce (off < audit < warn < enforce).
+//
+// The policy (`Model`) can set the severity of each code, and can suppress findings. The rule that
+// reports a finding adds "evidence": what it knows about the circumstances. For example, an error
+// only warns if the stored object already had it, so that one tenant's fault does not block others.
 #include "tempo_admission/policy/finding_collector.hpp"
 
 #include <algorithm>
@@ -23,52 +26,89 @@ namespace {
 
 // An outcome is what one piece of evidence does to a finding.
 enum class Outcome : std::uint8_t {
-  counts,       // It has the severity of its code.
-  as_loss,      // It is an error if the policy refuses change/loses-traces.
-  as_unknown,   // It counts only if the policy refuses change/not-known, and else warns.
-  warns,        // It warns whatever its severity, and no longer says that Tempo would stop.
-  tolerated,    // It is old: it warns, and still says whether Tempo would stop.
-  old_error,    // It is tolerated if it would be an error, and else counts.
-  old_warning,  // It is tolerated if it would be a warning, and else counts.
-  dropped,      // It is not reported.
-  unenforced    // It counts, in no higher mode than warn.
+  unchanged,
+  // The risk is treated like a certain loss of traces: the finding becomes an error if the policy
+  // makes change/loses-traces an error.
+  as_loss,
+  // The finding is treated like a possible loss of traces: it only warns, unless the policy makes
+  // change/not-known an error.
+  as_unknown,
+  // The finding becomes a warning, and no longer claims that Tempo would stop.
+  warns,
+  // The finding becomes a warning that is marked as old. It still says whether Tempo would stop.
+  old,
+  old_if_error,    // An error is treated as `old`, and a warning is unchanged.
+  old_if_warning,  // A warning is treated as `old`, and an error is unchanged.
+  dropped,         // The finding is not reported.
+  unenforced       // The finding keeps its severity, but its mode is at most warn.
 };
 
-// A row has the outcomes of one kind of evidence. With the policy's strictUpdates, a write is
-// judged by the state that it leaves, even if the next write may repair that. A dry run is often
-// treated more mildly, because it has not stored the other objects of the same change.
+// A row has the outcomes of one kind of evidence in four situations. A policy is "strict" if it
+// sets strictUpdates: a write is then judged by the state that it leaves, even if the next write
+// may repair that state. A dry run is often treated more mildly than a real write, because the
+// other objects of the same change have not been stored.
 struct EvidenceRow {
   Evidence evidence;
   Outcome lenient, lenient_dry_run, strict, strict_dry_run;
 };
 
+constexpr EvidenceRow in_all_situations(Evidence evidence, Outcome outcome) {
+  return {.evidence = evidence,
+          .lenient = outcome,
+          .lenient_dry_run = outcome,
+          .strict = outcome,
+          .strict_dry_run = outcome};
+}
+
 constexpr auto evidence_table = [] {
   using enum Outcome;
   // clang-format off
   return std::to_array<EvidenceRow>({
-      //                            without strictUpdates     with strictUpdates
-      //                            stored       dry run      stored       dry run
-      {Evidence::workload,          counts,      warns,       counts,      warns},
-      {Evidence::neighbour,         as_unknown,  as_unknown,  counts,      warns},
-      {Evidence::incomplete,        warns,       warns,       counts,      counts},
-      {Evidence::unverifiable,      counts,      counts,      as_loss,     as_loss},
-      {Evidence::unread_neighbour,  counts,      counts,      as_loss,     counts},
-      {Evidence::one_reading,       warns,       warns,       warns,       warns},
-      {Evidence::unlabelled,        unenforced,  unenforced,  unenforced,  unenforced},
-      {Evidence::advice,            warns,       warns,       warns,       warns},
-      {Evidence::retention_limit,   counts,      counts,      counts,      counts},
-      {Evidence::inherited,         counts,      counts,      counts,      counts},
-      {Evidence::stored_file,       counts,      warns,       counts,      warns},
+      //                            lenient                   strict
+      //                            real write   dry run      real write   dry run
+      // A workload was checked against the ConfigMaps that are stored now.
+      {Evidence::workload,          unchanged,   warns,       unchanged,   warns},
+      // A retention was worked out with the help of a file in another stored ConfigMap.
+      {Evidence::stored_file,       unchanged,   warns,       unchanged,   warns},
+      // Tempo's two files are in two ConfigMaps. Only the other ConfigMap, the "neighbour", reveals
+      // the loss of traces, and the neighbour may be the next to change.
+      {Evidence::neighbour,         as_unknown,  as_unknown,  unchanged,   warns},
+      // The write may lose traces, and the neighbour that would tell was not read.
+      {Evidence::unread_neighbour,  unchanged,   unchanged,   as_loss,     unchanged},
+      // The write may lose traces, and the webhook cannot tell, as with a new storage endpoint.
+      {Evidence::unverifiable,      unchanged,   unchanged,   as_loss,     as_loss},
+      // An object that the webhook has not seen may make the write harmless.
+      {Evidence::incomplete,        warns,       warns,       unchanged,   unchanged},
+      // The write makes Tempo refuse all spans of a tenant.
+      {Evidence::outage,            unchanged,   unchanged,   as_loss,     as_loss},
+      // The finding is only a notice that no rule checks a file in a Secret.
       {Evidence::unchecked_secret,  dropped,     dropped,     warns,       warns},
-      {Evidence::old,               tolerated,   tolerated,   tolerated,   tolerated},
-      {Evidence::no_worse,          old_error,   old_error,   old_error,   old_error},
-      {Evidence::kept_by_edit,      old_warning, old_warning, old_warning, old_warning},
-      {Evidence::old_annotation,    warns,       warns,       warns,       warns},
-      {Evidence::outage,            counts,      counts,      as_loss,     as_loss},
-      {Evidence::undo,              warns,       warns,       warns,       warns},
-      {Evidence::confirmed,         counts,      counts,      counts,      counts},
-      {Evidence::protects_no_pod,   warns,       warns,       warns,       warns},
-      {Evidence::awaits_config_map, counts,      counts,      counts,      counts},
+
+      // The stored object has the same fault, and the rule tolerates old faults.
+      in_all_situations(Evidence::old, old),
+      // The stored object has the same fault, but a warning about it is worth repeating.
+      in_all_situations(Evidence::no_worse, old_if_error),
+      // The write edits a tenant that had the fault, and so must correct that tenant's errors.
+      in_all_situations(Evidence::kept_by_edit, old_if_warning),
+      // The stored Service has the same fault in its annotations.
+      in_all_situations(Evidence::old_annotation, warns),
+      // The stored workload has the same fault, so a refusal would only block the way out.
+      in_all_situations(Evidence::protects_no_pod, warns),
+      // The write only takes back the last change, as a rollback does.
+      in_all_situations(Evidence::undo, warns),
+      // The finding depends on whether Tempo runs with -config.expand-env, which is not known.
+      in_all_situations(Evidence::one_reading, warns),
+      // The finding is worth knowing, but shows nothing that this write breaks.
+      in_all_situations(Evidence::advice, warns),
+      // The object's files look like Tempo's, but it lacks the labels by which a rule selects.
+      in_all_situations(Evidence::unlabelled, unenforced),
+
+      // These kinds have no effect here. They mark findings for the code that later merges the
+      // findings and words the answer.
+      in_all_situations(Evidence::retention_limit, unchanged),
+      in_all_situations(Evidence::inherited, unchanged),
+      in_all_situations(Evidence::confirmed, unchanged),
+      in_all_situations(Evidence::awaits_config_map, unchanged),
   });
   // clang-format on
 }();
@@ -80,9 +120,9 @@ class Outcomes {
     if (evidence.empty()) return;
     for (const EvidenceRow& row : evidence_table) {
       if (!evidence.has(row.evidence)) continue;
-      const Outcome stored = model.has_strict_updates ? row.strict : row.lenient;
+      const Outcome real_write = model.has_strict_updates ? row.strict : row.lenient;
       const Outcome dry_run = model.has_strict_updates ? row.strict_dry_run : row.lenient_dry_run;
-      bits_ |= bit_of(write == Write::stored ? stored : dry_run);
+      bits_ |= bit_of(write == Write::dry_run ? dry_run : real_write);
     }
   }
 
@@ -94,12 +134,15 @@ class Outcomes {
   unsigned bits_ = 0;
 };
 
+// Returns the severity that the policy sets for the problem's code, or else the default. No policy
+// can lower a problem that stops Tempo.
 Severity severity_in_policy(const Model& model, const auto& problem, Severity default_severity) {
   if (problem.stops_tempo()) return Severity::error;
   const auto chosen = model.severities.find(problem.code);
   return chosen == model.severities.end() ? default_severity : chosen->second;
 }
 
+// Returns "ingestion.rate_limit_bytes" for the path "shop.ingestion.rate_limit_bytes".
 std::string_view path_without_tenant(const Diagnostic& problem) {
   const std::string_view path = problem.path;
   const bool starts_with_tenant =
@@ -110,15 +153,17 @@ std::string_view path_without_tenant(const Diagnostic& problem) {
 
 }  // namespace
 
+// A "rollout" is the write of an object that starts pods. The policy has a separate mode for
+// rollouts, which the returned collector applies.
 FindingCollector FindingCollector::for_rollout(Mode mode) const {
   FindingCollector collector = *this;
   collector.rollout_mode_ = mode;
   return collector;
 }
 
-// A rollout is the write of an object that starts pods. A finding that stops Tempo takes the
-// rollout's mode, even if the file's own rule only warns. A loss of traces keeps its own mode if
-// rollouts at least warn. Any other finding takes the milder of the two modes.
+// A finding that stops Tempo takes the rollout's mode, even if the file's own rule only warns. A
+// loss of traces keeps its own mode if rollouts at least warn. Any other finding takes the milder
+// of the two modes, which under_ceiling() returns.
 Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
   if (!rollout_mode_) return finding.mode;
   if (finding.what.stops_tempo()) return *rollout_mode_;
@@ -126,32 +171,17 @@ Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
   return under_ceiling(finding.mode, *rollout_mode_);
 }
 
-void FindingCollector::weigh(Finding& finding) const {
-  Diagnostic& problem = finding.what;
-  const Outcomes outcomes(finding.evidence, model_, write_);
-  const Severity severity = severity_of(problem, finding.evidence);
-  const bool is_old =
-      outcomes.has(Outcome::tolerated) ||
-      outcomes.has(severity == Severity::error ? Outcome::old_error : Outcome::old_warning);
-  if (is_old) {
-    finding.evidence.add(Evidence::old);
-    problem.is_old = true;
-    // The flag marks an error that passes only because the stored object has it too.
-    problem.is_tolerated |= severity_of(problem) == Severity::error;
-  }
-  finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
-  problem.severity = is_old ? Severity::warning : severity;
-  if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
-}
-
-bool FindingCollector::drops(EvidenceSet evidence) const {
+bool FindingCollector::is_unwanted_notice(EvidenceSet evidence) const {
   return Outcomes(evidence, model_, write_).has(Outcome::dropped);
 }
 
-// Any reason to only warn wins over a reason to confirm.
+// Sums up what the evidence does to a finding's severity. The first of these that applies wins:
+//  - `warn`: the finding is a warning;
+//  - `confirm`: the finding is an error until a user confirms the write, by adding a suppression;
+//  - `by_severity`: the finding has the severity of its code.
 Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
   const Outcomes outcomes(evidence, model_, write_);
-  if (outcomes.has(Outcome::tolerated) || outcomes.has(Outcome::warns) ||
+  if (outcomes.has(Outcome::old) || outcomes.has(Outcome::warns) ||
       (outcomes.has(Outcome::as_unknown) && !is_error(code::change_not_known)))
     return Enforcement::warn;
   const bool needs_confirmation =
@@ -167,18 +197,47 @@ Mode FindingCollector::mode_of(Mode rule_mode, EvidenceSet evidence) const {
 Severity FindingCollector::severity_of(const Diagnostic& problem, EvidenceSet evidence) const {
   const Enforcement enforcement = enforcement_of(evidence);
   if (enforcement == Enforcement::warn) return Severity::warning;
-  return severity_in_policy(
-      model_, problem, enforcement == Enforcement::confirm ? Severity::error : problem.severity);
+  const Severity default_severity =
+      enforcement == Enforcement::confirm ? Severity::error : problem.severity;
+  return severity_in_policy(model_, problem, default_severity);
 }
 
+// If a file has very many faults, the later ones are "unlisted": they have no message or evidence.
 Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) const {
   return severity_in_policy(model_, problem, problem.severity);
 }
 
+// Returns whether the code that `info` describes is an error under this policy.
 bool FindingCollector::is_error(const FindingInfo& info) const {
   return severity_of(diagnostic(info, Position(), "")) == Severity::error;
 }
 
+// Gives the finding its final severity and mode, and marks it if its fault is old.
+void FindingCollector::weigh(Finding& finding) const {
+  Diagnostic& problem = finding.what;
+  const Outcomes outcomes(finding.evidence, model_, write_);
+  const Severity severity = severity_of(problem, finding.evidence);
+  const bool counts_as_old =
+      outcomes.has(Outcome::old) ||
+      outcomes.has(severity == Severity::error ? Outcome::old_if_error : Outcome::old_if_warning);
+  if (counts_as_old) {
+    // The code that words the answer reads these marks, to tell old faults from new faults.
+    finding.evidence.add(Evidence::old);
+    problem.is_old = true;
+    // A "tolerated" problem is an error that passes only because it is old.
+    const bool is_error_without_evidence = severity_of(problem) == Severity::error;
+    problem.is_tolerated |= is_error_without_evidence;
+  }
+  finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
+  problem.severity = counts_as_old ? Severity::warning : severity;
+  // Besides setting the severity, this call withdraws the claim that Tempo would stop.
+  if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
+}
+
+// Returns the policy's suppression that turns the problem off, or null. The reporting rule can
+// steer the lookup through `handling`. Its `path` replaces the problem's path. For a loss of
+// traces, its `confirmation` is the suppression, if any, in which a user has declared this very
+// loss intended.
 const Suppression* FindingCollector::suppression_of(const Diagnostic& problem,
                                                     std::string_view namespace_name,
                                                     const Handling& handling) const {
@@ -209,8 +268,9 @@ bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view te
          find_suppression(model_.suppressions, info.code, concern, now_) == nullptr;
 }
 
-// A tenant named `defaults` is probably a mistake, and has a finding of its own. Warnings about its
-// spans add nothing, unless the policy suppresses that finding.
+// A tenant named `defaults` is probably a mistake, and gets a finding that says so. Returns whether
+// the problem is a warning about that tenant's spans, which merely follows from the mistake. If the
+// policy suppresses the finding about the name, the tenant is real and its warnings are needed.
 bool FindingCollector::follows_from_name(const Diagnostic& problem) const {
   if (problem.tenant_name != "defaults" || severity_of(problem) == Severity::error) return false;
   const bool concerns_spans = problem.code == code::overrides_no_rate_limit.code ||
@@ -221,6 +281,8 @@ bool FindingCollector::follows_from_name(const Diagnostic& problem) const {
                           now_) == nullptr;
 }
 
+// Returns at most how many CPU instructions it takes to look for the suppression of one finding.
+// Callers charge this cost to the request's budget of work.
 std::uint64_t FindingCollector::instructions() const {
   return cost_of(model_.suppressions);
 }
