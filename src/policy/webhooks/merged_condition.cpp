@@ -1,5 +1,9 @@
-// Builds one short match condition in CEL that lets through at least what several rules select, and
-// tests whether a condition that is registered in the cluster covers a rule.
+// One mutating webhook serves all of the policy's rules for a resource. This file builds its match
+// condition in CEL, which "sends" an object to the webhook by being true for it. The condition must
+// send all that the rules select, and may send more so that it stays short.
+//
+// The policy can change after the webhook was registered in the cluster. So this file also tests
+// whether a registered condition sends all that a rule selects.
 #include "policy/webhooks/merged_condition.hpp"
 
 #include <algorithm>
@@ -24,9 +28,9 @@ namespace {
 // Selects the objects that match any of its globs for labels, names or namespaces.
 class CoarseSelection {
  public:
-  // Widens this to cover what one rule selects. An object must meet all conditions of the rule, so
-  // testing one is enough. The branches try the most distinctive first, starting with the label
-  // that names Tempo (`name_requirement`).
+  // Widens this to include what one rule selects. An object must meet all requirements of the rule,
+  // so testing one is enough. The branches try the most distinctive first. That is the label which
+  // names Tempo (`name_requirement`), for which coming from one of Tempo's charts can stand in.
   void add(const Selection& selection) {
     const auto label = std::ranges::find_if(selection.labels, [](const auto& requirement) {
       return requirement.op == kube::SelectorOperator::in ||
@@ -77,7 +81,8 @@ class CoarseSelection {
   bool is_everything_ = false;
 };
 
-// Splits at each || outside parentheses. No string in our expressions has an unbalanced one.
+// Splits at each || outside parentheses. No string in our expressions has an unbalanced
+// parenthesis.
 std::vector<std::string_view> alternatives_in(std::string_view expression) {
   std::vector<std::string_view> alternatives;
   std::size_t start = 0;
@@ -93,36 +98,55 @@ std::vector<std::string_view> alternatives_in(std::string_view expression) {
   return alternatives;
 }
 
+// Returns a name such as "services". RuleNeeds describes the objects that one rule needs to be
+// sent: as a `selection`, and as a webhook (`exact`) that would send those objects and little else.
+std::string_view resource_selected_by(const RuleNeeds& rule) {
+  return rule.exact.resource;
+}
+
 }  // namespace
 
+// Returns "(a) || (b)" for Services. Rules for ConfigMaps name the data keys of their files, and
+// get "((a) || (b)) && <has one of the keys>". All rules must be about the same resource.
 MatchCondition merged_condition(const std::vector<RuleNeeds>& rules) {
   CoarseSelection selected;
   DataKeys keys;
-  for (const RuleNeeds& needs : rules) {
-    selected.add(needs.selection);
-    keys.insert(needs.selection.keys.begin(), needs.selection.keys.end());
+  for (const RuleNeeds& rule : rules) {
+    selected.add(rule.selection);
+    keys.insert(rule.selection.keys.begin(), rule.selection.keys.end());
   }
-  std::string expression = joined(selected.alternatives(rules.front().exact.resource), " ||\n");
-  if (const auto has_files = key_condition(keys))
-    expression = '(' + expression + ") &&\n" + *has_files;
+  std::string expression =
+      joined(selected.alternatives(resource_selected_by(rules.front())), " ||\n");
+  if (const auto has_any_key = key_condition(keys))
+    expression = '(' + expression + ") &&\n" + *has_any_key;
   return {.name = merged_condition_name, .expression = expression};
 }
 
+// Returns whether the registered `expression` sends all that one rule selects. Only rules for
+// Services depend on the mutating webhook, so only the form "(a) || (b)" has to be understood.
 bool merged_condition_sends(std::string_view expression, const RuleNeeds& needs) {
   const std::vector<std::string_view> registered = alternatives_in(expression);
+  // A registered alternative includes the needed one if it is the same test, perhaps for more
+  // globs.
   const auto is_registered = [&](const std::string& needed) {
     return std::ranges::any_of(registered, [&](std::string_view alternative) {
       return includes_expression(alternative, needed);
     });
   };
+  if (is_registered("(true)")) return true;
+
   CoarseSelection selected;
   selected.add(needs.selection);
-  // The registered condition covers the rule if it matches everything, or has the rule's coarse
-  // tests. It may also spell out a whole webhook: the narrowest for the rule (`exact`), or the one
-  // that serves it (`sent_by`).
-  return is_registered("(true)") ||
-         std::ranges::all_of(selected.alternatives(needs.exact.resource), is_registered) ||
-         is_registered(as_expression(needs.exact)) || is_registered(as_expression(needs.sent_by));
+  if (std::ranges::all_of(selected.alternatives(resource_selected_by(needs)), is_registered))
+    return true;
+
+  // An earlier release of this program may have registered the condition. Each alternative is then
+  // a translation into CEL of all selectors and conditions of one validating webhook. That webhook
+  // may be for this rule alone, or be a wider one that the rule shares with others.
+  const Webhook& for_rule_alone = needs.exact;
+  const Webhook& possibly_shared = needs.sent_by;
+  return is_registered(as_expression(for_rule_alone)) ||
+         is_registered(as_expression(possibly_shared));
 }
 
 }  // namespace tempo_admission::policy

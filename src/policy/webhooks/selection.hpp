@@ -1,5 +1,6 @@
-// Describes what a rule selects, as far as an API server can tell, and builds the webhooks that
-// send just that. Ports, types, users and versions of charts are tested later, in the review.
+// Describes which objects a rule of the policy selects, and builds the entries of a webhook
+// configuration that make the API server send those objects. A rule can also select by ports,
+// types, users and versions of charts, but this program tests those itself once it has the request.
 #pragma once
 
 #include <bitset>
@@ -22,38 +23,46 @@ inline constexpr const char* namespace_name_label = "kubernetes.io/metadata.name
 
 using Operations = std::bitset<kube::operation_count>;
 
-// Selects objects of one resource. An empty list restricts nothing.
+// Selects objects of one resource. An empty list or string restricts nothing.
 struct Selection {
-  std::string webhook;                // The webhook of this name sends the objects.
-  const WebhookForm* form = nullptr;  // It is never null once the selection is built.
+  std::string webhook;  // The webhook of this name sends the objects.
+  // The form has what all webhooks for this kind of rule have in common, such as the resource
+  // "configmaps". It is never null once the selection is built.
+  const WebhookForm* form = nullptr;
   Operations operations;
-  std::vector<kube::SelectorRequirement> labels = {};  // They are sorted by in_order().
+  std::vector<kube::SelectorRequirement> labels = {};  // They are sorted, without repeats.
   Globs namespaces = {};
   Globs names = {};
-  std::string chart = {};
-  DataKeys keys = {};
+  std::string chart = {};  // An object's label helm.sh/chart must name this chart.
+  DataKeys keys = {};      // A ConfigMap or Secret must have one of these keys, such as tempo.yaml.
+  // If this is true, the webhook gets `failurePolicy: Fail` when the user asks for --fail-closed.
   bool may_fail_closed = false;
-  // This requirement among `labels` asks for Tempo's name. The objects of `tempo_charts` count as
-  // meeting it too.
+
+  // A rule for Tempo's objects recognises them in two ways. The first is the "name label",
+  // app.kubernetes.io/name=tempo. This is a copy of the requirement in `labels` that asks for it.
   std::optional<kube::SelectorRequirement> name_requirement = {};
+  // The second way is by chart: an object from one of these charts does not need the name label.
   std::vector<kube::ChartRange> tempo_charts = {};
 };
 
-// Takes the labels, namespaces, names and charts from the filter.
+// Returns the selection with the labels, namespaces, names and charts of a rule's filter.
 [[nodiscard]] Selection narrowed(Selection selection, const ObjectFilter& filter);
 
-// Returns "KEY OPERATOR VALUE,VALUE", which is how the chart holds a requirement.
+// Returns "KEY OPERATOR VALUE,VALUE". This program's own Helm chart builds the same webhooks, and
+// its templates write a requirement in the same way.
 [[nodiscard]] std::string requirement_text(const kube::SelectorRequirement& requirement);
 // Sorts by requirement_text(), and removes repeats.
 [[nodiscard]] std::vector<kube::SelectorRequirement> in_order(
     std::vector<kube::SelectorRequirement> requirements);
 
-// Returns whether a selector can list these namespaces. Otherwise they need a match condition.
+// Returns whether all globs are literal names, which a namespace selector can list. A glob such as
+// "team-*" needs a match condition instead.
 [[nodiscard]] bool are_plain_namespaces(const Globs& globs);
-// Returns a selector for every namespace but those that are exempt by name.
+// Returns a selector for every namespace but those that the policy (`model`) exempts by name.
 [[nodiscard]] kube::LabelSelector judged_namespaces(const Model& model);
 
-// The webhook has no operations if it would send nothing.
+// Returns the webhook that sends the selected objects. It has no operations if it would send
+// nothing, as when all selected namespaces are exempt.
 [[nodiscard]] Webhook webhook_for(const Model& model, const Selection& selection);
 
 // Returns the same webhook for the objects that do not meet `name_requirement`, which must be one
@@ -61,10 +70,12 @@ struct Selection {
 [[nodiscard]] Webhook without_the_name_label(Webhook webhook,
                                              const kube::SelectorRequirement& name_requirement);
 
-// A selector cannot say "this label or that one", so the objects that only their chart identifies
-// get a second webhook.
+// Returns a second webhook, for the objects that lack the name label but come from one of Tempo's
+// `charts`. One webhook cannot serve both ways, because a selector has no "or".
 [[nodiscard]] Webhook by_chart(Webhook webhook, const kube::SelectorRequirement& name_requirement,
                                const std::vector<kube::ChartRange>& charts);
+// Returns the name that by_chart() gives to the second webhook: "config.tempo-admission.io" becomes
+// "config-by-chart.tempo-admission.io".
 [[nodiscard]] std::string by_chart_name(std::string name);
 
 }  // namespace tempo_admission::policy
