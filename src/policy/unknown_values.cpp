@@ -1,5 +1,9 @@
-// A gap is a part of the input that could not be read, such as a Helm value. This file estimates
-// from the names of its keys whether it may set retention, storage, multitenancy or a limit.
+// A "gap" is a part of a user's input that could not be read, such as a Helm value that is filled
+// in only at deployment. This file estimates from the value's path which of Tempo's settings are
+// then in doubt. An unknown storage.trace.s3.bucket may move the storage; gateway.port cannot.
+//
+// The functions answer that for the settings that can lose traces: retention, storage and
+// multitenancy. The class UnknownValue answers it for the tenants' limits.
 #include "tempo_admission/policy/unknown_values.hpp"
 
 #include <algorithm>
@@ -27,6 +31,7 @@ constexpr auto keys_of_storage = std::to_array<std::string_view>(
      "storage_account_name", "trace"});
 constexpr auto keys_of_multitenancy = std::to_array<std::string_view>(
     {"auth_enabled", "multitenancyEnabled", "multitenancy_enabled"});
+// These keys hold a whole configuration or choose Tempo's version, so they may affect any topic.
 constexpr auto keys_of_everything = std::to_array<std::string_view>(
     {"config", "image", "structuredConfig", "tag", "tempo", "version"});
 
@@ -51,16 +56,17 @@ std::string_view last_key_of(std::string_view path) {
   return path.substr(path.rfind('.') + 1);
 }
 
-// Returns whether the gap may set the field. A missing file or a variable does not count here,
-// because it is noticed where its value is used.
-bool may_decide(const Gap& gap, std::string_view field) {
+// Returns whether the gap may set this field of tempo.yaml. A missing file or a variable does not
+// count here, because it is noticed where its value is used.
+bool gap_may_set(const Gap& gap, std::string_view field) {
   if (gap.kind == GapKind::file || gap.kind == GapKind::variable) return false;
-  const std::string_view path = gap.only_value;
-  const std::string_view key = last_key_of(path);
-  // A gap without a path is not confined to one value, so it may set any field. So may a whole
-  // configuration, Tempo's version and extra flags.
-  if (path.empty() || is_one_of(key, keys_of_everything) || path.find("extraArgs") != path.npos)
-    return true;
+  // If only one Helm value is unknown, the gap has that value's path. Any other gap may set
+  // anything.
+  const std::string_view unknown_path = gap.only_value;
+  if (unknown_path.empty()) return true;
+  const std::string_view key = last_key_of(unknown_path);
+  const bool is_extra_flag = unknown_path.find("extraArgs") != unknown_path.npos;
+  if (is_extra_flag || is_one_of(key, keys_of_everything)) return true;
   const auto share_topic = [&](const auto& keys) {
     return is_one_of(key, keys) && is_one_of(last_key_of(field), keys);
   };
@@ -70,26 +76,35 @@ bool may_decide(const Gap& gap, std::string_view field) {
 
 }  // namespace
 
+// Finds the first gap that may set the field, and returns why that part of the input could not be
+// read. Returns "" if there is no such gap.
 std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field) {
   for (const Gap& gap : gaps)
-    if (may_decide(gap, field)) return gap.reason;
+    if (gap_may_set(gap, field)) return gap.reason;
   return {};
 }
 
+// Returns whether a line of a template may be about a setting that can lose traces.
 bool may_decide_loss(std::string_view line) {
   const std::string words = ' ' + lower_case(line);
   const auto is_in_line = [&](std::string_view word) { return words.find(word) != words.npos; };
   return !line.starts_with('#') && std::ranges::any_of(deciding_words, is_in_line);
 }
 
+// An UnknownValue is the one Helm value that a gap leaves unknown. `keys_` has the keys of its
+// path.
 UnknownValue::UnknownValue(std::string_view path) : keys_(names_in_path(path)) {}
 
+// Returns whether the value sets a limit such as ingestion.rate_limit_bytes, judging by the last
+// keys of the two paths.
 bool UnknownValue::sets(std::string_view limit) const {
   // The chart's value `retention` sets Tempo's block_retention.
   const std::string_view name = keys_.back() == "retention" ? "block_retention" : keys_.back();
   return limit.substr(limit.rfind('.') + 1) == name;
 }
 
+// Returns whether the path shows which limit the value sets, or that it sets none. If not, the
+// caller must treat every limit as unknown.
 bool UnknownValue::is_understood() const {
   if (keys_.empty()) return false;
   const auto has_key_among = [this](const auto& names) {
@@ -97,9 +112,13 @@ bool UnknownValue::is_understood() const {
   };
   const bool sets_a_limit = std::ranges::any_of(
       tempo::known_fields(), [this](std::string_view limit) { return sets(limit); });
-  return sets_a_limit || (has_key_among(keys_without_limits) && !has_key_among(keys_of_limits));
+  if (sets_a_limit) return true;
+  const bool sets_no_limit = has_key_among(keys_without_limits) && !has_key_among(keys_of_limits);
+  return sets_no_limit;
 }
 
+// Returns whether the value is among this tenant's overrides, as overrides.shop.ingestion is for
+// the tenant shop.
 bool UnknownValue::is_in_block_of(std::string_view tenant) const {
   const auto is_its_block = [&](std::string_view parent_key, std::string_view key) {
     return is_one_of(parent_key, keys_of_limits) && key == tenant;

@@ -1,5 +1,12 @@
-// This file finds the traces that the write of a workload loses. It compares the old and the new
-// setup, which is the pod's flags and volumes together with the stored files that it mounts.
+// Creating or updating one of Tempo's workloads can lose traces although no ConfigMap is edited: a
+// new flag may shorten the retention, or the pods may mount a tempo.yaml with another bucket. This
+// file finds such losses by comparing the old and the new "setup", which is the pod's flags and
+// volumes together with the stored files that it mounts.
+//
+// A LossCause is one setting whose change loses traces, or may. Its "evidence" is a set of marks
+// from which the policy (`Model`) later decides whether to refuse or to warn. A Loss is the finding
+// that the user sees. A setup is "too large" if it cannot be read within a request's budget of
+// work.
 #include "tempo_admission/policy/workload_change.hpp"
 
 #include <algorithm>
@@ -7,6 +14,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -39,17 +47,22 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The compactor and the backend worker each have a retention. tempo.yaml may set it only for the
-// module that does not run (`of_idle_module`), which leaves the running one (`of_process`) with
-// Tempo's default. Returns the state as the author meant it, with the written retention in force.
+// Either the compactor or the backend worker deletes old traces, and each reads its own retention.
+// tempo.yaml may set only the retention of the module that does not run (`of_idle_module`), which
+// leaves the running module's (`of_process`) at Tempo's built-in default. Returns the state as the
+// author meant it, with the written retention in force.
 RetentionAndStorage as_meant(RetentionAndStorage state) {
   if (state.of_idle_module && state.of_process.origin == Setting::Origin::builtin)
     state.of_process = *state.of_idle_module;
   return state;
 }
 
-// This class detects that the process which deletes traces keeps Tempo's default retention, because
-// tempo.yaml sets one only for another module. It borrows the files.
+// A loss that is possible but not certain usually only warns. With this evidence, a policy that
+// sets strictUpdates treats it like a certain loss.
+constexpr Evidence counts_even_if_uncertain = Evidence::unverifiable;
+
+// This class detects a retention that the running module does not read, by comparing the state that
+// the author meant with the state that Tempo applies. It borrows the files.
 class UnreadRetention {
  public:
   explicit UnreadRetention(const ParsedSetup& files) : files_(files) {
@@ -60,13 +73,17 @@ class UnreadRetention {
 
   // Returns a cause that borrows from this object, or nullopt if no tenant loses traces.
   [[nodiscard]] std::optional<LossCause> cause() const {
-    if (meant_.of_process.is_same(applied_.of_process) || files_.is_broken()) return std::nullopt;
+    if (meant_.of_process.is_same(applied_.of_process)) return std::nullopt;
+    // A Tempo that cannot load its files does not start, and so deletes nothing.
+    if (files_.is_broken()) return std::nullopt;
     const std::vector<LossCause> causes = loss_causes_between(meant_, applied_);
     if (causes.empty()) return std::nullopt;
+    const std::string_view why_uncertain = causes.front().missing;  // Empty for a certain loss.
+    // The meant retention is hidden from the user, who may have no right to read tempo.yaml.
     return LossCause{.before = &meant_.of_process,
                      .after = &applied_.of_process,
-                     .missing = causes.front().missing,
-                     .evidence = {Evidence::unverifiable},
+                     .missing = why_uncertain,
+                     .evidence = {counts_even_if_uncertain},
                      .hidden = {.before = true}};
   }
 
@@ -86,7 +103,8 @@ class UnreadRetention {
   RetentionAndStorage meant_;
 };
 
-// A setting matters only to a workload that runs the module which uses it.
+// A setting matters only to a workload that runs the module which uses it. Multitenancy
+// matters to every workload.
 void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCause>& causes) {
   const bool deletes_traces = workload.deletes_traces();
   const bool uses_storage = workload.runs(tempo::module::store);
@@ -96,18 +114,28 @@ void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCau
   });
 }
 
-// Hides what comes from stored files, which no answer may quote. Only flags and volumes are in the
-// request itself.
-void mark_fetched_parts(LossCause& cause) {
-  if (cause.is_about_volume()) return;
-  const bool is_old_flag = cause.before->origin == Setting::Origin::flag;
-  const bool is_new_flag = cause.after->origin == Setting::Origin::flag;
-  cause.hidden = {.before = !is_old_flag, .after = !is_new_flag, .tenant = !cause.tenant.empty()};
-  if (is_old_flag && is_new_flag) cause.evidence.add(Evidence::unverifiable);
+bool is_set_by_pod_flag(const Setting& setting) {
+  return setting.origin == Setting::Origin::flag;
 }
 
-// Turns the causes into findings. The added evidence lets the policy soften them: they rest on the
-// ConfigMaps that are stored now, and an unseen object may make an uncertain one harmless.
+// Keeps values and tenants' names from stored files out of the finding, because the user may have
+// no right to read those files. Only flags and volumes are in the request itself.
+void hide_contents_of_stored_files(LossCause& cause) {
+  if (cause.is_about_volume()) return;
+  cause.hidden = {.before = !is_set_by_pod_flag(*cause.before),
+                  .after = !is_set_by_pod_flag(*cause.after),
+                  .tenant = !cause.tenant.empty()};
+}
+
+// Returns whether the request itself gives a flag another value.
+bool is_edit_of_pod_flag(const LossCause& cause) {
+  return !cause.is_about_volume() && is_set_by_pod_flag(*cause.before) &&
+         is_set_by_pod_flag(*cause.after);
+}
+
+// Turns the causes into findings. With the evidence `workload`, a dry run only warns, because it
+// has not stored the new ConfigMaps. With `incomplete`, a policy without strictUpdates only warns,
+// because an object that was not seen may make the change harmless.
 std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& context,
                                      std::vector<LossCause> causes) {
   for (LossCause& cause : causes) {
@@ -117,6 +145,8 @@ std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& co
   return losses_of(model, context, std::move(causes));
 }
 
+// Returns the losses from changed settings, or none if a new file cannot be parsed. The retentions
+// are compared as they are meant, because UnreadRetention reports a retention that is not read.
 std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& context,
                                    const ParsedSetup& before, const ParsedSetup& after) {
   if (after.is_unreadable()) return {};
@@ -124,7 +154,10 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   const RetentionAndStorage new_state = as_meant(after.state());
   std::vector<LossCause> causes = loss_causes_between(old_state, new_state, context.namespace_name);
   drop_causes_without_effect(after, causes);
-  for (LossCause& cause : causes) mark_fetched_parts(cause);
+  for (LossCause& cause : causes) {
+    hide_contents_of_stored_files(cause);
+    if (is_edit_of_pod_flag(cause)) cause.evidence.add(counts_even_if_uncertain);
+  }
   return losses_in_workload(model, context, std::move(causes));
 }
 
@@ -137,9 +170,10 @@ void add_lost_rate(const Model& model, const ChangeContext& context, const Parse
   if (before.tenants() == nullptr || after.tenants() == nullptr) return;
   // Only the distributor applies rate limits.
   if (!after.runs(tempo::module::distributor)) return;
-  const bool policy_refuses_outages =
+  // The finding is only for a policy that refuses such an outage until a user confirms it.
+  const bool outage_needs_confirmation =
       collector.enforcement_of({Evidence::outage, Evidence::workload}) == Enforcement::confirm;
-  if (!policy_refuses_outages) return;
+  if (!outage_needs_confirmation) return;
   for (const tempo::Tenant* tenant :
        tenants_that_lose_their_rate(*before.tenants(), *after.tenants())) {
     Diagnostic problem = lost_rate(*tenant);
@@ -149,37 +183,49 @@ void add_lost_rate(const Model& model, const ChangeContext& context, const Parse
     problem.message.insert(
         0, "line " + std::to_string(problem.position.line) + " of the new overrides has ");
     problem.path = problem.tenant_name = std::string();
-    return losses.push_back({.finding = {.mode = model.loss_mode, .what = std::move(problem)}});
+    losses.push_back({.finding = {.mode = model.loss_mode, .what = std::move(problem)}});
+    return;
   }
 }
+
+// Adds a finding if the new pods would not read the retention in their tempo.yaml.
+void add_unread_retention(const Model& model, const ChangeContext& context,
+                          const ParsedSetup& after, std::vector<Loss>& losses) {
+  const UnreadRetention unread(after);
+  const auto cause = unread.cause();
+  if (!cause) return;
+  losses.push_back(losses_in_workload(model, context, {*cause}).front());
+  Diagnostic& problem = losses.back().finding.what;
+  problem.message = unread.message() + "; older traces are deleted";
+  problem.detail = Detail::unread_retention;
+  problem.hint = "store the tempo.yaml for this version of Tempo first";
+}
+
+// These say how to parse a tempo.yaml that the setup's version of Tempo refuses. A stored file may
+// be meant for pods of an older version that are still running, and can be read as they read it.
+constexpr auto try_older_versions = ParsedSetup::Is::running;
+constexpr auto try_no_older_version = ParsedSetup::Is::planned;
 
 // Returns the losses, or nullopt if the files are too large.
 std::optional<std::vector<Loss>> compare_workloads(const Model& model, const ChangeContext& context,
                                                    const WorkloadChange& change, SharedWork work) {
-  const ParsedSetup after(model, change.after, ParsedSetup::Is::running, work);
+  const ParsedSetup after(model, change.after, try_older_versions, work);
   if (after.is_too_large()) return std::nullopt;
   std::vector<Loss> losses;
   if (change.before != nullptr) {
-    const ParsedSetup before(model, *change.before, ParsedSetup::Is::running, work);
+    const ParsedSetup before(model, *change.before, try_older_versions, work);
     if (before.is_too_large()) return std::nullopt;
     losses = losses_by_update(model, context, before, after);
     add_lost_rate(model, context, before, after, losses);
   }
   // Only Tempo 2 has both a compactor and a backend worker, whose retentions can be mixed up.
-  if (change.after.version->version >= tempo::Version::v3_0) return losses;
-  const UnreadRetention unread(after);
-  if (const auto cause = unread.cause()) {
-    Finding& finding =
-        losses.emplace_back(losses_in_workload(model, context, {*cause}).front()).finding;
-    finding.what.message = unread.message() + "; older traces are deleted";
-    finding.what.detail = Detail::unread_retention;
-    finding.what.hint = "store the tempo.yaml for this version of Tempo first";
-  }
+  if (change.after.version->version < tempo::Version::v3_0)
+    add_unread_retention(model, context, after, losses);
   return losses;
 }
 
 // Removes the overrides files from the setup, and returns their bytes.
-std::string take_tenants(Setup& setup) {
+std::string take_overrides_files(Setup& setup) {
   std::string bytes;
   std::erase_if(setup.texts, [&](const Text& text) {
     if (text.format == TextFormat::overrides) bytes += text.bytes;
@@ -191,13 +237,13 @@ std::string take_tenants(Setup& setup) {
 // This is the second try for files that are too large. If the overrides are unchanged, only
 // tempo.yaml and the flags can cause a loss, so it compares those alone, with a fresh budget of
 // work. Returns nullopt if the overrides differ, or the rest is still too large.
-std::optional<std::vector<Loss>> compare_without_tenants(const Model& model,
-                                                         const ChangeContext& context,
-                                                         const WorkloadChange& change) {
+std::optional<std::vector<Loss>> compare_without_overrides(const Model& model,
+                                                           const ChangeContext& context,
+                                                           const WorkloadChange& change) {
   constexpr std::uint64_t steps_for_config = 200'000;
   Setup before = change.before != nullptr ? *change.before : change.after;
   Setup after = change.after;
-  if (take_tenants(before) != take_tenants(after)) return std::nullopt;
+  if (take_overrides_files(before) != take_overrides_files(after)) return std::nullopt;
   Effort effort(steps_for_config);
   return compare_workloads(model, context, {.before = &before, .after = after},
                            {.effort = &effort});
@@ -240,14 +286,17 @@ std::vector<Loss> losses_of_workload(const Policy& policy, const Question& quest
   const Model& model = policy.model();
   if (model.loss_mode == Mode::off) return {};
   ChangeContext context = context_of_write(question);
-  // A suppression can name this digest to confirm a loss whose values must not be shown.
+  // A user confirms an intended loss by naming the new value in the policy. If that value is
+  // hidden, the user names this digest of the new pod's settings instead.
   context.digest_of_write = crypto::sha256_hex(change.pod);
   auto losses = compare_workloads(model, context, change, work);
-  if (!losses) losses = compare_without_tenants(model, context, change);
+  if (!losses) losses = compare_without_overrides(model, context, change);
   if (losses) return *std::move(losses);
   return keeps_all_settings(change) ? std::vector<Loss>() : losses_if_too_large(policy, question);
 }
 
+// Returns one finding, which says that the files are too large to compare. A user can confirm the
+// change by the digest of the workload's whole spec.
 std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question) {
   if (policy.model().loss_mode == Mode::off) return {};
   ChangeContext context = context_of_write(question);
@@ -257,9 +306,10 @@ std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& ques
   return losses_in_workload(policy.model(), context, {too_large_to_compare()});
 }
 
+// Checks a single setup for a retention that is not read. The finding gets the code of `info`.
 std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,
                                                  const FindingInfo& info, SharedWork work) {
-  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned, work);
+  const ParsedSetup files(policy.model(), setup, try_no_older_version, work);
   const UnreadRetention unread(files);
   if (!unread.cause()) return std::nullopt;
   return diagnostic(info, Position(), unread.message(),

@@ -1,4 +1,6 @@
-// These functions find the traces that the write of one workload loses, given the stored files.
+// Creating or updating one of Tempo's workloads, such as a StatefulSet, can lose traces although no
+// ConfigMap is edited: a new flag may shorten the retention, or the pods may mount a tempo.yaml
+// with another bucket. These functions find such losses.
 #pragma once
 
 #include <optional>
@@ -13,25 +15,29 @@
 
 namespace tempo_admission::policy {
 
-// A WorkloadChange borrows two setups, which describe the files and flags that Tempo runs with. The
-// `version` of each must be set.
+// A Setup describes what a Tempo runs with: its version, flags, volumes and mounted files. A
+// WorkloadChange borrows the old and the new setup. The `version` of each must be set.
 struct WorkloadChange {
   const Setup* before = nullptr;  // This is null for a new workload.
   const Setup& after;
-  std::string pod = {};  // This text differs if the new pod's settings do.
+  // This text lists the ConfigMaps, flags and variables of the new pod. Its digest identifies the
+  // change, so that a user can confirm in the policy that this very change is intended.
+  std::string pod = {};
 };
 
-// Returns the losses, which quote no file because the writer may have no right to read it. If the
-// budget in `work` does not suffice, a single finding says that the files are too large.
+// Returns a finding for each loss. `question` has the admission request. The findings quote no
+// mounted file, because the requesting user may have no right to read it. `work` has the request's
+// budget of work; if the budget does not suffice, a single finding says that the files are too
+// large.
 [[nodiscard]] std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
                                                    const WorkloadChange& change, SharedWork work);
 
-// Returns one finding, which says that the workload's files are too large to compare.
+// Returns that single finding, for a caller that already knows that the files are too large.
 [[nodiscard]] std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question);
 
-// The compactor and the backend worker each have a retention in tempo.yaml. Returns a finding with
-// the code of `info` if a longer retention is set only for the module that does not run, so that
-// Tempo's default applies. The finding quotes nothing of the files.
+// Either of two modules of Tempo deletes old traces, the compactor or the backend worker, and each
+// reads its own retention from tempo.yaml. Returns a finding with the code of `info` if a retention
+// is set only for the module that does not run, so that Tempo's shorter default applies.
 [[nodiscard]] std::optional<Diagnostic> check_unread_retention(const Policy& policy,
                                                                const Setup& setup,
                                                                const FindingInfo& info,
