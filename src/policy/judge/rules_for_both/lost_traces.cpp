@@ -1,8 +1,17 @@
-// Reports the updates of a ConfigMap that lose stored traces, such as a shorter retention or
-// another bucket. It first compares the stored and the new object alone. Where that leaves doubt,
-// it adds the neighbour, which is the ConfigMap with the other one of tempo.yaml and the overrides
-// file. A block is here a tenant's entry in the overrides, an effort is a budget of work, and
-// evidence is the set of facts that decide how severe a finding is.
+// Reports the updates of a ConfigMap that lose stored traces, such as a retention that drops from
+// 90 to 14 days, or another bucket. A user who intends such a loss can confirm it.
+//
+// A retention depends on two files: tempo.yaml, and the overrides file with the tenants' entries
+// ("blocks" in the names of members). If the ConfigMap has only one of the files, the webhook can
+// fetch the ConfigMap with the other file, called the neighbour.
+//
+// A LossCause is one way in which the update loses traces. If the loss is uncertain, the member
+// `missing` says why. The member `evidence` has the facts by which the policy later decides between
+// a refusal and a warning. Most of them matter for the policy's option strictUpdates:
+// - unverifiable: no review can show the change to be harmless, so strictUpdates treats the
+//   uncertain loss as a certain loss.
+// - incomplete: the write of another object may make the change harmless, so the loss is only a
+//   warning unless strictUpdates is on.
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 
 #include <algorithm>
@@ -48,24 +57,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-ConfigMapUnderRule* first_comparable_for(TextFormat format,
-                                         std::span<ConfigMapUnderRule* const> evaluations) {
-  const auto match =
-      std::ranges::find_if(evaluations, [format](const ConfigMapUnderRule* evaluation) {
-        return evaluation->rule.format == format &&
-               (evaluation->was_selected || evaluation->is_unlabelled);
-      });
-  return match == evaluations.end() ? nullptr : *match;
-}
-
-// Returns the name of the chart from a label such as "tempo-distributed-3.3.0".
-std::string_view chart_name_of(const kube::Object& object) {
-  const std::string_view label = object.labels().find(helm_chart_label).value_or("");
-  return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
-}
-
 // Holds how long and where traces are kept before and after the update. Each LossCause points into
-// it, so it must not move.
+// these states, so they must not move.
 struct ComparedStates {
   ComparedStates(const ObjectFiles& stored, const ObjectFiles& updated)
       : before(stored.state()), after(updated.state()) {}
@@ -74,14 +67,19 @@ struct ComparedStates {
   RetentionAndStorage after;
 };
 
-std::uint64_t steps_to_compare_sides(const ObjectFiles& before, const ObjectFiles& after,
-                                     const Model& model) {
-  return steps_of(before.instructions(model) + after.instructions(model));
+// A budget of work bounds each review. This charges it the estimated cost of comparing the files,
+// and returns false if the budget does not suffice.
+bool pay_for_loss_search(const ObjectFiles& before, const ObjectFiles& after, const Model& model,
+                         Effort& budget) {
+  const std::uint64_t cpu_instructions = before.instructions(model) + after.instructions(model);
+  return budget.spend(steps_of(cpu_instructions), "looking for lost traces");
 }
 
-LossCause removed_config() {
-  static const Setting gone{.missing = "the next tempo.yaml cannot be compared with this one"};
-  LossCause cause = unknown_cause(LossCause::Kind::config_file, gone);
+// Removing tempo.yaml is a possible loss, because a later update could add the file again with any
+// retention.
+LossCause cause_for_removed_config() {
+  static const Setting unknown{.missing = "the next tempo.yaml cannot be compared with this one"};
+  LossCause cause = unknown_cause(LossCause::Kind::config_file, unknown);
   cause.evidence = {Evidence::unverifiable, Evidence::incomplete};
   return cause;
 }
@@ -92,25 +90,27 @@ class UpdateComparison {
   UpdateComparison(const ConfigMapUnderRule& config_map, const ObjectFiles& before,
                    const ObjectFiles& after)
       : review_(config_map.review),
-        readings_(config_map.readings),
+        new_file_reader_(config_map.readings.after),
+        budget_for_stored_files_(config_map.readings.before.effort()),
         before_(before),
         after_(after) {}
 
+  // Compares the stored and the new ConfigMap alone, and adds the neighbour where doubt remains.
   [[nodiscard]] std::vector<LossCause> causes() {
-    if (before_.has_config() && !after_.has_config()) return {removed_config()};
-    const auto steps = steps_to_compare_sides(before_, after_, review_.model);
-    if (!readings_.before.effort().spend(steps, "looking for lost traces"))
+    if (before_.has_config() && !after_.has_config()) return {cause_for_removed_config()};
+    if (!pay_for_loss_search(before_, after_, review_.model, budget_for_stored_files_))
       return {too_large_to_compare()};
     std::vector<LossCause> causes = loss_causes_between(object_alone_.before, object_alone_.after,
                                                         review_.request.namespace_name);
-    const bool changes_path = add_changed_path(causes);
+    const bool changes_path = add_changed_overrides_path(causes);
+    // The history records this update in an annotation, so that later reviews can excuse an undo.
     if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
       review_.history->note_that_nothing_is_shortened();
-    if (!changes_path && may_neighbour_decide(causes))
+    if (!changes_path && is_neighbour_worth_reading(causes))
       causes = refined_by_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
-      cause.hidden = fetched_parts_of(cause);
-      if (replaces_known_retention(cause)) cause.evidence.add(Evidence::unread_neighbour);
+      cause.hidden = parts_to_hide(cause);
+      mark_if_known_retention_is_replaced(cause);
       if (is_harmless_undo(cause)) cause.evidence.add(Evidence::undo);
     }
     add_losses_until_restart(causes);
@@ -119,76 +119,40 @@ class UpdateComparison {
   }
 
  private:
-  // Running pods reload the overrides at once, but read tempo.yaml only at their start. If an
-  // update changes both files, they run with the old tempo.yaml and the new overrides for a while.
-  // This adds the losses of that mixture.
-  void add_losses_until_restart(std::vector<LossCause>& causes) {
-    const ObjectFiles running = before_.with_tenants_of(after_);
-    if (!before_.has_config() || running.is_same(before_) || running.is_same(after_) ||
-        running.is_refused())
-      return;
-    std::map<LossCause::Subject, std::int64_t> values_after_restart;
-    for (const LossCause& cause : causes)
-      values_after_restart[cause.subject()] = cause.after->number;
-    for (LossCause& cause :
-         loss_causes_between(object_alone_.before, until_restart_.emplace(running.state()))) {
-      const auto after_restart = values_after_restart.find(cause.subject());
-      const bool is_already_covered =
-          after_restart != values_after_restart.end() &&
-          (!cause.is_certain() || after_restart->second <= cause.after->number);
-      if (is_already_covered) continue;
-      cause.lasts_until_restart = true;
-      cause.evidence.add(Evidence::incomplete);
-      if (review_.is_of_copy) cause.hidden = {.before = true, .after = true, .tenant = true};
-      causes.push_back(cause);
-    }
-  }
+  // Adds a cause if tempo.yaml gets another path for the overrides file, and returns whether it
+  // added one. The file at the new path is unknown, because only the workloads have the mounts.
+  bool add_changed_overrides_path(std::vector<LossCause>& causes) const {
+    const Setting& old_path = object_alone_.before.overrides_path;
+    const Setting& new_path = object_alone_.after.overrides_path;
+    const bool is_old_path_comparable = old_path.is_known() || old_path.has_variable;
+    if (!after_.has_config() || !is_old_path_comparable || old_path.is_same(new_path)) return false;
 
-  // Tempo 3 moved the retention out of the section `compactor`. Without a version label, the new
-  // file may still be read by Tempo 2, whose compactor ignores the new place. This adds that loss.
-  void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
-    const bool moves_retention = object_alone_.before.of_process.field.starts_with("compactor.") &&
-                                 !object_alone_.after.of_process.field.starts_with("compactor.");
-    if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
-      return;
-    causes = loss_causes_between(object_alone_.before,
-                                 for_tempo_2_.emplace(after_.state(tempo::Version::v2_10)),
-                                 review_.request.namespace_name);
-    for (LossCause& cause : causes) {
-      cause.missing = "without a version label, Tempo 2 may still read this file";
-      cause.hidden = fetched_parts_of(cause);
-    }
-  }
-
-  // Adds a cause if tempo.yaml names another overrides file, and returns whether it did. The file
-  // at the new path is unknown, because only the workloads have the mounts.
-  bool add_changed_path(std::vector<LossCause>& causes) const {
-    const Setting& before = object_alone_.before.overrides_path;
-    const Setting& after = object_alone_.after.overrides_path;
-    const bool is_stored_path_known = before.is_known() || before.has_variable;
-    if (!after_.has_config() || !is_stored_path_known || before.is_same(after)) return false;
-    const auto is_unseen = [](const LossCause& cause) {
+    // If either path leads to entries that this ConfigMap does not show, `causes` already says that
+    // unseen entries change. The cause about the path is more exact, and replaces that cause.
+    const auto is_about_unseen_entries = [](const LossCause& cause) {
       return cause.kind == LossCause::Kind::unseen_blocks;
     };
-    // The changed path replaces the vaguer cause that unreadable entries come or go.
-    const bool has_unseen_blocks = std::erase_if(causes, is_unseen) > 0;
-    // If the update only turns a known overrides file on or off, its losses are already listed.
-    const bool only_switches_own_file =
-        !has_unseen_blocks && (before.text.empty() || after.text.empty());
-    if (only_switches_own_file) return false;
+    const bool are_all_entries_seen = std::erase_if(causes, is_about_unseen_entries) == 0;
+    const bool turns_overrides_on_or_off = old_path.text.empty() || new_path.text.empty();
+    // In this case `causes` already has the exact losses of the entries that come or go.
+    if (are_all_entries_seen && turns_overrides_on_or_off) return false;
+
+    EvidenceSet evidence{Evidence::unverifiable};
+    // With all entries seen, both paths end in the name of this ConfigMap's overrides file. The new
+    // directory is harmless if the workloads move their mount too.
+    if (are_all_entries_seen) evidence.add(Evidence::incomplete);
     causes.push_back({.kind = LossCause::Kind::overrides_path,
-                      .before = &before,
-                      .after = &after,
+                      .before = &old_path,
+                      .after = &new_path,
                       .missing = "the tenants may get shorter retentions",
-                      .evidence = {Evidence::unverifiable}});
-    if (!has_unseen_blocks) causes.back().evidence.add(Evidence::incomplete);
+                      .evidence = evidence});
     return true;
   }
 
-  // Returns whether the neighbour is worth reading. It can settle an uncertain loss. Its entries
-  // can also show that no tenant gets a shortened default, but that counts only if it is guarded,
-  // which means that a later harmful change of it would be refused.
-  [[nodiscard]] bool may_neighbour_decide(const std::vector<LossCause>& causes) const {
+  // The neighbour can settle an uncertain loss. Its entries can even refute a certain loss, by
+  // showing that no tenant uses a shortened default of tempo.yaml. That counts only for a guarded
+  // neighbour, which means that a later harmful change of those entries would be refused.
+  [[nodiscard]] bool is_neighbour_worth_reading(const std::vector<LossCause>& causes) const {
     if (review_.neighbour == nullptr) return false;
     const bool may_refute = review_.neighbour->is_guarded && after_.has_config();
     return std::ranges::any_of(causes, [&](const LossCause& cause) {
@@ -196,86 +160,166 @@ class UpdateComparison {
     });
   }
 
-  // Returns whether a known retention is replaced, and the webhook may fetch ConfigMaps to learn
-  // the new one. If such a loss is still uncertain, the reason is a neighbour that was not read.
-  [[nodiscard]] bool replaces_known_retention(const LossCause& cause) const {
-    return review_.fetched.is_allowed && cause.kind == LossCause::Kind::retention &&
-           cause.before->is_known();
+  // The neighbour is often guessed from its name. The path of the overrides file in tempo.yaml can
+  // show that the guess is wrong, because Tempo gets its overrides from elsewhere.
+  [[nodiscard]] bool is_neighbour_of_same_tempo(const ComparedStates& states) const {
+    return review_.neighbour->is_paired_for(states.after.overrides_path);
   }
 
-  // Returns whether the loss only takes back what the ConfigMap's last change gave. If the
-  // retention also depends on the neighbour, the neighbour must have shortened nothing since.
-  [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
-    if (review_.history == nullptr || !review_.history->is_undo()) return false;
-    // `more_blocks` is known if all entries of the overrides could be read.
-    const bool has_all_files = after_.has_config() && object_alone_.after.more_blocks.is_known();
-    const bool is_in_own_block =
-        !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
-    if (!cause.is_about_retention() || has_all_files || is_in_own_block) return true;
-    const Setting& path = (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path;
-    return review_.history->is_neighbour_as_before() && review_.neighbour->is_paired_for(path);
-  }
-
+  // Repeats the comparison with the neighbour's file on both sides, and joins the results. Returns
+  // `causes_alone` unchanged if the neighbour cannot be used.
   std::vector<LossCause> refined_by_neighbour(std::vector<LossCause> causes_alone) {
     Neighbour& neighbour = *review_.neighbour;
-    if (after_.has_config() && !neighbour.is_paired_for(object_alone_.after.overrides_path))
-      return causes_alone;
-    // All rules have run, so the stored object no longer needs its budget.
-    neighbour.effort.take_rest_of(readings_.before.effort());
-    NeighbourFile& file = neighbour_file(review_, readings_.after);
+    if (after_.has_config() && !is_neighbour_of_same_tempo(object_alone_)) return causes_alone;
+    // All rules have run, so the stored files no longer need their budget.
+    Effort& budget_for_neighbour = neighbour.effort;
+    budget_for_neighbour.take_rest_of(budget_for_stored_files_);
+    NeighbourFile& file = neighbour_file(review_, new_file_reader_);
     const ObjectFile fetched_file{.rule = &neighbour.rule,
                                   .readings = &file.readings,
                                   .version = &file.version,
                                   .text = file.text};
-    const ObjectFiles before = before_.beside(fetched_file);
-    const ObjectFiles after = after_.beside(fetched_file);
-    if (file.text == nullptr || after.is_unreadable() ||
-        !neighbour.effort.spend(steps_to_compare_sides(before, after, review_.model),
-                                "looking for lost traces")) {
-      neighbour.is_missed = true;
+    const ObjectFiles both_before = before_.beside(fetched_file);
+    const ObjectFiles both_after = after_.beside(fetched_file);
+    if (file.text == nullptr || both_after.is_unreadable() ||
+        !pay_for_loss_search(both_before, both_after, review_.model, budget_for_neighbour)) {
+      neighbour.is_missed = true;  // The user will be told that the neighbour was not read.
       return causes_alone;
     }
-    const ComparedStates& states = with_neighbour_.emplace(before, after);
-    if (!neighbour.is_paired_for(states.after.overrides_path)) return causes_alone;
+    const ComparedStates& states = with_neighbour_.emplace(both_before, both_after);
+    // If tempo.yaml is in the neighbour, this test has only now become possible.
+    if (!is_neighbour_of_same_tempo(states)) return causes_alone;
     return joined_with_neighbour(
         std::move(causes_alone),
         loss_causes_between(states.before, states.after, review_.request.namespace_name),
         neighbour.is_guarded ? NeighbourIs::guarded : NeighbourIs::unguarded);
   }
 
-  // Returns which parts of the cause come from a fetched ConfigMap, and so must not be shown. For a
-  // preflight copy, which is checked in the place of its original, the stored object is fetched
-  // too.
-  [[nodiscard]] LossCause::Hidden fetched_parts_of(const LossCause& cause) const {
-    if (!review_.is_of_copy && !cause.rests_on_neighbour()) return LossCause::Hidden();
-    const bool is_in_request =
+  // A deployment tool can try an update by creating a preflight copy of the ConfigMap. The webhook
+  // then fetches the real ConfigMap, and uses it as the stored object.
+  [[nodiscard]] bool is_stored_object_fetched() const { return review_.is_of_copy; }
+
+  // Returns which of the old value, the new value and the tenant's name come from a fetched
+  // ConfigMap. The writer may have no right to read that ConfigMap, so no message may show them.
+  [[nodiscard]] LossCause::Hidden parts_to_hide(const LossCause& cause) const {
+    if (!is_stored_object_fetched() && !cause.rests_on_neighbour()) return LossCause::Hidden();
+    const bool is_tenant_in_request =
         object_alone_.after.block_of(cause.tenant) != nullptr ||
-        (!review_.is_of_copy && object_alone_.before.block_of(cause.tenant) != nullptr);
+        (!is_stored_object_fetched() && object_alone_.before.block_of(cause.tenant) != nullptr);
     const auto is_in_reviewed_file = [&](const Setting* setting) {
-      const bool is_of_config = !setting->field.empty();  // A tenant's setting has no field.
-      return is_of_config == after_.has_config();
+      const bool is_in_config = !setting->field.empty();  // `field` is a path in tempo.yaml.
+      return is_in_config == after_.has_config();
     };
-    return {.before = review_.is_of_copy || !is_in_reviewed_file(cause.before),
+    return {.before = is_stored_object_fetched() || !is_in_reviewed_file(cause.before),
             .after = cause.rests_on_neighbour() && !is_in_reviewed_file(cause.after),
-            .tenant = !cause.tenant.empty() && !is_in_request};
+            .tenant = !cause.tenant.empty() && !is_tenant_in_request};
+  }
+
+  // A webhook that may fetch the neighbour should learn what replaces a known retention. In case it
+  // has not, this evidence makes strictUpdates treat the uncertain loss as a certain loss. The
+  // evidence changes nothing for a loss that is certain anyway.
+  void mark_if_known_retention_is_replaced(LossCause& cause) const {
+    const bool may_fetch = review_.fetched.is_allowed;
+    if (may_fetch && cause.kind == LossCause::Kind::retention && cause.before->is_known())
+      cause.evidence.add(Evidence::unread_neighbour);
+  }
+
+  // Returns whether the loss only takes back what the ConfigMap's last change gave, as a rollback
+  // does. If the loss also depends on the neighbour, that must have shortened nothing since.
+  [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
+    if (review_.history == nullptr || !review_.history->is_undo()) return false;
+    const bool are_all_entries_seen = object_alone_.after.more_blocks.is_known();
+    const bool has_all_files = after_.has_config() && are_all_entries_seen;
+    const bool is_set_in_reviewed_entry =
+        !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
+    const bool depends_on_neighbour =
+        cause.is_about_retention() && !has_all_files && !is_set_in_reviewed_entry;
+    if (!depends_on_neighbour) return true;
+    return review_.history->is_neighbour_as_before() &&
+           is_neighbour_of_same_tempo(with_neighbour_ ? *with_neighbour_ : object_alone_);
+  }
+
+  // Running pods reload the overrides at once, but read tempo.yaml only at their start. If an
+  // update changes both files, they run with the old tempo.yaml and the new overrides for a while.
+  // This adds the interim losses of that mixture to the lasting losses in `causes`.
+  void add_losses_until_restart(std::vector<LossCause>& causes) {
+    const ObjectFiles mixture = before_.with_tenants_of(after_);
+    if (!before_.has_config() || mixture.is_same(before_) || mixture.is_same(after_) ||
+        mixture.is_refused())
+      return;
+    const auto new_retention_of = [](const LossCause& cause) { return cause.after->number; };
+    // Two causes have the same subject if they are about the same setting of the same tenants.
+    std::map<LossCause::Subject, std::int64_t> lasting_retentions;
+    for (const LossCause& cause : causes)
+      lasting_retentions[cause.subject()] = new_retention_of(cause);
+    const auto is_worse_than_lasting_loss = [&](const LossCause& interim) {
+      const auto lasting = lasting_retentions.find(interim.subject());
+      if (lasting == lasting_retentions.end()) return true;
+      return interim.is_certain() && new_retention_of(interim) < lasting->second;
+    };
+    for (LossCause& interim :
+         loss_causes_between(object_alone_.before, until_restart_.emplace(mixture.state()))) {
+      if (!is_worse_than_lasting_loss(interim)) continue;
+      interim.lasts_until_restart = true;
+      interim.evidence.add(Evidence::incomplete);
+      if (is_stored_object_fetched())
+        interim.hidden = {.before = true, .after = true, .tenant = true};
+      causes.push_back(interim);
+    }
+  }
+
+  // Tempo 3 moved the retention out of the section `compactor`. Without a version label, the new
+  // file may still be read by Tempo 2, whose compactor ignores the new place. This adds that
+  // possible loss, unless the update has other losses.
+  void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
+    const auto is_in_compactor_section = [](const RetentionAndStorage& state) {
+      const Setting& global_retention = state.of_process;
+      return global_retention.field.starts_with("compactor.");
+    };
+    const bool moves_retention = is_in_compactor_section(object_alone_.before) &&
+                                 !is_in_compactor_section(object_alone_.after);
+    if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
+      return;
+    causes = loss_causes_between(object_alone_.before,
+                                 for_tempo_2_.emplace(after_.state(tempo::Version::v2_10)),
+                                 review_.request.namespace_name);
+    for (LossCause& cause : causes) {
+      cause.missing = "without a version label, Tempo 2 may still read this file";
+      cause.hidden = parts_to_hide(cause);
+    }
   }
 
   const Review& review_;
-  ReviewReadings& readings_;
+  const Readings& new_file_reader_;
+  Effort& budget_for_stored_files_;
   const ObjectFiles& before_;
   const ObjectFiles& after_;
+  // The causes point into these states.
   const ComparedStates object_alone_{before_, after_};
   std::optional<ComparedStates> with_neighbour_;
   std::optional<RetentionAndStorage> until_restart_;
   std::optional<RetentionAndStorage> for_tempo_2_;
 };
 
+// An evaluation is one policy rule's check of the ConfigMap. This returns the first evaluation of
+// the given kind of file that takes the stored ConfigMap for Tempo's, or null. Either the rule
+// selected the stored ConfigMap, or the ConfigMap lacks Tempo's label and is known by its files.
+ConfigMapUnderRule* first_comparable_for(TextFormat format,
+                                         std::span<ConfigMapUnderRule* const> evaluations) {
+  const auto match =
+      std::ranges::find_if(evaluations, [format](const ConfigMapUnderRule* evaluation) {
+        return evaluation->rule.format == format &&
+               (evaluation->was_selected || evaluation->is_unlabelled);
+      });
+  return match == evaluations.end() ? nullptr : *match;
+}
+
 // Returns whether the files are worth comparing. An unreadable new file loses nothing, because
 // running pods keep the old one and new pods do not start. A first tempo.yaml has nothing to be
 // compared with.
 bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
-  return !before.is_same(after) && !after.is_unreadable() &&
-         (before.has_config() || !after.has_config());
+  const bool adds_first_config = !before.has_config() && after.has_config();
+  return !before.is_same(after) && !after.is_unreadable() && !adds_first_config;
 }
 
 bool is_about_store(std::string_view path) {
@@ -300,16 +344,16 @@ void drop_refused_values(const std::vector<const Diagnostic*>& errors,
   const bool has_invalid_store = std::ranges::any_of(
       errors, [](const Diagnostic* error) { return is_about_store(error->path); });
   std::erase_if(causes, [&](const LossCause& cause) {
-    const bool is_move =
+    const bool moves_store =
         cause.kind == LossCause::Kind::storage || cause.kind == LossCause::Kind::endpoint;
-    return (has_invalid_store && is_move) ||
+    return (has_invalid_store && moves_store) ||
            (!errors.empty() && cause.after->missing == tempo::unreadable_value);
   });
 }
 
-// A rule can forbid a namespace to have entries for other teams' tenants. Removing such an entry
-// obeys the policy, so its uncertain losses are dropped. The rule's mode must be at least as strict
-// as the mode for losses.
+// A rule can forbid a namespace to have foreign entries, which are for other teams' tenants.
+// Removing such an entry obeys the policy, so its uncertain losses are dropped. A rule in a weaker
+// mode than the check of losses (audit < warn < enforce) excuses nothing.
 void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> evaluations,
                                        std::vector<LossCause>& causes) {
   for (const ConfigMapUnderRule* evaluation : evaluations) {
@@ -319,6 +363,12 @@ void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> eval
              is_foreign_entry(*evaluation, cause.changed_block);
     });
   }
+}
+
+// Returns the name of the chart from a label such as "tempo-distributed-3.3.0".
+std::string_view chart_name_of(const kube::Object& object) {
+  const std::string_view label = object.labels().find(helm_chart_label).value_or("");
+  return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
 }
 
 // Collects what the messages about losses need. A user can confirm a loss by the digest of the
@@ -335,12 +385,14 @@ ChangeContext context_of(const Review& review, const std::vector<const Diagnosti
           .release = release_of(request)};
 }
 
+// Returns whether the review has the overrides file, in the ConfigMap itself or in its neighbour.
 bool sees_all_entries(const ObjectFiles& files, const ConfigMapUnderRule& config_map) {
   const Neighbour* neighbour = config_map.review.neighbour;
   return files.has_tenants() ||
          (neighbour != nullptr && neighbour->stored.object().present() && !neighbour->is_missed);
 }
 
+// Adds the loss to the findings of one rule. `key` is the ConfigMap's key at which it is reported.
 void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& config_map) {
   Finding& finding = loss.finding;
   finding.rule = config_map.rule.name;
@@ -354,6 +406,7 @@ void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& config_map) {
 void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations) {
   ConfigMapUnderRule* under_config_rule = first_comparable_for(TextFormat::config, evaluations);
   ConfigMapUnderRule* under_tenant_rule = first_comparable_for(TextFormat::overrides, evaluations);
+  // Either evaluation gives access to the request and to the policy (`model`).
   ConfigMapUnderRule* primary =
       under_config_rule != nullptr ? under_config_rule : under_tenant_rule;
   if (primary == nullptr || primary->request.operation != kube::Operation::update ||
@@ -368,25 +421,31 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations) {
   drop_refused_values(errors, causes);
   drop_doubts_about_foreign_entries(evaluations, causes);
   if (causes.empty()) return;
+  // A file that Tempo refuses loses nothing yet. A policy that refuses losses must still do so now,
+  // because the update that repairs the file will show no loss.
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, primary->model);
   ChangeContext context = context_of(primary->review, errors);
   context.sees_all_entries = sees_all_entries(after, *primary);
   for (Loss& loss : losses_of(primary->model, context, std::move(causes))) {
-    ConfigMapUnderRule* with_file =
+    ConfigMapUnderRule* under_rule_of_file =
         loss.file == TextFormat::config ? under_config_rule : under_tenant_rule;
     // A position in the neighbour's file would mean nothing in this object.
-    if (with_file == nullptr) loss.finding.what.position = Position();
-    ConfigMapUnderRule& reporting = with_file != nullptr ? *with_file : *primary;
+    if (under_rule_of_file == nullptr) loss.finding.what.position = Position();
+    ConfigMapUnderRule& reporting = under_rule_of_file != nullptr ? *under_rule_of_file : *primary;
     add_loss(std::move(loss), after.key_of(reporting.rule.format), reporting);
   }
 }
 
+// If the overrides of an upgrade to Tempo 3 are refused, Helm still stores the new tempo.yaml from
+// the other ConfigMap. The compactor of Tempo 2 stays, and ignores the retention in that file.
 void warn_of_half_upgrade(const Review& review, Decision& decision) {
   const kube::AdmissionRequest& request = review.request;
   const auto refusal = std::ranges::find_if(decision.findings, denies);
-  if (refusal == decision.findings.end() || !has_config_elsewhere(review) || review.is_of_copy ||
-      request.dry_run)
-    return;
+  if (refusal == decision.findings.end()) return;
+  // A tempo.yaml in the same ConfigMap is refused together with the overrides.
+  if (!has_config_elsewhere(review)) return;
+  // A preflight copy or a dry run is refused before anything of the upgrade is stored.
+  if (review.is_of_copy || request.dry_run) return;
   const auto version_of = [](const kube::Object& object) {
     return tempo::parse_version(object.labels().find(kube::version_label).value_or(""));
   };

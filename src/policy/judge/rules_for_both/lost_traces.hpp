@@ -1,4 +1,5 @@
-// Finds the traces that an update loses, by comparing the stored object with the new one.
+// Reports the updates of a ConfigMap that make Tempo lose stored traces, such as a retention that
+// drops from 90 to 14 days.
 #pragma once
 
 #include <span>
@@ -8,13 +9,15 @@
 
 namespace tempo_admission::policy {
 
-// `evaluations` has the object once for each rule that has checked it, in policy order. Each
-// finding is added to the evaluation for its file. This reuses what the rules have parsed, and
-// spends the stored object's budget of work.
+// Compares the stored ConfigMap with the new one, after the policy's rules have checked it. An
+// evaluation (ConfigMapUnderRule) is one rule's check of the ConfigMap, and `evaluations` is in the
+// order of the policy. Each loss becomes a finding in the evaluation of the file that causes it.
+// Files that are too large to compare count as a possible loss.
 void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations);
 
-// Warns if the decision refuses the tenants of an upgrade to Tempo 3. Helm then still stores the
-// new tempo.yaml, and leaves the old compactor.
+// Adds a warning if `decision` refuses the ConfigMap with the overrides file during an upgrade to
+// Tempo 3. Helm still stores the new tempo.yaml, and leaves the compactor of Tempo 2 running. After
+// a restart, that compactor ignores the new file's retention and deletes traces older than 14 days.
 void warn_of_half_upgrade(const Review& review, Decision& decision);
 
 }  // namespace tempo_admission::policy

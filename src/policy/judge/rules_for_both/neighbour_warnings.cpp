@@ -1,6 +1,7 @@
-// Warns of problems that only tempo.yaml and the overrides file together show, if one of them is in
-// another ConfigMap, the neighbour. The writer may have no right to read that ConfigMap, so the
-// warnings quote nothing of it.
+// Some problems show only in tempo.yaml and the overrides file together, such as a tenant that uses
+// a forwarder which tempo.yaml does not define. This file warns of them when the written ConfigMap
+// has one of the files, and the other file is in a ConfigMap that the webhook has fetched, the
+// neighbour. The writer may have no right to read the neighbour, so the warnings quote none of it.
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
 
 #include <algorithm>
@@ -40,11 +41,27 @@ bool is_left_to_workload(const Review& review, const Diagnostic& warning) {
          std::ranges::count(review.model.rollouts, workload_group, &RolloutRule::group) > 0;
 }
 
+// Returns tempo.yaml and the overrides file as a pair. The neighbour supplies one of the two, and
+// `reviewed` is the other.
+ObjectFiles pair_with_neighbour(const ObjectFile& reviewed, const Neighbour& neighbour,
+                                NeighbourFile& file) {
+  const ObjectFile fetched{.rule = &neighbour.rule,
+                           .readings = &file.readings,
+                           .version = &file.version,
+                           .text = file.text};
+  return neighbour.rule.format == TextFormat::config ? ObjectFiles(fetched, reviewed)
+                                                     : ObjectFiles(reviewed, fetched);
+}
+
+// Returns the problems that the two files have together, or none if Tempo would not load both.
 Diagnostics findings_of_pair(const ObjectFiles& files, const ConfigMapUnderRule& config_map) {
+  if (!files.has_config() || files.is_unreadable() || files.is_refused()) return {};
+  // The neighbour is often guessed from its name. The path of the overrides file in tempo.yaml can
+  // show that the guess is wrong, because Tempo gets its overrides from elsewhere.
   Neighbour& neighbour = *config_map.review.neighbour;
-  if (!files.has_config() || files.is_unreadable() || files.is_refused() ||
-      !neighbour.is_paired_for(files.config()->effective().value(tempo::overrides_path_field)))
-    return {};
+  const bool is_of_same_tempo =
+      neighbour.is_paired_for(files.config()->effective().value(tempo::overrides_path_field));
+  if (!is_of_same_tempo) return {};
   Diagnostics warnings = check_both_files({.collector = config_map.findings.collector(),
                                            .config = *files.config(),
                                            .tenants = files.tenants().tenants,
@@ -66,8 +83,9 @@ void hide_neighbour(const Review& review, Diagnostic& warning) {
     warning.hint = "for details, run: " + scan_command(review.request.namespace_name).text();
   warning.edits.clear();
   warning.offending_value.clear();
-  // Positions and tenants refer to the overrides file, so they stay if that is the reviewed file.
-  if (has_config_elsewhere(review)) return;
+  // Positions and tenants refer to the overrides file, and the writer of that file may see them.
+  const bool is_overrides_file_written = has_config_elsewhere(review);
+  if (is_overrides_file_written) return;
   if (warning.position.known())
     warning.message.insert(0,
                            "line " + std::to_string(warning.position.line) + " of " + name + ": ");
@@ -87,42 +105,32 @@ Diagnostics with_old_marked(Diagnostics warnings, const Diagnostics& stored) {
   return warnings;
 }
 
-// Returns whether the rule selects the one of Tempo's two files that the neighbour does not hold.
-bool complements_neighbour(const ConfigMapUnderRule* config_map) {
-  const Neighbour* neighbour = config_map->review.neighbour;
-  return neighbour != nullptr && config_map->is_selected && !config_map->review.is_of_copy &&
-         config_map->rule.format == (has_config_elsewhere(config_map->review)
-                                         ? TextFormat::overrides
-                                         : TextFormat::config);
+// An evaluation is one policy rule's check of the written ConfigMap. This returns whether the rule
+// selects the ConfigMap, and is for the kind of file that the neighbour does not hold.
+bool complements_neighbour(const ConfigMapUnderRule* evaluation) {
+  const Review& review = evaluation->review;
+  if (review.neighbour == nullptr || !evaluation->is_selected) return false;
+  const TextFormat written_format =
+      has_config_elsewhere(review) ? TextFormat::overrides : TextFormat::config;
+  return evaluation->rule.format == written_format;
 }
 
-}  // namespace
+// These two return the rule's file in the new and in the stored ConfigMap. Each file comes with the
+// parser of that object (`readings`), and with the version of Tempo for which it is parsed.
+ObjectFile file_after_write(const ConfigMapUnderRule& config_map) {
+  return file_under(&config_map, config_map.readings.after, &ConfigMapUnderRule::new_version);
+}
 
-void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations) {
-  const auto match = std::ranges::find_if(evaluations, complements_neighbour);
-  if (match == evaluations.end()) return;
-  const ConfigMapUnderRule& config_map = **match;
+ObjectFile file_before_write(const ConfigMapUnderRule& config_map) {
+  return file_under(&config_map, config_map.readings.before, &ConfigMapUnderRule::stored_version);
+}
+
+// Puts the warnings into `neighbour.warnings`, which joins the decision at the end of the review.
+// The rule's own findings would be the wrong place: they may be found twice, with and without
+// ${VARIABLES} expanded, and then compared. These warnings are found once, and hold in both cases.
+void keep_neighbour_warnings(Diagnostics warnings, const ObjectFile& written,
+                             const ConfigMapUnderRule& config_map) {
   Neighbour& neighbour = *config_map.review.neighbour;
-  const ObjectFile written =
-      file_under(&config_map, config_map.readings.after, &ConfigMapUnderRule::new_version);
-  const ObjectFile stored =
-      file_under(&config_map, config_map.readings.before, &ConfigMapUnderRule::stored_version);
-  if (written.text == nullptr || (stored.text != nullptr && stored.text->is_same(*written.text)))
-    return;
-
-  NeighbourFile& file = neighbour_file(config_map.review, config_map.readings.after);
-  if (file.text == nullptr) return;
-  const ObjectFiles neighbour_only = ObjectFiles(ObjectFile(), ObjectFile())
-                                         .beside({.rule = &neighbour.rule,
-                                                  .readings = &file.readings,
-                                                  .version = &file.version,
-                                                  .text = file.text});
-  Diagnostics warnings = findings_of_pair(neighbour_only.beside(written), config_map);
-  if (!warnings.empty() && stored.text != nullptr)
-    warnings = with_old_marked(std::move(warnings),
-                               findings_of_pair(neighbour_only.beside(stored), config_map));
-  if (neighbour.effort.is_spent()) return;
-
   for (Diagnostic& warning : warnings) {
     if (neighbour.warnings.findings.size() == max_warnings_beside) return;
     if (config_map.findings.collector().suppresses(warning)) continue;
@@ -134,6 +142,34 @@ void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations) {
                                          .evidence = {Evidence::advice}},
                                         neighbour.warnings);
   }
+}
+
+}  // namespace
+
+void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations) {
+  const auto match = std::ranges::find_if(evaluations, complements_neighbour);
+  if (match == evaluations.end()) return;
+  const ConfigMapUnderRule& config_map = **match;
+  // A deployment tool can create a copy of a ConfigMap, to learn whether the real write would be
+  // refused. These warnings never refuse, and are left to the real write.
+  if (config_map.review.is_of_copy) return;
+  const ObjectFile written = file_after_write(config_map);
+  const ObjectFile stored = file_before_write(config_map);
+  if (written.text == nullptr || (stored.text != nullptr && stored.text->is_same(*written.text)))
+    return;
+
+  const Neighbour& neighbour = *config_map.review.neighbour;
+  NeighbourFile& fetched = neighbour_file(config_map.review, config_map.readings.after);
+  if (fetched.text == nullptr) return;
+  const auto findings_with = [&](const ObjectFile& reviewed) {
+    return findings_of_pair(pair_with_neighbour(reviewed, neighbour, fetched), config_map);
+  };
+  Diagnostics warnings = findings_with(written);
+  if (!warnings.empty() && stored.text != nullptr)
+    warnings = with_old_marked(std::move(warnings), findings_with(stored));
+  // The checks stop halfway if they use up their budget of work, and their result is then dropped.
+  if (neighbour.effort.is_spent()) return;
+  keep_neighbour_warnings(std::move(warnings), written, config_map);
 }
 
 }  // namespace tempo_admission::policy

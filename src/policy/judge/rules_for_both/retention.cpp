@@ -1,7 +1,8 @@
-// Applies the policy's limits on retention to each file of a ConfigMap. A retention depends on both
-// tempo.yaml and the overrides file, so the other file is taken from the same object, or else from
-// the setup: the files and flags that Tempo is known to run with. The `readings` parse an object's
-// files, and have its effort, which is a budget of work.
+// Checks a ConfigMap against the policy's limits on retention, such as "at most 30 days".
+//
+// A retention depends on both tempo.yaml and the overrides file, which has the tenants' entries. A
+// rule of the policy checks one of the two, the "checked file". The "other file" is taken from the
+// same ConfigMap, or else from the setup: the files and flags that Tempo is known to run with.
 #include "policy/judge/rules_for_both/retention.hpp"
 
 #include <algorithm>
@@ -43,12 +44,13 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Pairs the checked file of the new or the stored object with the other file of its Tempo.
+// Reads the checked file `text` and the other file, and works out the retentions that they give.
+// `reader` parses the files of either the new or the stored ConfigMap, within a budget of work.
 class RetentionFiles {
  public:
-  RetentionFiles(const ConfigMapUnderRule& config_map, Readings& readings,
+  RetentionFiles(const ConfigMapUnderRule& config_map, Readings& reader,
                  const ChosenVersion& version, const ConfigMapText& text)
-      : config_map_(config_map), readings_(readings), version_(version) {
+      : config_map_(config_map), reader_(reader), version_(version) {
     read_file(text, config_map.rule);
     const bool is_config = config_map.rule.format == TextFormat::config;
     read_other_file(is_config ? TextFormat::overrides : TextFormat::config);
@@ -63,53 +65,63 @@ class RetentionFiles {
     return sources_.overrides != nullptr && sources_.overrides->hides_tenants;
   }
 
-  // Returns nullopt if the object's budget of work does not suffice.
+  // Returns nullopt if the budget of work does not suffice.
   [[nodiscard]] std::optional<tempo::Retentions> retentions() const {
     const Setup& setup = config_map_.review.setup;
-    if (!readings_.effort().spend(steps_of(instructions_for_retentions(sources_.overrides, setup)),
-                                  checking_retention))
-      return std::nullopt;
+    Effort& budget = reader_.effort();
+    const auto estimated_cost = steps_of(instructions_for_retentions(sources_.overrides, setup));
+    if (!budget.spend(estimated_cost, checking_retention)) return std::nullopt;
     tempo::Retentions retentions = effective_config(sources_, setup).retentions();
     if (config_map_.rule.format != TextFormat::config) return retentions;
-    // `blocks` are the tenants' entries, and `more_blocks` is unknown if there may be further ones.
-    // The check of tempo.yaml uses the entries only if it has them all.
-    if (!retentions.more_blocks.is_known()) retentions.blocks.clear();
-    // An overrides file that is known to be empty leaves no doubt about further tenants.
-    if (!setup.files_without_tenants.empty()) retentions.more_blocks = tempo::Setting();
+    // The check of tempo.yaml uses the tenants' entries (`blocks`) only if it has them all.
+    const bool has_all_entries = retentions.more_blocks.is_known();
+    if (!has_all_entries) retentions.blocks.clear();
+    const bool is_overrides_file_known_empty = !setup.files_without_tenants.empty();
+    if (is_overrides_file_known_empty) mark_entries_as_complete(retentions);
     return retentions;
   }
 
  private:
+  // `more_blocks` holds the reason why there may be further entries, and this clears the reason.
+  static void mark_entries_as_complete(tempo::Retentions& retentions) {
+    retentions.more_blocks = tempo::Setting();
+  }
+
+  // Parses a file of the ConfigMap, and adds it to `sources_` if it is usable.
   void read_file(const ConfigMapText& text, const TextRule& rule) {
-    const bool is_checked_file = &rule == &config_map_.rule;
+    const bool is_checked_file = rule.format == config_map_.rule.format;
     if (rule.format == TextFormat::overrides) {
-      const auto& parsed = readings_.overrides(text, rule, version_);
+      const auto& parsed = reader_.overrides(text, rule, version_);
       if (is_checked_file) is_refused_ = parsed.tempo_accepts == false;
-      // The rule's own tenants are judged whether or not tempo.yaml names their file.
-      take_overrides(parsed, is_checked_file ? std::string_view() : text.key);
+      // An overrides file is normally matched by its name with the path in tempo.yaml. An empty
+      // name turns that off, so that the checked file counts whatever tempo.yaml says.
+      const std::string_view name_to_match = is_checked_file ? std::string_view() : text.key;
+      take_overrides(parsed, name_to_match);
       return;
     }
-    const bool is_refused = accepted_by_tempo(readings_.config(text, version_)) == false;
+    const bool is_refused = accepted_by_tempo(reader_.config(text, version_)) == false;
     if (is_checked_file) is_refused_ = is_refused;
     if (text.fault || is_refused) return;
-    const ReadConfig& parsed = readings_.config_contents(text, version_);
-    sources_.layers = {parsed.layer()};
+    const ReadConfig& parsed = reader_.config_contents(text, version_);
+    sources_.layers = {parsed.layer()};  // A layer is the settings of one tempo.yaml.
     sources_.version = parsed.contents.version;
   }
 
-  void take_overrides(const tempo::OverridesJudgement& file, std::string_view name) {
-    if (!is_readable(file)) return;
-    sources_.overrides = &file;
-    sources_.overrides_name = name;
+  void take_overrides(const tempo::OverridesJudgement& parsed, std::string_view name_to_match) {
+    if (!is_readable(parsed)) return;
+    sources_.overrides = &parsed;
+    sources_.overrides_name = name_to_match;
   }
 
+  // Looks for the other file under the keys of all rules for its format, and then in the setup. A
+  // file of the setup has no key, so it is taken to have the first key of those rules.
   void read_other_file(TextFormat format) {
     std::string_view usual_key;
     for (const TextRule& rule : config_map_.review.rules) {
       if (rule.format != format) continue;
       if (usual_key.empty()) usual_key = rule.keys.front();
       for (const std::string& key : rule.keys)
-        if (const auto& texts = readings_.texts(key); !texts.empty())
+        if (const auto& texts = reader_.texts(key); !texts.empty())
           return read_file(texts.front(), rule);
     }
     if (const Text* text = config_map_.review.setup.text(format)) read_from_setup(*text, usual_key);
@@ -119,39 +131,44 @@ class RetentionFiles {
     // The file is parsed as tolerantly as any Tempo would, with the review's cache and budget.
     const tempo::TempoProcess process =
         config_map_.review.terms.work.given_to(lenient_process(version_, config_map_.model));
+    const auto& other_possible_versions = version_.others;
     if (text.format == TextFormat::overrides) {
-      other_tenants_ = tempo::read_tenants_of(text.bytes, process, version_.others);
+      other_tenants_ = tempo::read_tenants_of(text.bytes, process, other_possible_versions);
       take_overrides(*other_tenants_, key);
       return;
     }
-    other_config_ = tempo::config_contents(text.bytes, {process}, version_.others);
+    other_config_ = tempo::config_contents(text.bytes, {process}, other_possible_versions);
     if (other_config_.fields.empty()) return;
     sources_.layers = {layer_of(other_config_, &text)};
     sources_.version = other_config_.version;
   }
 
   const ConfigMapUnderRule& config_map_;
-  Readings& readings_;
+  Readings& reader_;
   const ChosenVersion& version_;
   tempo::ConfigSources sources_{.version = version_.version,
                                 .why_no_layers = "tempo.yaml is not in this object"};
+  // These two own a parsed file of the setup, to which `sources_` points.
   tempo::ConfigContents other_config_;
   tempo::SharedJudgement other_tenants_;
   bool is_refused_ = false;
 };
 
-// Reports where one file breaks one limit. The findings have the limit's mode, not the rule's.
+// Reports where one file breaks one limit. The findings have the mode (audit, warn or enforce) of
+// the limit, not of the rule. A finding is old if the stored ConfigMap has the same fault.
 class RetentionJudge {
  public:
   RetentionJudge(ConfigMapUnderRule& config_map, const Limit& limit, const std::string& key)
       : config_map_(config_map), limit_(limit), key_(key) {}
 
+  // `retentions` is nullopt if they were too costly to work out. `stored` has the retentions before
+  // the write, or is null. A file that cannot be checked is itself reported.
   void judge(const ConfigMapText& text, const RetentionFiles& files,
              const std::optional<tempo::Retentions>& retentions, const tempo::Retentions* stored,
              bool is_unchanged) {
-    Effort& effort = config_map_.readings.after.effort();
-    if (!retentions || !pay_for_limit(limit_, *retentions, config_map_.model, effort))
-      add_finding({.diagnostic = yaml::too_costly(effort, Position()), .is_old = is_unchanged});
+    Effort& budget = config_map_.readings.after.effort();
+    if (!retentions || !pay_for_limit(limit_, *retentions, config_map_.model, budget))
+      add_finding({.diagnostic = yaml::too_costly(budget, Position()), .is_old = is_unchanged});
     else if (text.fault)
       add_finding({.diagnostic = *text.fault, .is_old = is_unchanged});
     else
@@ -170,37 +187,46 @@ class RetentionJudge {
                        "overrides", Position()),
                    .is_old = is_unchanged});
     check_retention(limit_, format, retentions, stored, [this](RetentionFinding violation) {
-      return (violation.is_advice && is_other_file_fetched()) || add_finding(std::move(violation));
+      if (!is_needless_advice(violation)) add_finding(std::move(violation));
+      // Warnings must not crowd out an error, so only errors end the search.
+      const bool wants_more_findings = error_count_ < max_per_severity_;
+      return wants_more_findings;
     });
   }
 
-  // Advice is a guess about Tempo's other file. If the ConfigMap with that file (the neighbour) was
-  // fetched, the advice is dropped, because note_inherited_retention() checks the real file.
-  [[nodiscard]] bool is_other_file_fetched() const {
+  // Advice is a guess about the other file. If the webhook has fetched the ConfigMap with that file
+  // (the neighbour), a later check looks at the real file, and no guess is needed.
+  [[nodiscard]] bool is_needless_advice(const RetentionFinding& violation) const {
     const Neighbour* neighbour = config_map_.review.neighbour;
-    return neighbour != nullptr && neighbour->stored.object().present();
+    return violation.is_advice && neighbour != nullptr && neighbour->stored.object().present();
   }
 
-  // Returns whether more findings are wanted. Warnings must not crowd out an error, so only errors
-  // end the search.
-  bool add_finding(RetentionFinding violation) {
+  // The evidence of a finding decides whether it refuses the write. Advice only warns, and so does
+  // an old violation if the rule tolerates old errors (its ratchet).
+  void add_finding(RetentionFinding violation) {
     violation.diagnostic.tenant_name = violation.tenant;
     EvidenceSet evidence{Evidence::retention_limit};
     evidence.add(
         evidence_if(violation.is_old && config_map_.has_ratchet_in(limit_.mode), Evidence::old));
     evidence.add(evidence_if(violation.is_advice, Evidence::advice));
-    Decision& decision = config_map_.decision;
     Finding finding =
         config_map_.findings.finding(limit_.mode, key_, std::move(violation.diagnostic), evidence);
     if (!violation.field.empty())
       finding.broken_limit = broken_limit(limit_, "the retention", violation.field);
-    if (!config_map_.findings.collector().add(std::move(finding), decision,
-                                              {.path = retention_path}))
-      return true;
+    add_within_cap(std::move(finding));
+  }
+
+  // Errors and warnings are capped separately. The collector settles the severity while it adds a
+  // finding, so a finding beyond its cap has to be added first and then taken out again.
+  void add_within_cap(Finding finding) {
+    Decision& decision = config_map_.decision;
+    const bool is_added = config_map_.findings.collector().add(std::move(finding), decision,
+                                                               {.path = retention_path});
+    if (!is_added) return;  // The policy suppresses the finding.
     const bool is_error = decision.findings.back().what.severity == Severity::error;
-    if ((is_error ? error_count_ : warning_count_)++ >= max_per_severity_)
-      decision.findings.pop_back();
-    return error_count_ < max_per_severity_;
+    std::size_t& count = is_error ? error_count_ : warning_count_;
+    ++count;
+    if (count > max_per_severity_) decision.findings.pop_back();
   }
 
   ConfigMapUnderRule& config_map_;
@@ -211,7 +237,8 @@ class RetentionJudge {
   std::size_t warning_count_ = 0;
 };
 
-// `stored_text` is the stored file that `text` replaces, if there is one.
+// Checks the new file `text` against each limit. `stored_text` is the file that it replaces, or
+// null.
 void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text,
                        const ConfigMapText* stored_text) {
   const RetentionFiles files(config_map, config_map.readings.after, config_map.new_version, text);
@@ -223,6 +250,7 @@ void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text
     stored_retentions = stored->retentions();
   }
   const auto retentions = files.retentions();
+  // The limits of this namespace are first narrowed, so that one default retention can meet all.
   for (const Limit& limit :
        with_a_possible_default(config_map.limits_here(config_map.model.retention)))
     RetentionJudge(config_map, limit, text.key)
@@ -230,17 +258,24 @@ void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text
                stored_text != nullptr && stored_text->is_same(text));
 }
 
+// The rules of a review begin with the policy's rules for files (`model.texts`). Any further rule
+// was added by the program, for a file that the policy does not select and so does not limit.
+bool is_under_rule_of_policy(const ConfigMapUnderRule& config_map) {
+  const auto rule_index =
+      static_cast<std::size_t>(&config_map.rule - config_map.review.rules.data());
+  return rule_index < config_map.model.texts.size();
+}
+
 }  // namespace
 
 void note_retention(ConfigMapUnderRule& config_map) {
   const TextRule& rule = config_map.rule;
-  // A rule with an index past the policy's rules was added for a file that none of them selects.
-  const auto rule_index = static_cast<std::size_t>(&rule - config_map.review.rules.data());
-  if (config_map.model.retention.empty() || rule.format == TextFormat::declared_tenants ||
-      rule_index >= config_map.model.texts.size())
-    return;
+  const bool has_limits = !config_map.model.retention.empty();
+  const bool may_set_retention = rule.format != TextFormat::declared_tenants;
+  if (!has_limits || !may_set_retention || !is_under_rule_of_policy(config_map)) return;
   for (const std::string& key : rule.keys)
     for (const ConfigMapText& text : config_map.new_texts(key)) {
+      // A file can be stored plain, gzipped or both. This picks the form that `text` replaces.
       const ConfigMapText* stored_text = read_as(text.key, config_map.stored_texts(key));
       note_retention_in(config_map, text, stored_text);
     }

@@ -1,13 +1,16 @@
-// Applies the policy's limits on retention to the files of one ConfigMap.
+// Checks a ConfigMap against the policy's limits on retention, such as "at most 30 days".
 #pragma once
 
 #include "policy/judge/config_map_under_rule.hpp"
 
 namespace tempo_admission::policy {
 
-// Adds to the rule's part of the decision, after the rule has run. Tempo's other file comes from
-// the same object, or else from the files that the caller has supplied, and never from a fetched
-// ConfigMap.
+// Adds a finding to `config_map.decision` for each retention that breaks a limit. Call this after
+// the other checks of the rule that selects the ConfigMap.
+//
+// A retention depends on two files, tempo.yaml and the overrides file, and a rule checks one of
+// them. The second file is used if it is in the same ConfigMap, or if the review was started with
+// it, as by the command `check`. No other ConfigMap is read from the cluster.
 void note_retention(ConfigMapUnderRule& config_map);
 
 }  // namespace tempo_admission::policy

@@ -1,7 +1,11 @@
 // Checks how long each tenant's traces are kept against one limit of the policy, and words the
-// findings. A block is here a tenant's entry in the overrides file. A tenant without one gets the
-// fallback: the block "*", or else what tempo.yaml says. The retention "of the process" is that of
-// the compactor or its successor, and applies where the overrides set none.
+// findings. An example of a limit is {min: 365d, tenants: ["archive-*"], except: [archive-test]}.
+// A limit without `tenants` is for all tenants.
+//
+// Tempo takes a tenant's settings from exactly one place: the tenant's entry in the overrides file
+// (a TenantBlock), else the entry "*", else overrides.defaults in tempo.yaml. If that place sets no
+// retention, the "global retention" of the compactor or its successor applies. The "default
+// retention" is what a tenant without an entry ends up with in this way.
 #include "policy/judge/rules_for_both/retention_limits.hpp"
 
 #include <algorithm>
@@ -32,42 +36,62 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::string_view all_unlisted = "*";
+// This is the name of the entry "*". In a finding, it stands for all tenants without an entry.
+constexpr std::string_view all_without_entry = "*";
+
+const Setting& default_retention_in(const tempo::Retentions& retentions) {
+  const TenantBlock* const no_entry = nullptr;
+  return retentions.retention_with(no_entry);
+}
+
+bool has_entry_for(std::string_view tenant, const tempo::Retentions& retentions) {
+  return retentions.block_of(tenant) != nullptr;
+}
+
+// A Setting is a value with its origin. Its `field` is the path in tempo.yaml, and is empty for a
+// value from the overrides file.
+bool comes_from_config(const Setting& retention) {
+  return !retention.field.empty();
+}
 
 std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
   return std::get<std::int64_t>(bound.value);
 }
 
+// Returns words such as "for 90d", in the unit of the limit's bound.
 std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
-  if (retention.layer != nullptr && retention.layer->is_secret)
-    return "for a time that is set in a Secret";
+  // `layer` is the file that sets the value, if that file was supplied beside the checked object.
+  const bool is_set_in_secret = retention.layer != nullptr && retention.layer->is_secret;
+  if (is_set_in_secret) return "for a time that is set in a Secret";
   if (retention.number == for_ever) return "for ever";
   return "for " + in_unit_of(bound, static_cast<long double>(retention.number),
                              in_largest_unit(static_cast<std::uint64_t>(retention.number),
                                              units_for_people));
 }
 
-// Returns the clause that says where the retention is set, or "" if that is the tenant's block. A
-// Setting's `field` is its path in tempo.yaml, and is empty for a value from the overrides file.
+// Returns the clause that says where the retention is set, or "" if an entry sets it.
 std::string source_of(const Setting& retention) {
   if (!retention.flag.empty()) return ", by the flag -" + std::string(retention.flag);
   if (retention.number == for_ever) return ", because compaction is disabled";
-  if (retention.field.empty()) return std::string();
+  if (!comes_from_config(retention)) return std::string();
   return (retention.position.known() ? ", by " : ", by the default of ") +
          std::string(retention.field);
 }
 
-// Returns whether the user has written a value that is still not known, as with a ${VARIABLE}.
+// Returns whether the checked object or a flag sets a value that is still not known, as with a
+// ${VARIABLE}. A variable in a file beside the object is left to the check of that file.
 bool is_from_variable(const Setting& retention) {
-  return !retention.is_known() && retention.layer == nullptr &&
-         (retention.position.known() || !retention.flag.empty());
+  const bool is_written = retention.position.known() || !retention.flag.empty();
+  const bool is_in_file_beside_object = retention.layer != nullptr;
+  return !retention.is_known() && is_written && !is_in_file_beside_object;
 }
 
+// Says whether a message may quote the retention.
 enum class Shown : bool { value, nothing };
 
-// Returns how the retention breaks the limit. `subject` starts the message, as in "tenant 'a'
-// keeps". An unknown retention is reported only if it comes from a variable. Any other is in a file
-// that is checked on its own, or whose absence is reported anyway.
+// Returns how the retention breaks the limit, or nullopt. `subject` starts the message, as in
+// "tenant 'a' keeps". An unknown retention is a violation only if it comes from a variable. Other
+// unknown retentions are in a file that is checked on its own, or whose absence is reported anyway.
 std::optional<Diagnostic> retention_violation(const Limit& limit, const Setting& retention,
                                               const std::string& subject,
                                               Shown shown = Shown::value) {
@@ -106,13 +130,20 @@ bool is_pattern(const std::string& glob) {
 }
 
 bool is_for_all(const Limit& limit) {
-  return limit.tenants.empty() || is_one_of(all_unlisted, limit.tenants);
+  return limit.tenants.empty() || is_one_of(all_without_entry, limit.tenants);
 }
 
-// Returns whether the limit applies to the retention of tenants without an entry. A tenant that the
-// limit names in full does not count, because it can be given an entry.
+// Returns whether the limit's patterns match only tenants that have an entry in the overrides file.
+// Such narrowing resolves a conflict between limits, as described below.
+bool is_narrowed_to_entries(const Limit& limit) {
+  return limit.is_for_listed_tenants;
+}
+
+// Returns whether the limit applies to the default retention. A pattern such as "archive-*" does,
+// because it can match tenants without an entry. A full name does not, because that tenant can be
+// given an entry.
 bool binds_default(const Limit& limit) {
-  return !matches_any(limit.except, all_unlisted) && !limit.is_for_listed_tenants &&
+  return !matches_any(limit.except, all_without_entry) && !is_narrowed_to_entries(limit) &&
          (limit.tenants.empty() || std::ranges::any_of(limit.tenants, is_pattern));
 }
 
@@ -120,17 +151,16 @@ bool has_min_above_max_of(const Limit& limit, const Limit& other) {
   return limit.min && other.max && nanoseconds_of(*limit.min) > nanoseconds_of(*other.max);
 }
 
-// All tenants without an entry share one retention, which cannot be both at least 90d for
-// "archive-*" and at most 30d for others. In such a conflict, the limit for some tenants is
-// narrowed to those with an entry. A limit in a weaker mode, such as warn, never narrows a stricter
-// one.
+// The default retention cannot be both at least 90d for "archive-*" and at most 30d for the other
+// tenants. This narrows each limit for particular tenants that conflicts so with one of `others`. A
+// limit in a weaker mode (audit < warn < enforce) never narrows a stricter limit.
 void narrow_conflicting_limits(const std::vector<Limit>& others, std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
-    const auto rules_it_out = [&](const Limit& other) {
+    const auto conflicts_with = [&](const Limit& other) {
       return other.mode >= limit.mode &&
              (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
     };
-    if (!is_for_all(limit) && std::ranges::any_of(others, rules_it_out))
+    if (!is_for_all(limit) && std::ranges::any_of(others, conflicts_with))
       limit.is_for_listed_tenants = true;
   }
 }
@@ -140,37 +170,38 @@ std::vector<std::string_view> named_without_entry(const Limit& limit,
                                                   const tempo::Retentions& retentions) {
   std::vector<std::string_view> names;
   for (const std::string& name : limit.tenants)
-    if (!is_pattern(name) && retentions.block_of(name) == nullptr &&
-        !matches_any(limit.except, name))
+    if (!is_pattern(name) && !has_entry_for(name, retentions) && !matches_any(limit.except, name))
       names.emplace_back(name);
   return names;
 }
 
-// Returns whether the stored files broke the limit in the same way. A first entry can bring a
-// tenant under a limit, although its retention stays as it is.
+// Returns whether the stored files broke the limit in the same way. An unchanged retention is not
+// enough for that, because a tenant's first entry can newly bring it under a narrowed limit.
 bool was_violated_before(const Limit& limit, std::string_view tenant, const Setting& retention,
                          const tempo::Retentions* stored) {
   if (stored == nullptr || !stored->retention_of(tenant).is_same(retention)) return false;
-  return !limit.is_for_listed_tenants || stored->block_of(tenant) != nullptr ||
-         is_one_of(tenant, limit.tenants);
+  const bool was_under_limit = !is_narrowed_to_entries(limit) || has_entry_for(tenant, *stored) ||
+                               is_one_of(tenant, limit.tenants);
+  return was_under_limit;
 }
 
 std::string who_keeps(std::string_view tenant, const tempo::Retentions& retentions) {
-  if (tenant == all_unlisted) return "tenants without overrides keep";
+  if (tenant == all_without_entry) return "tenants without overrides keep";
   return "tenant " + in_quotes(tenant) +
-         (retentions.block_of(tenant) == nullptr ? " has no entry, and keeps" : " keeps");
+         (has_entry_for(tenant, retentions) ? " keeps" : " has no entry, and keeps");
 }
 
 // Returns the advice for a tenant that inherits its retention. A policy is for the whole cluster,
 // so a tenant that it names may belong to another Tempo.
 std::string how_to_set(std::string_view tenant, const tempo::Retentions& retentions) {
   std::string advice = "set " + std::string(retention_field) + " for " + in_quotes(tenant);
-  if (tenant == all_unlisted || retentions.block_of(tenant) != nullptr) return advice;
+  if (tenant == all_without_entry || has_entry_for(tenant, retentions)) return advice;
   return advice + ", or give the limit 'namespaces' if this Tempo has no such tenant";
 }
 
-// Wraps `report` so that each finding also gets the limit's scope. The result borrows both
-// arguments.
+// A RetentionReport takes a finding, and returns whether more findings are wanted. This wraps
+// `report` so that each message also says if the limit is only for some namespaces. The result
+// borrows both arguments.
 RetentionReport with_scope_of(const Limit& limit, const RetentionReport& report) {
   return [&](RetentionFinding finding) {
     add_scope_of_bound(limit, finding.tenant, finding.diagnostic);
@@ -178,109 +209,126 @@ RetentionReport with_scope_of(const Limit& limit, const RetentionReport& report)
   };
 }
 
-// Checks either tempo.yaml or the overrides file against one limit.
+// Checks either tempo.yaml or the overrides file against one limit. The other file may be unknown.
+// `stored` has the retentions before the write, or is null.
 class RetentionCheck {
  public:
   RetentionCheck(const Limit& limit, const tempo::Retentions& retentions,
                  const tempo::Retentions* stored, const RetentionReport& report)
       : limit_(limit),
         retentions_(retentions),
+        default_retention_(default_retention_in(retentions)),
         stored_(stored),
         report_(with_scope_of(limit, report)) {}
 
-  // Checks the fallback, if tempo.yaml decides it. A violation is reported even if an unseen
-  // overrides file might replace the fallback with its block "*", because no other review would
-  // catch it.
+  // tempo.yaml answers for the default retention, unless the entry "*" is known to set that.
   void check_config() const {
-    const bool are_blocks_known = retentions_.more_blocks.is_known();
-    const bool is_fallback_from_config = !fallback_.field.empty();
-    if (!is_fallback_from_config) return;
-    const bool may_have_blocks = !are_blocks_known || !retentions_.blocks.empty();
-    // A limit for particular tenants is checked with the overrides file, if that may have blocks.
-    if (!limit_.tenants.empty() && may_have_blocks) return;
-    if (!binds_default(limit_)) return check_named_tenants(TextFormat::config);
-    if (auto violation = retention_violation(limit_, fallback_, who_keeps_fallback())) {
-      if (!are_blocks_known)
-        add_advice(*violation,
-                   "change it here, even if the overrides give every tenant another retention");
-      report_({.diagnostic = *std::move(violation),
-               .tenant = all_unlisted,
-               .is_old = is_old(fallback_, all_unlisted),
-               .field = fallback_.field});
-    }
-    if (!are_blocks_known) warn_of_process();
+    if (!comes_from_config(default_retention_)) return;
+    // A limit for particular tenants is left to check_overrides(), unless there are no entries.
+    const bool may_have_entries = !are_all_entries_known() || !retentions_.blocks.empty();
+    if (is_for_particular_tenants() && may_have_entries) return;
+    if (!binds_default(limit_))
+      return check_named_tenants_without_entry(default_retention_.position);
+    check_default_in_config();
+    if (!are_all_entries_known()) warn_of_global_retention();
   }
 
+  // The overrides file answers for its entries. Under a limit for particular tenants, it also
+  // answers for those of them that have no entry.
   void check_overrides() const {
-    for (const TenantBlock& block : retentions_.blocks) {
-      const bool is_wildcard = block.tenant == all_unlisted;
+    for (const TenantBlock& entry : retentions_.blocks) {
+      const bool is_wildcard = entry.tenant == all_without_entry;
       const bool is_limited =
-          is_wildcard ? binds_default(limit_) : is_under_limit(block.tenant, limit_);
-      if (is_limited && !check_block(block)) return;
+          is_wildcard ? binds_default(limit_) : is_under_limit(entry.tenant, limit_);
+      if (!is_limited) continue;
+      if (const bool wants_more = check_entry(entry); !wants_more) return;
     }
-    if (!binds_default(limit_)) return check_named_tenants(TextFormat::overrides);
-    // A pattern such as "archive-*" also covers tenants without a block, who get the fallback.
-    if (retentions_.block_of(all_unlisted) == nullptr && !limit_.tenants.empty())
-      check_block({.tenant = all_unlisted});
+    const TenantBlock* wildcard = retentions_.block_of(all_without_entry);
+    if (!binds_default(limit_))
+      return check_named_tenants_without_entry(wildcard != nullptr ? wildcard->position
+                                                                   : Position());
+    // A pattern binds the default retention, which the loop has checked only if "*" has an entry.
+    if (wildcard == nullptr && is_for_particular_tenants())
+      check_entry({.tenant = all_without_entry});
   }
 
  private:
-  // Returns whether this very setting, and not just an equal one, decides for unlisted tenants.
-  [[nodiscard]] bool is_fallback(const Setting& setting) const { return &setting == &fallback_; }
+  [[nodiscard]] bool is_for_particular_tenants() const { return !limit_.tenants.empty(); }
+  [[nodiscard]] bool are_all_entries_known() const { return retentions_.more_blocks.is_known(); }
+  [[nodiscard]] bool is_compactor_disabled() const { return retentions_.is_stopped.is_on(); }
+  [[nodiscard]] const Setting& global_retention() const { return retentions_.of_process; }
 
-  void check_named_tenants(TextFormat file) const {
-    const TenantBlock* wildcard = retentions_.block_of(all_unlisted);
-    Position position = wildcard != nullptr ? wildcard->position : Position();
-    if (file == TextFormat::config) position = fallback_.position;
-    for (const std::string_view name : named_without_entry(limit_, retentions_))
-      if (!check_block({.tenant = name, .position = position})) return;
+  // Returns whether this very setting, and not just an equal value, is the default retention.
+  [[nodiscard]] bool supplies_default(const Setting& setting) const {
+    return &setting == &default_retention_;
   }
 
-  // The words name no tenant, because the overrides may be in a Secret or another ConfigMap.
-  [[nodiscard]] std::string who_keeps_fallback() const {
-    const bool is_compaction_disabled = is_fallback(retentions_.is_stopped);
-    if (is_compaction_disabled) return "all tenants keep";
-    return is_fallback(retentions_.of_process) ? "tenants without a retention of their own keep"
-                                               : "tenants without overrides keep";
-  }
-
-  // Warns if the retention of the process breaks the limit while overrides.defaults hides it. A
-  // tenant whose block sets no retention skips those defaults and gets it after all. The overrides
-  // are unknown here, so such a tenant may exist.
-  void warn_of_process() const {
-    const Setting& of_process = retentions_.of_process;
-    if (is_fallback(of_process) || retentions_.is_stopped.is_on()) return;
-    if (auto violation = retention_violation(
-            limit_, of_process, "a tenant whose overrides set no retention would keep")) {
-      violation->severity = Severity::warning;
-      report_({.diagnostic = *std::move(violation),
-               .tenant = all_unlisted,
-               .is_old = stored_ != nullptr && stored_->of_process.is_same(of_process),
-               .is_advice = true,
-               .field = of_process.field});
+  // Checks the tenants that the limit names in full. Their findings point at `position`.
+  void check_named_tenants_without_entry(Position position) const {
+    for (const std::string_view name : named_without_entry(limit_, retentions_)) {
+      const bool wants_more = check_entry({.tenant = name, .position = position});
+      if (!wants_more) return;
     }
   }
 
-  [[nodiscard]] bool is_old(const Setting& retention, std::string_view tenant) const {
-    return was_violated_before(limit_, tenant, retention, stored_);
+  // A violation is reported even if an unknown overrides file might replace the default retention
+  // with its entry "*", because no other review would catch the violation.
+  void check_default_in_config() const {
+    auto violation = retention_violation(limit_, default_retention_, who_keeps_default());
+    if (!violation) return;
+    if (!are_all_entries_known())
+      add_advice(*violation,
+                 "change it here, even if the overrides give every tenant another retention");
+    report_({.diagnostic = *std::move(violation),
+             .tenant = all_without_entry,
+             .is_old = was_violated_before(limit_, all_without_entry, default_retention_, stored_),
+             .field = default_retention_.field});
   }
 
-  // Returns whether a default that meets the limits for all tenants could still break this one. It
-  // cannot break an exception that only raises the maximum.
-  [[nodiscard]] bool needs_more_than_default() const {
-    return !limit_.tenants.empty() && (!limit_.is_exception || limit_.min);
+  // The words name no tenant, because the overrides may be in a Secret or another ConfigMap.
+  [[nodiscard]] std::string who_keeps_default() const {
+    if (is_compactor_disabled()) return "all tenants keep";
+    if (supplies_default(global_retention()))
+      return "tenants without a retention of their own keep";
+    return "tenants without overrides keep";
   }
 
-  // Returns false if no more findings are wanted.
-  bool check_block(const TenantBlock& block) const {  // NOLINT(modernize-use-nodiscard)
-    const Setting& retention = retentions_.retention_of(block.tenant);
-    const bool is_set_in_block = block.retention && &retention == &*block.retention;
-    // If the fallback breaks a limit for all tenants, that is reported once, where it is set.
-    if (!is_set_in_block && is_fallback(retention) && limit_.tenants.empty()) return true;
-    const std::string subject = who_keeps(block.tenant, retentions_);
+  // Warns if the global retention breaks the limit, while overrides.defaults sets another default.
+  // A tenant whose entry sets no retention skips overrides.defaults, and gets the global retention
+  // after all. The entries are unknown here, so such a tenant may exist.
+  void warn_of_global_retention() const {
+    if (supplies_default(global_retention()) || is_compactor_disabled()) return;
+    auto violation = retention_violation(limit_, global_retention(),
+                                         "a tenant whose overrides set no retention would keep");
+    if (!violation) return;
+    violation->severity = Severity::warning;
+    report_({.diagnostic = *std::move(violation),
+             .tenant = all_without_entry,
+             .is_old = stored_ != nullptr && stored_->of_process.is_same(global_retention()),
+             .is_advice = true,
+             .field = global_retention().field});
+  }
+
+  // Returns whether a tempo.yaml that meets the limits for all tenants could still break this
+  // limit. A limit with `exception: true` replaces the general bounds for its tenants, as in "the
+  // tenant 'audit' may keep 365d". Without a minimum, such a limit only allows more.
+  [[nodiscard]] bool may_be_stricter_than_general_limits() const {
+    const bool only_raises_maximum = limit_.is_exception && !limit_.min;
+    return is_for_particular_tenants() && !only_raises_maximum;
+  }
+
+  // Checks the retention of one tenant, and returns whether more findings are wanted. For a tenant
+  // without an entry, `entry` is a stand-in with only the name and the position for the finding.
+  bool check_entry(const TenantBlock& entry) const {  // NOLINT(modernize-use-nodiscard)
+    const Setting& retention = retentions_.retention_of(entry.tenant);
+    const bool is_inherited = !entry.retention || &retention != &*entry.retention;
+    // If the default breaks a limit for all tenants, that is reported once, where it is set.
+    if (is_inherited && supplies_default(retention) && !is_for_particular_tenants()) return true;
+    const std::string subject = who_keeps(entry.tenant, retentions_);
     auto violation = retention_violation(limit_, retention, subject);
-    const bool is_advice =
-        !violation && !is_set_in_block && !retention.is_known() && needs_more_than_default();
+    // A retention from an unknown tempo.yaml gets a warning, if that file's own check may miss it.
+    const bool is_advice = !violation && is_inherited && !retention.is_known() &&
+                           may_be_stricter_than_general_limits();
     if (is_advice) {
       violation =
           tenant_fault(code::tenants_required_field,
@@ -289,93 +337,110 @@ class RetentionCheck {
       violation->severity = Severity::warning;
     }
     if (!violation) return true;
-    violation->path = std::string(block.tenant);
-    if (!is_set_in_block) {
-      violation->position = block.position;
-      add_advice(*violation, how_to_set(block.tenant, retentions_));
+    violation->path = std::string(entry.tenant);
+    if (is_inherited) {
+      violation->position = entry.position;
+      add_advice(*violation, how_to_set(entry.tenant, retentions_));
     }
     return report_({.diagnostic = *std::move(violation),
-                    .tenant = block.tenant,
-                    .is_old = is_old(retention, block.tenant),
+                    .tenant = entry.tenant,
+                    .is_old = was_violated_before(limit_, entry.tenant, retention, stored_),
                     .is_advice = is_advice,
                     .field = retention.field});
   }
 
   const Limit& limit_;
   const tempo::Retentions& retentions_;
+  const Setting& default_retention_;
   const tempo::Retentions* stored_;
   RetentionReport report_;
-  const Setting& fallback_ = retentions_.retention_with(nullptr);
 };
 
-// Checks the retentions that tenants inherit after a write, when both files are known.
+// Checks the retentions that tenants inherit after a write, when both files are known. If the files
+// are in two ConfigMaps, one file is written, and the webhook has fetched the other file. The
+// writer may have no right to read the fetched file, so no message quotes it.
 class InheritanceCheck {
  public:
   InheritanceCheck(const Limit& limit, const RetentionChange& change, const RetentionReport& report)
-      : limit_(limit), change_(change), report_(with_scope_of(limit, report)) {}
+      : limit_(limit),
+        before_(change.before),
+        after_(change.after),
+        fetched_file_(change.fetched),
+        report_(with_scope_of(limit, report)) {}
 
   void run() const {
-    if (check_tenants_inheriting_from_config() && change_.before != nullptr)
-      check_removed_entries(*change_.before);
+    for (const std::string_view tenant : limited_tenants()) {
+      if (!comes_from_config(after_.retention_of(tenant))) continue;
+      const bool wants_more = report(tenant, violation_for(tenant));
+      if (!wants_more) return;
+    }
+    if (before_ != nullptr) check_removed_entries();
   }
 
  private:
-  // This and report() return false if no more findings are wanted.
-  [[nodiscard]] bool check_tenants_inheriting_from_config() const {
+  // Returns the tenants to which the limit applies, with "*" if it binds the default retention.
+  [[nodiscard]] std::vector<std::string_view> limited_tenants() const {
     std::vector<std::string_view> tenants = named_without_entry(limit_, after_);
-    if (binds_default(limit_)) tenants.push_back(all_unlisted);
-    for (const TenantBlock& block : after_.blocks)
-      if (block.tenant != all_unlisted && is_under_limit(block.tenant, limit_))
-        tenants.push_back(block.tenant);
-    return std::ranges::all_of(tenants, [&](std::string_view tenant) {
-      return after_.retention_of(tenant).field.empty() || report(tenant, violation_for(tenant));
-    });
+    if (binds_default(limit_)) tenants.push_back(all_without_entry);
+    for (const TenantBlock& entry : after_.blocks)
+      if (entry.tenant != all_without_entry && is_under_limit(entry.tenant, limit_))
+        tenants.push_back(entry.tenant);
+    return tenants;
   }
 
   // Checks what a tenant inherits once its entry is removed. Only the minimum applies, which
   // protects its stored traces. A maximum would force users to keep the entries of former tenants.
-  void check_removed_entries(const tempo::Retentions& before) const {
-    for (const TenantBlock& block : before.blocks) {
-      if (block.tenant == all_unlisted || after_.block_of(block.tenant) != nullptr ||
-          !is_under_limit(block.tenant, limit_))
+  void check_removed_entries() const {
+    for (const TenantBlock& entry : before_->blocks) {
+      if (entry.tenant == all_without_entry || has_entry_for(entry.tenant, after_) ||
+          !is_under_limit(entry.tenant, limit_))
         continue;
-      auto violation = violation_for(block.tenant);
-      if (violation && violation->code == code::tenants_below_minimum.code &&
-          !report(block.tenant, std::move(violation)))
-        return;
+      auto violation = violation_for(entry.tenant);
+      if (!violation || violation->code != code::tenants_below_minimum.code) continue;
+      const bool wants_more = report(entry.tenant, std::move(violation));
+      if (!wants_more) return;
     }
   }
 
-  // Returns whether the check of tempo.yaml already covers this retention: it is a new default, and
-  // the limit is for all tenants.
-  [[nodiscard]] bool is_left_to_config(const Setting& retention) const {
-    const auto default_of = [](const tempo::Retentions& retentions) -> const Setting& {
-      return retentions.retention_with(&retentions.defaults);
-    };
-    const auto is_the_default = [&] { return &retention == &default_of(after_); };
-    return limit_.tenants.empty() && is_the_default() &&
-           (change_.before == nullptr || !default_of(*change_.before).is_same(retention));
+  // Returns the default retention as tempo.yaml alone gives it, as if there were no entry "*".
+  static const Setting& default_of_config(const tempo::Retentions& retentions) {
+    return retentions.retention_with(&retentions.defaults);
+  }
+
+  // RetentionCheck already reports a new default in tempo.yaml that breaks a limit for all tenants.
+  [[nodiscard]] bool is_reported_for_config(const Setting& retention) const {
+    const bool is_default_of_config = &retention == &default_of_config(after_);
+    if (!limit_.tenants.empty() || !is_default_of_config) return false;
+    const bool is_new = before_ == nullptr || !default_of_config(*before_).is_same(retention);
+    return is_new;
   }
 
   [[nodiscard]] std::optional<Diagnostic> violation_for(std::string_view tenant) const {
     const Setting& retention = after_.retention_of(tenant);
-    if (is_left_to_config(retention)) return std::nullopt;
-    if (change_.fetched == TextFormat::overrides) return violation_in_config(tenant, retention);
-    const bool is_hidden = change_.fetched == TextFormat::config && !retention.field.empty();
+    if (is_reported_for_config(retention)) return std::nullopt;
+    const bool is_only_config_written = fetched_file_ == TextFormat::overrides;
+    return is_only_config_written ? violation_in_config(tenant, retention)
+                                  : violation_in_overrides(tenant, retention);
+  }
+
+  // Words the violation for a write of the overrides file, and points at the tenant's entry.
+  [[nodiscard]] std::optional<Diagnostic> violation_in_overrides(std::string_view tenant,
+                                                                 const Setting& retention) const {
+    const bool is_fetched = fetched_file_ == TextFormat::config && comes_from_config(retention);
     auto violation = retention_violation(limit_, retention, who_keeps(tenant, after_),
-                                         is_hidden ? Shown::nothing : Shown::value);
+                                         is_fetched ? Shown::nothing : Shown::value);
     if (!violation) return violation;
-    const TenantBlock* block = after_.block_of(tenant);
-    const bool had_entry = change_.before != nullptr && change_.before->block_of(tenant) != nullptr;
+    const TenantBlock* entry = after_.block_of(tenant);
+    const bool had_entry = before_ != nullptr && has_entry_for(tenant, *before_);
     violation->path = tenant;
-    violation->position = block != nullptr ? block->position : Position();
-    add_advice(*violation, block == nullptr && had_entry ? "keep the entry with its retention"
+    violation->position = entry != nullptr ? entry->position : Position();
+    add_advice(*violation, entry == nullptr && had_entry ? "keep the entry with its retention"
                                                          : how_to_set(tenant, after_));
     return violation;
   }
 
-  // Words the violation for a write of tempo.yaml. The writer may have no right to read the
-  // ConfigMap with the overrides, so the message names a tenant only if the policy does.
+  // Words the violation for a write of tempo.yaml. The overrides file is fetched, so the message
+  // names a tenant only if the policy does.
   [[nodiscard]] std::optional<Diagnostic> violation_in_config(std::string_view tenant,
                                                               const Setting& retention) const {
     const bool is_named = is_one_of(tenant, limit_.tenants);
@@ -391,30 +456,35 @@ class InheritanceCheck {
     return violation;
   }
 
+  // Reports the violation, if there is one. Returns whether more findings are wanted.
   [[nodiscard]] bool report(std::string_view tenant, std::optional<Diagnostic> violation) const {
     if (!violation) return true;
-    const bool is_old =
-        was_violated_before(limit_, tenant, after_.retention_of(tenant), change_.before);
+    const bool is_old = was_violated_before(limit_, tenant, after_.retention_of(tenant), before_);
     return report_({.diagnostic = *std::move(violation), .tenant = tenant, .is_old = is_old});
   }
 
   const Limit& limit_;
-  const RetentionChange& change_;
+  const tempo::Retentions* before_;  // It is null for a creation.
+  const tempo::Retentions& after_;
+  std::optional<TextFormat> fetched_file_;
   RetentionReport report_;
-  const tempo::Retentions& after_ = change_.after;
 };
 
 }  // namespace
 
-// Limits for globs are first narrowed where they conflict with a limit for all tenants, and the
-// remaining ones where they conflict with each other.
+// Narrows the limits so that one default retention can meet them all. Limits with patterns first
+// give way to the limits for all tenants. Those that still bind the default then give way to each
+// other.
 std::vector<Limit> with_a_possible_default(std::vector<Limit> limits) {
-  for (const bool is_for_everybody : {true, false}) {
-    std::vector<Limit> others;
-    for (const Limit& limit : limits)
-      if (binds_default(limit) && is_for_all(limit) == is_for_everybody) others.push_back(limit);
-    narrow_conflicting_limits(others, limits);
-  }
+  std::vector<Limit> for_all_tenants;
+  for (const Limit& limit : limits)
+    if (binds_default(limit) && is_for_all(limit)) for_all_tenants.push_back(limit);
+  narrow_conflicting_limits(for_all_tenants, limits);
+
+  std::vector<Limit> for_patterns;
+  for (const Limit& limit : limits)
+    if (binds_default(limit) && !is_for_all(limit)) for_patterns.push_back(limit);
+  narrow_conflicting_limits(for_patterns, limits);
   return limits;
 }
 
@@ -432,23 +502,33 @@ void check_inherited_retention(const Limit& limit, const RetentionChange& change
   InheritanceCheck(limit, change, report).run();
 }
 
+// A budget of work keeps a huge file from stalling the webhook. This charges it for the worst case
+// of one check, in which every tenant under the limit gets a finding, and returns whether the
+// budget suffices. The costs are estimates in CPU instructions, which steps_of() converts.
 bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions, const Model& model,
-                   Effort& effort) {
-  constexpr std::uint64_t instructions_per_limit = 30'000;  // This is rounded up.
-  constexpr std::uint64_t instructions_per_name = 100;
-  const GlobCost glob_cost = cost_of_names(limit);
-  const std::uint64_t instructions_per_report = (2 * for_finding) + cost_of(model.suppressions);
-  const auto pays_for = [&](const TenantBlock& block) {
-    const std::uint64_t instructions_per_match = instructions_per_name + glob_cost.for_text +
-                                                 ((glob_cost.for_byte + 1) * block.tenant.size());
-    if (!effort.spend(steps_of(2 * instructions_per_match), checking_retention)) return false;
-    return !is_under_limit(block.tenant, limit) ||
-           effort.spend(steps_of(instructions_per_report), checking_retention);
+                   Effort& budget) {
+  constexpr std::uint64_t cost_per_limit = 30'000;
+  constexpr std::uint64_t cost_per_name = 100;
+  constexpr std::uint64_t cost_per_name_byte = 1;
+  constexpr std::uint64_t cost_of_wording = 2 * for_finding;  // It counts as two usual findings.
+  // An entry's name is matched with the limit's patterns once here, and once in the check.
+  constexpr std::uint64_t matches_per_entry = 2;
+  const GlobCost pattern_cost = cost_of_names(limit);
+  const std::uint64_t cost_per_finding = cost_of_wording + cost_of(model.suppressions);
+  const auto pay = [&](std::uint64_t cost) {
+    return budget.spend(steps_of(cost), checking_retention);
   };
-  return effort.spend(
-             steps_of(instructions_per_limit + (limit.tenants.size() * instructions_per_report)),
-             checking_retention) &&
-         std::ranges::all_of(retentions.blocks, pays_for);
+
+  // A tenant that the limit names can get a finding without having an entry.
+  if (!pay(cost_per_limit + (limit.tenants.size() * cost_per_finding))) return false;
+  for (const TenantBlock& entry : retentions.blocks) {
+    const std::uint64_t cost_per_match =
+        cost_per_name + pattern_cost.for_text +
+        ((cost_per_name_byte + pattern_cost.for_byte) * entry.tenant.size());
+    if (!pay(matches_per_entry * cost_per_match)) return false;
+    if (is_under_limit(entry.tenant, limit) && !pay(cost_per_finding)) return false;
+  }
+  return true;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,6 @@
-// Checks the retention that takes effect against a limit of the policy, and knows nothing of
-// Kubernetes objects. A block is here a tenant's entry in the overrides file.
+// Checks how long each tenant's traces are kept against a limit of the policy, such as "at most 30
+// days". A tenant's retention is set by its entry in the overrides file, or is inherited from the
+// entry "*" or from tempo.yaml. These functions know nothing of Kubernetes objects.
 #pragma once
 
 #include <functional>
@@ -17,7 +18,7 @@ namespace tempo_admission::policy {
 
 struct RetentionFinding {
   Diagnostic diagnostic;
-  std::string_view tenant = {};  // "*" stands for all tenants without a block of their own.
+  std::string_view tenant = {};  // "*" stands for all tenants without an entry of their own.
   bool is_old = false;           // The stored object gives the tenant the same retention.
   bool is_advice = false;        // Nothing shows that a tenant really gets such a retention.
   // This is the path in tempo.yaml, if the retention comes from that field or from its flag.
@@ -27,13 +28,15 @@ struct RetentionFinding {
 // Takes one finding; returns false if no more are wanted.
 using RetentionReport = std::function<bool(RetentionFinding)>;
 
-// Returns the limits, narrowed so that one default retention can meet them. A limit for "archive-*"
-// normally applies to the default too, because such a tenant may have no entry. If it contradicts
-// another limit, it gets `is_for_listed_tenants`, and no longer applies to the default.
+// All tenants without an entry share one default retention. A limit for "archive-*" applies to that
+// default too, because such a tenant may have no entry. But no default can be both "at least 365d"
+// for "archive-*" and "at most 30d" for the other tenants. This returns the limits with such
+// conflicts resolved: the limit for "archive-*" then applies only to tenants that have an entry.
 [[nodiscard]] std::vector<Limit> with_a_possible_default(std::vector<Limit> limits);
 
-// Reports the violations for which `file` is responsible: tempo.yaml for tenants without a block,
-// and the overrides for all others. `stored` has the retentions before the write, or is null.
+// Checks one file, and works even if the other file is unknown. tempo.yaml answers for the default
+// retention. The overrides file answers for the tenants with an entry, and for the tenants that the
+// limit singles out. `stored` has the retentions before the write, or is null.
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
                      const tempo::Retentions* stored, const RetentionReport& report);
 
@@ -41,19 +44,23 @@ void check_retention(const Limit& limit, TextFormat file, const tempo::Retention
 struct RetentionChange {
   const tempo::Retentions* before;  // It is null for a creation.
   const tempo::Retentions& after;
-  std::optional<TextFormat> fetched;  // This file is in another ConfigMap, and must not be quoted.
+  // This file, if any, is not part of the write, but was fetched from another ConfigMap. The writer
+  // may have no right to read it, so findings must not quote it.
+  std::optional<TextFormat> fetched;
 };
 
-// Reports the tenants that take their retention from tempo.yaml, and those that lose their entry.
-// No review of one file alone shows what they end up with.
+// Complements check_retention() when both files are known. It checks what each tenant really
+// inherits from tempo.yaml, and what a tenant is left with if the write removes its entry. The two
+// functions may report the same violation, so the caller must drop repeats.
 void check_inherited_retention(const Limit& limit, const RetentionChange& change,
                                const RetentionReport& report);
 
+// A review has a budget of work (Effort). If that runs out here, these words name the activity.
 inline constexpr std::string_view checking_retention = "checking the retention";
 
-// Spends from `effort`, the budget of work, what it costs to match each name twice and to report
-// each tenant that the limit is for. Returns false if the budget does not suffice.
+// Charges the budget for checking all entries against the limit with one of the functions above.
+// Returns false if the budget does not suffice.
 [[nodiscard]] bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions,
-                                 const Model& model, Effort& effort);
+                                 const Model& model, Effort& budget);
 
 }  // namespace tempo_admission::policy

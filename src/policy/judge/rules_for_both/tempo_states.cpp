@@ -1,6 +1,8 @@
-// Finds one Tempo's tempo.yaml and tenants before and after a write. Each file comes from the
-// reviewed object, else from its neighbour (the ConfigMap with Tempo's other file), else from the
-// setup (the files and flags that Tempo is known to run with).
+// Finds Tempo's two files, tempo.yaml and the overrides file with the tenants' entries, as they are
+// before and after the write of a ConfigMap. A file that is not in the reviewed ConfigMap comes
+// from one of two places:
+// - the neighbour, which is the ConfigMap with Tempo's other file, fetched by the webhook;
+// - the setup, which has the files that are known in advance, as from a repository.
 #include "policy/judge/rules_for_both/tempo_states.hpp"
 
 #include <string>
@@ -47,68 +49,86 @@ const ReadConfig* config_in(const ObjectFile& file) {
   return files.has_config() && !files.is_refused() ? files.config() : nullptr;
 }
 
-// The result outlives the temporary ObjectFiles, which is only a view. It belongs to
-// `file.readings`, or is a static empty list if there is no file.
+// Returns the entries of an overrides file. The result outlives the temporary ObjectFiles: it
+// belongs to `file.readings`, or is a static empty list if there is no file.
 const std::vector<tempo::Tenant>& entries_in(const ObjectFile& file) {
   return ObjectFiles(ObjectFile(), file).tenants().tenants;
 }
 
 // Returns the options for parsing a file of the setup. lenient_process() accepts variables and the
 // legacy format of overrides, and given_to() adds the review's parse cache and budget of work.
-tempo::TempoProcess process_for_setup(const ConfigMapUnderRule& config_map) {
+tempo::TempoProcess parse_options_for_setup(const ConfigMapUnderRule& config_map) {
   return config_map.review.terms.work.given_to(
       lenient_process(config_map.new_version, config_map.model));
 }
 
-// Returns whether the path of the overrides file in tempo.yaml fits this pair of ConfigMaps.
-bool is_paired_with(const Neighbour& neighbour, const ReadConfig* config) {
+// Returns whether the neighbour and the reviewed ConfigMap belong to one Tempo. The neighbour is
+// often guessed from its name, and the path of the overrides file in tempo.yaml can show that Tempo
+// gets its overrides from elsewhere.
+bool belongs_to_same_tempo(const Neighbour& neighbour, const ReadConfig* config) {
   return config != nullptr &&
          neighbour.is_paired_for(config->effective().value(tempo::overrides_path_field));
 }
 
 }  // namespace
 
-// `under_config_rule_` is set if a rule checks a tempo.yaml in the reviewed object, and
-// `under_tenant_rule_` if one checks an overrides file there. At least one of them is set.
-const ReadConfig* TempoStates::config(Side side) {
-  if (under_config_rule_ != nullptr) return config_in(file_on(side, *under_config_rule_));
-  if (side == Side::stored && !under_tenant_rule_->was_selected) return nullptr;
-  if (!has_config_elsewhere(under_tenant_rule_->review)) return config_of_setup();
-  const ReadConfig* neighbour_config = config_in(file_of_neighbour(*under_tenant_rule_));
-  return is_paired_with(*under_tenant_rule_->review.neighbour, neighbour_config) ? neighbour_config
-                                                                                 : nullptr;
-}
-
-const ReadConfig* TempoStates::config_of_setup() {
-  const Text* text = subject().review.setup.text(TextFormat::config);
+// Returns the setup's tempo.yaml, or null if it is missing, in a Secret, partial or undecodable.
+const ReadConfig* TempoStates::config_of_setup(const ConfigMapUnderRule& config_map) {
+  const Text* text = config_map.review.setup.text(TextFormat::config);
   if (text == nullptr || text->is_secret || !text->is_whole) return nullptr;
-  if (!config_of_setup_) {
-    ReadConfig& parsed = config_of_setup_.emplace();
-    parsed.contents = tempo::config_contents(text->bytes, {process_for_setup(subject())},
-                                             subject().new_version.others);
+  if (!parsed_config_) {
+    const auto& other_possible_tempo_versions = config_map.new_version.others;
+    ReadConfig& parsed = parsed_config_.emplace();
+    parsed.contents = tempo::config_contents(text->bytes, {parse_options_for_setup(config_map)},
+                                             other_possible_tempo_versions);
     // The checks of limits expect the fields in the shape of a tenant's entry.
     parsed.as_tenant.fields = std::move(parsed.contents.fields);
     parsed.as_tenant.placeholders = std::move(parsed.contents.placeholders);
   }
-  return config_of_setup_->contents.is_decoded ? &*config_of_setup_ : nullptr;
+  return parsed_config_->contents.is_decoded ? &*parsed_config_ : nullptr;
+}
+
+// Returns the entries of the setup's overrides file, or none if the setup has no such file.
+const std::vector<tempo::Tenant>& TempoStates::entries_of_setup(
+    const ConfigMapUnderRule& config_map) {
+  const Text* text = config_map.review.setup.text(TextFormat::overrides);
+  if (text == nullptr) return entries_in(ObjectFile());
+  if (!parsed_overrides_) {
+    const auto& other_possible_tempo_versions = config_map.new_version.others;
+    parsed_overrides_ = tempo::read_tenants_of(text->bytes, parse_options_for_setup(config_map),
+                                               other_possible_tempo_versions);
+  }
+  return parsed_overrides_->tenants;
+}
+
+// `under_config_rule_` is set if a rule checks a tempo.yaml in the reviewed ConfigMap, and
+// `under_tenant_rule_` if a rule checks an overrides file there. At least one of them is set.
+const ReadConfig* TempoStates::config(Side side) {
+  if (under_config_rule_ != nullptr) return config_in(file_on(side, *under_config_rule_));
+  const ConfigMapUnderRule& config_map = *under_tenant_rule_;
+  // A ConfigMap that is new to the rule has no state before the write.
+  if (side == Side::stored && !config_map.was_selected) return nullptr;
+  const bool is_config_in_neighbour = has_config_elsewhere(config_map.review);
+  if (!is_config_in_neighbour) return config_of_setup(config_map);
+  const ReadConfig* fetched = config_in(file_of_neighbour(config_map));
+  return belongs_to_same_tempo(*config_map.review.neighbour, fetched) ? fetched : nullptr;
 }
 
 const std::vector<tempo::Tenant>& TempoStates::entries(Side side) {
   if (under_tenant_rule_ != nullptr) return entries_in(file_on(side, *under_tenant_rule_));
-  const Review& review = under_config_rule_->review;
-  if (review.neighbour != nullptr && is_paired_with(*review.neighbour, config(side)))
-    return entries_in(file_of_neighbour(*under_config_rule_));
-  const Text* text = review.setup.text(TextFormat::overrides);
-  if (text == nullptr) return entries_in(ObjectFile());
-  if (!entries_of_setup_)
-    entries_of_setup_ = tempo::read_tenants_of(text->bytes, process_for_setup(subject()),
-                                               subject().new_version.others);
-  return entries_of_setup_->tenants;
+  const ConfigMapUnderRule& config_map = *under_config_rule_;
+  const Review& review = config_map.review;
+  if (review.neighbour != nullptr && belongs_to_same_tempo(*review.neighbour, config(side)))
+    return entries_in(file_of_neighbour(config_map));
+  return entries_of_setup(config_map);
 }
 
+// Findings are reported at the key of tempo.yaml if a rule checks that file in the reviewed
+// ConfigMap, and else at the key of the overrides file.
 std::string TempoStates::key() const {
-  const ObjectFile file = file_on(Side::written, subject());
-  return file.text != nullptr ? file.text->key : subject().rule.keys.front();
+  const ConfigMapUnderRule& under_reporting_rule = subject();
+  const ObjectFile file = file_on(Side::written, under_reporting_rule);
+  return file.text != nullptr ? file.text->key : under_reporting_rule.rule.keys.front();
 }
 
 }  // namespace tempo_admission::policy

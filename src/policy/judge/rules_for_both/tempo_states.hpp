@@ -1,4 +1,6 @@
-// Provides the defaults and the tenants' entries of one Tempo, before and after a write.
+// A tenant's limits depend on two files: tempo.yaml has the defaults, and the overrides file has
+// the tenants' entries. TempoStates provides both files as they are before and after the write of a
+// ConfigMap, even if that ConfigMap holds only one of them.
 #pragma once
 
 #include <optional>
@@ -14,13 +16,15 @@ namespace tempo_admission::policy {
 
 enum class Side : bool { stored, written };
 
-// Reads each file when it is first needed. It looks in the reviewed object, and then in the
-// ConfigMap with Tempo's other file. Last, it tries the files that the caller has supplied.
-//
-// The object is under a rule for tempo.yaml, a rule for tenants, or both. The class borrows what
-// each of those rules has read of it. The argument for a missing rule is null.
+// Reads each file when it is first needed, from the first of these places that applies:
+// 1. the reviewed ConfigMap;
+// 2. the ConfigMap with Tempo's other file, if the webhook has fetched it;
+// 3. the review's "setup", which has the files that are known in advance, such as the files that
+//    the command `check` has found in a repository.
 class TempoStates {
  public:
+  // Both arguments are the reviewed ConfigMap: as a policy rule for tempo.yaml sees it, and as a
+  // rule for the overrides file sees it. They are borrowed, and one of them may be null.
   TempoStates(const ConfigMapUnderRule* under_config_rule,
               const ConfigMapUnderRule* under_tenant_rule)
       : under_config_rule_(under_config_rule), under_tenant_rule_(under_tenant_rule) {}
@@ -30,21 +34,25 @@ class TempoStates {
   // Returns the tenants' entries, or none if they are not known.
   [[nodiscard]] const std::vector<tempo::Tenant>& entries(Side side);
 
-  // Returns the key of the file at which findings are reported.
+  // Returns the ConfigMap's key at which findings are reported.
   [[nodiscard]] std::string key() const;
+  // Returns whether a rule checks a tempo.yaml in the reviewed ConfigMap.
   [[nodiscard]] bool holds_config() const { return under_config_rule_ != nullptr; }
-  // Returns the view of the object for which findings are reported.
+  // Returns the ConfigMap under the rule in whose name findings are reported.
   [[nodiscard]] const ConfigMapUnderRule& subject() const {
     return holds_config() ? *under_config_rule_ : *under_tenant_rule_;
   }
 
  private:
-  [[nodiscard]] const ReadConfig* config_of_setup();
+  [[nodiscard]] const ReadConfig* config_of_setup(const ConfigMapUnderRule& config_map);
+  [[nodiscard]] const std::vector<tempo::Tenant>& entries_of_setup(
+      const ConfigMapUnderRule& config_map);
 
   const ConfigMapUnderRule* under_config_rule_;
   const ConfigMapUnderRule* under_tenant_rule_;
-  std::optional<ReadConfig> config_of_setup_;
-  tempo::SharedJudgement entries_of_setup_;
+  // These keep the setup's tempo.yaml and overrides file once they are parsed.
+  std::optional<ReadConfig> parsed_config_;
+  tempo::SharedJudgement parsed_overrides_;
 };
 
 }  // namespace tempo_admission::policy
