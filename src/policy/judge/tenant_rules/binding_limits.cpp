@@ -1,6 +1,6 @@
-// Collects the policy's limits on one field of a tenant. A change that such a limit demands is
-// allowed even if a rule's `maxChange` would forbid it. The work is paid from the effort, which is
-// the new object's budget. for_tenant and for_finding are costs in CPU instructions.
+// Finds the limits that can justify a change which a rule would otherwise forbid. For example, a
+// new `max: 10` lets a tenant's rate drop from 100 to 10 at once, although the rule's `maxChange`
+// allows only 50% in one write.
 #include "policy/judge/tenant_rules/binding_limits.hpp"
 
 #include <algorithm>
@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/selecting_rules.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
@@ -26,14 +27,48 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns the path of the limited field in a tenant's entry. A limit on retention has a path of its
-// own in the policy, which is translated here.
+// The path of most limits is a field of a tenant's entry, such as "ingestion.rate_limit_bytes". The
+// limits in the policy's section `retention` have the path "retention" instead.
+bool is_in_retention_section(const Limit& limit) {
+  return limit.path == retention_path;
+}
+
+// Returns the limited field of a tenant's entry. For a retention, it is
+// "compaction.block_retention".
 std::string_view field_in_entry(const Limit& limit) {
-  return limit.path == retention_path ? retention_field : limit.path;
+  return is_in_retention_section(limit) ? retention_field : limit.path;
+}
+
+// Returns whether the limit forbids the field at `path`, or is at, above or below that field.
+bool is_limit_about(const Limit& limit, std::string_view path) {
+  const std::string_view field = field_in_entry(limit);
+  return forbids(limit, path) || is_at_or_below(path, field) || is_at_or_below(field, path);
+}
+
+// A budget of work keeps a huge file from stalling the webhook. This charges the budget, and
+// returns whether it suffices. The budget counts steps, to which steps_of() converts estimates in
+// CPU instructions such as `for_tenant` and `for_finding`.
+bool pay_steps(const ConfigMapUnderRule& config_map, std::uint64_t steps) {
+  Effort& budget = config_map.readings.after.effort();
+  return budget.spend(steps, comparing);
+}
+
+// Returns the cost of comparing each bound or allowed value of the limits with each other one.
+std::uint64_t steps_to_compare_values(const std::vector<const Limit*>& limits) {
+  constexpr std::uint64_t instructions_per_value_pair = 60;
+  constexpr std::uint64_t bounds_per_limit = 2;  // These are `min` and `max`.
+  std::uint64_t value_count = 0;
+  for (const Limit* limit : limits) value_count += limit->allowed.size() + bounds_per_limit;
+  return steps_of(value_count * value_count * instructions_per_value_pair);
 }
 
 }  // namespace
 
+// Returns the limits of all rules that check the current rule's file, and the limits on retention.
+//
+// A limit that only warns must not lift an enforced `maxChange`, so the limits in a weaker mode
+// than the current rule's are left out (audit < warn < enforce). A limit has a mode of its own,
+// which the mode of its rule caps, so both modes are tested.
 std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   const TextRule& current_rule = config_map_.rule;
   const auto is_key_of_current_rule = [&](const std::string& key) {
@@ -51,18 +86,20 @@ std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   std::ranges::move(config_map_.limits_here(config_map_.model.retention),
                     std::back_inserter(collected));
   std::erase_if(collected, [&](const Limit& limit) { return limit.mode < current_rule.mode; });
-  config_map_.readings.after.effort().spend(steps_of(collected.size() * for_tenant), comparing);
+  pay_steps(config_map_, steps_of(collected.size() * for_tenant));
   return collected;
 }
 
 // Returns the limit with only the demands, such as `min` or `max`, that can refuse this tenant. The
 // policy waives a demand by suppressing its finding, or by lowering the finding's severity.
-Limit BindingLimits::without_waived_demands(Limit limit, std::string_view tenant,
-                                            std::string_view path) const {
+Limit BindingLimits::refusing_form_of(Limit limit, std::string_view tenant,
+                                      std::string_view path) const {
   const FindingCollector& collector = config_map_.findings.collector();
+  // A suppression names a retention as "retention", and any other field by its path.
+  const std::string_view path_in_suppressions =
+      is_in_retention_section(limit) ? retention_path : path;
   const auto is_waived = [&](const FindingInfo& breach) {
-    return !collector.is_error_for(breach, tenant,
-                                   limit.path == retention_path ? retention_path : path);
+    return !collector.is_error_for(breach, tenant, path_in_suppressions);
   };
   for (const Demand& demand : limit_demands)
     if (demand.is_made_by(limit) && is_waived(*demand.breach)) demand.remove_from(limit);
@@ -72,32 +109,30 @@ Limit BindingLimits::without_waived_demands(Limit limit, std::string_view tenant
   return limit;
 }
 
+// Returns the tenant's limits that are about the field at `path`, both as they are written and in
+// their refusing form. Returns no limits if the budget runs out.
 FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
-  constexpr std::uint64_t instructions_per_value_pair = 60;
   if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
-  Effort& effort = config_map_.readings.after.effort();
-  if (!effort.spend(steps_for_limits(*limits_of_file_, {&tenant, 1}) + steps_of(for_finding),
-                    comparing))
-    return FieldLimits();
-  const std::uint64_t waiver_instructions =
-      for_finding + (limit_demands.size() * config_map_.findings.collector().instructions());
+  const std::uint64_t steps_to_select =
+      steps_for_limits(*limits_of_file_, {&tenant, 1}) + steps_of(for_finding);
+  if (!pay_steps(config_map_, steps_to_select)) return FieldLimits();
   FieldLimits limits;
-  std::uint64_t value_count = 0;
-  refusing_limits_.clear();
-  for (const Limit& limit : *limits_of_file_) {
-    const std::string_view field = field_in_entry(limit);
-    const bool is_about_path =
-        forbids(limit, path) || is_at_or_below(path, field) || is_at_or_below(field, path);
-    if (!is_about_path || !is_for(limit, tenant)) continue;
-    if (!effort.spend(steps_of(waiver_instructions), comparing)) return FieldLimits();
-    limits.written.push_back(&limit);
-    limits.refusing.push_back(
-        &refusing_limits_.emplace_back(without_waived_demands(limit, tenant.name, path)));
-    value_count += limit.allowed.size() + 2;  // The two are `min` and `max`.
+  for (const Limit& limit : *limits_of_file_)
+    if (is_limit_about(limit, path) && is_for(limit, tenant)) limits.written.push_back(&limit);
+
+  const std::uint64_t suppression_search_cost = config_map_.findings.collector().instructions();
+  const std::uint64_t steps_per_refusing_form =
+      steps_of(for_finding + (limit_demands.size() * suppression_search_cost));
+  // The result has only pointers, so the refusing forms are stored until the next call.
+  refusing_form_storage_.clear();
+  for (const Limit* limit : limits.written) {
+    if (!pay_steps(config_map_, steps_per_refusing_form)) return FieldLimits();
+    refusing_form_storage_.push_back(refusing_form_of(*limit, tenant.name, path));
+    limits.refusing.push_back(&refusing_form_storage_.back());
   }
-  // This pays for the caller's work, which may compare each bound or allowed value with each other.
-  if (!effort.spend(steps_of(value_count * value_count * instructions_per_value_pair), comparing))
-    return FieldLimits();
+
+  // The caller goes on to compare the limits' values, which is paid for in advance.
+  if (!pay_steps(config_map_, steps_to_compare_values(limits.written))) return FieldLimits();
   return limits;
 }
 

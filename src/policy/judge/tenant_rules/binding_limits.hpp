@@ -1,7 +1,7 @@
-// Finds the policy's limits on one field of a tenant, for the checks under a rule's `changes`.
-//
-// The two can conflict: a limit may demand that a rate drops from 100 to 10, while `maxChange`
-// allows only 50% in one write. The limit then wins, so that the tenant can be corrected.
+// A policy can limit the value of a tenant's field, and can also restrict how a write changes that
+// value. For example, a new limit demands that a rate drops from 100 to 10, while a rule's
+// `maxChange` allows only 50% in one write. In such a conflict the limit wins, so that the tenant
+// can be corrected. This file finds the "binding" limits, which can win in this way.
 #pragma once
 
 #include <list>
@@ -16,26 +16,30 @@
 
 namespace tempo_admission::policy {
 
-// Collects the limits of all rules that check the same file, and the policy's limits on retention.
-// It skips those in a weaker mode than the current rule's, such as warn beside enforce. It borrows
-// the ConfigMap, and spends the budget of work for its new files.
+// A limit is binding if it applies to the file that `config_map.rule` checks, and its mode is at
+// least as strict as the mode of that rule (audit < warn < enforce). `config_map` is borrowed.
 class BindingLimits {
  public:
   explicit BindingLimits(const ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
-  // Returns the tenant's limits at, above or below the path. They are valid until the next call.
+  // Returns the tenant's binding limits at, above or below the field's path, each in two forms: as
+  // `written` in the policy, and reduced to the parts that are capable of `refusing` a write. The
+  // result is valid until the next call. It is empty if the review's budget of work runs out.
   [[nodiscard]] FieldLimits of(const tempo::Tenant& tenant, std::string_view path);
 
  private:
+  // Returns the binding limits for all tenants and fields.
   [[nodiscard]] std::vector<Limit> collect_limits_of_file() const;
-  [[nodiscard]] Limit without_waived_demands(Limit limit, std::string_view tenant,
-                                             std::string_view path) const;
+  // Returns the limit without the parts, such as `min` or `max`, whose finding the policy
+  // suppresses or lowers to a warning.
+  [[nodiscard]] Limit refusing_form_of(Limit limit, std::string_view tenant,
+                                       std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
   // These are collected on first use, because few writes need them.
   std::optional<std::vector<Limit>> limits_of_file_;
-  // The result of of() points into this list.
-  std::list<Limit> refusing_limits_;
+  // This owns the refusing forms to which the last result of of() points.
+  std::list<Limit> refusing_form_storage_;
 };
 
 }  // namespace tempo_admission::policy
