@@ -359,7 +359,7 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   // This call reports the policy's limits that the workload's own flags break. It hands back the
   // limits that a file breaks, which are not the workload's fault and so are at most warnings.
   std::set<MountedFinding> limits_broken_by_files =
-      check_limited_flags(rollout, old_verdict, new_verdict);
+      check_workload_limits(rollout, old_verdict, new_verdict);
   new_verdict.others.merge(limits_broken_by_files);
 
   // If a check above has refused a new workload, an outdated tempo.yaml may be the real cause. That

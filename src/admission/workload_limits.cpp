@@ -108,8 +108,8 @@ void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic pro
 
 // Reports each new breach that the workload causes. Returns the other new breaches: a mounted file
 // causes them, so the caller only warns of them.
-std::set<MountedFinding> check_limited_flags(Rollout& rollout, const MountedVerdict& stored,
-                                             const MountedVerdict& verdict) {
+std::set<MountedFinding> check_workload_limits(Rollout& rollout, const MountedVerdict& stored,
+                                               const MountedVerdict& verdict) {
   // Two breaches have the same identity if their limit, tenant and value are equal.
   std::set<std::string_view> old_identities;
   for (const MountedBreach& breach : stored.breaches) old_identities.insert(breach.identity);

@@ -14,8 +14,8 @@ namespace tempo_admission::admission {
 // workload's fault, so they are only returned, for the caller to warn of.
 // `stored` is the result of checking the stored workload, and `verdict` is the result for the new
 // workload.
-[[nodiscard]] std::set<MountedFinding> check_limited_flags(Rollout& rollout,
-                                                           const MountedVerdict& stored,
-                                                           const MountedVerdict& verdict);
+[[nodiscard]] std::set<MountedFinding> check_workload_limits(Rollout& rollout,
+                                                             const MountedVerdict& stored,
+                                                             const MountedVerdict& verdict);
 
 }  // namespace tempo_admission::admission

@@ -51,7 +51,7 @@ std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const 
 }
 
 // Returns whether some rule requires the tenant "*" in the overrides.
-bool requires_an_entry(const Policy& policy) {
+bool requires_wildcard_tenant(const Policy& policy) {
   return std::ranges::any_of(policy.model().texts, [](const TextRule& rule) {
     return rule.format == TextFormat::overrides && rule.mode != Mode::off &&
            rule.names.wildcard == WildcardTenant::required;
@@ -60,7 +60,7 @@ bool requires_an_entry(const Policy& policy) {
 
 // Returns the main ConfigMap key, such as "overrides.yaml", of each active rule for this kind of
 // file. If a rule lists several keys, the first is its main key.
-std::vector<std::string> keys_for(const Policy& policy, TextFormat format) {
+std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format) {
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts)
     if (rule.format == format && rule.mode != Mode::off && !rule.keys.empty())

@@ -55,8 +55,8 @@ void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
     return old_state.block_of(tenant) != nullptr;
   };
   for (LossCause& cause : causes)
-    cause.is_of_onboarded = change.onboarded.contains(cause.tenant) &&
-                            old_state.multitenancy.is_on() && !had_overrides(cause.tenant);
+    cause.is_of_new_tenant = change.onboarded.contains(cause.tenant) &&
+                             old_state.multitenancy.is_on() && !had_overrides(cause.tenant);
 }
 
 // The causes refer to `old_state` and `new_state`, which are the states of the two setups.
@@ -89,7 +89,7 @@ bool breaks_files_unnoticed(const Change& change, const ParsedSetup& before,
 // Returns an uncertain cause which says that the tenants' overrides ("blocks") could not be seen.
 LossCause cause_for_broken_files() {
   static const Setting unread{.missing = std::string(new_file_is_refused)};
-  return unknown_cause(LossCause::Kind::unseen_blocks, unread);
+  return unknown_cause(LossCause::Kind::unseen_overrides, unread);
 }
 
 // This class predicts what the webhook will say about settings with a reference such as ${BUCKET}.

@@ -36,11 +36,11 @@ namespace tempo_admission::policy {
 // Returns the keys of a ConfigMap's data under which the policy expects this kind of file, such as
 // "overrides.yaml". Each active rule gives its main key, which is the first that it lists. The keys
 // are in the order of the rules.
-[[nodiscard]] std::vector<std::string> keys_for(const Policy& policy, TextFormat format);
+[[nodiscard]] std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format);
 
 // Returns whether some rule requires the tenant "*" in Tempo's file of per-tenant overrides. Even
 // an empty file breaks such a rule.
-[[nodiscard]] bool requires_an_entry(const Policy& policy);
+[[nodiscard]] bool requires_wildcard_tenant(const Policy& policy);
 
 // Returns whether some rule for Tempo's files applies only in certain namespaces.
 [[nodiscard]] bool tells_namespaces_apart(const Policy& policy);

@@ -70,7 +70,7 @@ struct Loss {
   // it to FindingCollector::add(), which then suppresses the finding.
   Handling handling = {};
   // The loss concerns only tenants that the change adds, so it is probably harmless.
-  bool is_of_onboarded = false;
+  bool is_of_new_tenant = false;
 };
 
 // Compares the two setups, and returns every loss, including the confirmed ones. Returns nothing if

@@ -143,7 +143,7 @@ class InstallationComparer {
                                 .effort = options_.effort_for_losses,
                                 .release = options_.release};
     for (policy::Loss& loss : decide(policy_, change)) {
-      if (loss.is_of_onboarded) {
+      if (loss.is_of_new_tenant) {
         notes_.push_back(
             result.installation +
             ": a new team loses nothing, unless older traces are stored under its name: " +

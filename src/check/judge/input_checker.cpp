@@ -33,7 +33,7 @@ using policy::TextFormat;
 Result<void> require_rule(const policy::Policy& policy, const CheckOptions& options,
                           TextFormat format) {
   if (format == TextFormat::config || options.is_search) return {};
-  if (policy::keys_for(policy, format).empty())
+  if (policy::main_keys_for(policy, format).empty())
     return failure(format == TextFormat::overrides
                        ? "the policy has no rule for per-tenant overrides"
                        : "the policy has no rule for declared tenants");

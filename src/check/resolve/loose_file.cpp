@@ -20,7 +20,7 @@ namespace tempo_admission::check {
 LooseFile loose_file(const policy::Policy& policy, policy::TextFormat format,
                      std::string_view text) {
   if (format == policy::TextFormat::config) return {format, std::string(config_key), text};
-  const auto keys = policy::keys_for(policy, format);
+  const auto keys = policy::main_keys_for(policy, format);
   return {format, keys.empty() ? std::string(to_string(format)) + ".yaml" : keys.front(), text};
 }
 

@@ -98,7 +98,7 @@ class MadeFiles {
   void add_all() {
     group_.made = &made_;
     for (const TenantFile& file : made_.files) add_file({&file, 1});
-    if (made_.unwritten_overrides && policy::requires_an_entry(policy_))
+    if (made_.unwritten_overrides && policy::requires_wildcard_tenant(policy_))
       add_file({&*made_.unwritten_overrides, 1});
     for (const helm::PossibleConfigs& renderings : made_.configs) add_file(renderings);
     for (const TenantFile& gateway : made_.gateways) {

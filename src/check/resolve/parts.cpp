@@ -123,7 +123,7 @@ class PartCollector {
 
   // The keys that hold this kind of file, if rules judge them.
   [[nodiscard]] std::vector<std::string> keys_of(const CheckInput& input, TextFormat format) const {
-    std::vector<std::string> keys = policy::keys_for(policy_, format);
+    std::vector<std::string> keys = policy::main_keys_for(policy_, format);
     if (const auto mounted = input.holder.keys.find(format); mounted != input.holder.keys.end())
       keys = {mounted->second};
     return keys;

@@ -34,7 +34,7 @@ const Creation* config_map_of(const Batch& batch) {
 
 std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const policy::Policy& policy, TextFormat format, const std::vector<Batch>& batches) {
-  const std::vector<std::string> keys = policy::keys_for(policy, format);
+  const std::vector<std::string> keys = policy::main_keys_for(policy, format);
   std::map<ReleaseName, std::vector<ReleaseFile>> files;
   kube::JsonReader reader;
   for (std::size_t number = 0; number < batches.size(); ++number) {

@@ -3,7 +3,7 @@
 //   {code: change/loses-traces, tenants: ["shop"], oldValue: "30d", newValue: "14d"}
 // This file first matches such entries with causes, and then writes the entry that a refusal
 // offers. A cause is one setting whose change loses traces, with its values `before` and `after`.
-// Its `changed_block` names the tenant whose overrides are edited, and is empty for other edits.
+// Its `edited_tenant` names the tenant whose overrides are edited, and is empty for other edits.
 //
 // A name or a value is "hidden" if the webhook knows it only from a ConfigMap that it fetched. Any
 // pod can ask the webhook, so an offered entry must not show anything hidden.
@@ -70,8 +70,8 @@ bool is_for_tenant(const Suppression& entry, const LossCause& cause) {
            matches_any(entry.tenants, cause.tenant.substr(0, max_tenant_bytes));
   // An entry with a new value lists the edited tenants by their exact names, so "*" means only the
   // overrides of that name. An empty list covers only an edit elsewhere, as in tempo.yaml.
-  return entry.tenants.empty() ? cause.changed_block.empty()
-                               : is_one_of(cause.changed_block, entry.tenants);
+  return entry.tenants.empty() ? cause.edited_tenant.empty()
+                               : is_one_of(cause.edited_tenant, entry.tenants);
 }
 
 // Returns whether the entry confirms that the setting becomes a variable, such as ${RETENTION}. The
@@ -110,7 +110,7 @@ bool confirms_write(const Suppression& entry, const LossCause& cause,
   const bool has_word =
       entry.new_value == digest_word("write-", context) ||
       (entry.new_value == digest_word("rollout-", context) && !cause.is_about_volume());
-  return has_word && (entry.tenants.empty() || is_one_of(cause.changed_block, entry.tenants));
+  return has_word && (entry.tenants.empty() || is_one_of(cause.edited_tenant, entry.tenants));
 }
 
 // Returns whether the entry is for this namespace, ConfigMap and Helm release. Each is compared
@@ -137,10 +137,10 @@ std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& e
   std::size_t bytes = 0;
   std::size_t left_out = 0;
   for (const LossCause& cause : causes) {
-    if (cause.changed_block.empty() || hides_block(cause)) continue;
-    bytes += cause.changed_block.size() + std::string_view(R"("", )").size();
+    if (cause.edited_tenant.empty() || hides_edited_tenant(cause)) continue;
+    bytes += cause.edited_tenant.size() + std::string_view(R"("", )").size();
     if (bytes <= max_confirmed_bytes)
-      entry.tenants.emplace_back(cause.changed_block);
+      entry.tenants.emplace_back(cause.edited_tenant);
     else
       ++left_out;
   }

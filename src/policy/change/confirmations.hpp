@@ -29,8 +29,8 @@ namespace tempo_admission::policy {
 // Returns whether the change edits the overrides of a tenant whose name must not be printed. A name
 // is hidden if the webhook knows it only from a ConfigMap that it fetched, which the sender of the
 // request may have no right to read.
-[[nodiscard]] inline bool hides_block(const LossCause& cause) {
-  return cause.hidden.tenant && cause.changed_block == cause.tenant;
+[[nodiscard]] inline bool hides_edited_tenant(const LossCause& cause) {
+  return cause.hidden.tenant && cause.edited_tenant == cause.tenant;
 }
 
 // Returns the first unexpired entry that covers the cause, or null if none does.

@@ -261,11 +261,11 @@ class Comparison {
     // The edit to blame is in the tenant's own block, or else in "*" if the tenant has no block.
     const TenantBlock* wildcard = after_.block_of("*");
     if (!have_same_block_retention(old_block, new_block))
-      cause.changed_block = name;
+      cause.edited_tenant = name;
     else if (new_block == nullptr && !have_same_block_retention(before_.block_of("*"), wildcard))
-      cause.changed_block = "*";
-    cause.loses_block =
-        !cause.changed_block.empty() && after_.block_of(cause.changed_block) == nullptr;
+      cause.edited_tenant = "*";
+    cause.removes_overrides =
+        !cause.edited_tenant.empty() && after_.block_of(cause.edited_tenant) == nullptr;
     if (const TenantBlock* applied_block = new_block != nullptr ? new_block : wildcard)
       cause.block_position = applied_block->position;
   }
@@ -274,7 +274,7 @@ class Comparison {
   // `more_blocks` is a placeholder for them, which records the file's path and why they are unseen.
   void compare_unseen_blocks() {
     // If the placeholder changes, other blocks may apply, with any retention.
-    if (add_if_changed(Kind::unseen_blocks, before_.more_blocks, after_.more_blocks)) return;
+    if (add_if_changed(Kind::unseen_overrides, before_.more_blocks, after_.more_blocks)) return;
     const std::string_view why_unseen = after_.more_blocks.missing;
     const bool sees_all_blocks = why_unseen.empty();
     if (sees_all_blocks) return;
@@ -286,7 +286,7 @@ class Comparison {
     const Setting& after = after_.retention_with(&without_retention);
     if (!may_get_shorter(before, after) || is_reported(after)) return;
     LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
-    cause.affects = LossCause::Affects::blocks_without_retention;
+    cause.affects = LossCause::Affects::overrides_without_retention;
     mark_uncertain(cause, why_unseen);
   }
 
@@ -317,7 +317,7 @@ std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
     // A shorter default retention harms nobody if the neighbour shows that no tenant uses it. That
     // holds only if the neighbour is guarded, which means that a harmful edit of it is refused.
     const bool is_about_default =
-        cause.affects == LossCause::Affects::others && cause.changed_block.empty();
+        cause.affects == LossCause::Affects::others && cause.edited_tenant.empty();
     const bool is_refuted = trust == NeighbourIs::guarded && is_about_default &&
                             !subjects_together.contains(cause.subject());
     // Uncertain causes about retention go too, because `together` knows more about them.

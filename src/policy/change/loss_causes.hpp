@@ -21,7 +21,7 @@ namespace tempo_admission::policy {
 struct LossCause {
   enum class Kind : std::uint8_t {
     retention,
-    unseen_blocks,  // Tenants' blocks come or go where they cannot be read.
+    unseen_overrides,  // Tenants' blocks come or go where they cannot be read.
     storage,
     endpoint,
     volume,
@@ -33,7 +33,7 @@ struct LossCause {
     overrides_path
   };
   // This says whose retention changes. `others` are all tenants without a block.
-  enum class Affects : std::uint8_t { tenant, others, blocks_without_retention };
+  enum class Affects : std::uint8_t { tenant, others, overrides_without_retention };
 
   Kind kind = Kind::retention;
   const Setting* before = nullptr;
@@ -50,11 +50,11 @@ struct LossCause {
   std::string_view tenant = {};
   // This says whose block was edited to cause the loss: `tenant` itself, or the wildcard "*". It is
   // empty if the cause is in tempo.yaml.
-  std::string_view changed_block = {};
-  bool loses_block = false;          // The edit removes that whole block.
+  std::string_view edited_tenant = {};
+  bool removes_overrides = false;    // The edit removes that whole block.
   Position block_position = {};      // The block that applies afterwards, if any, is here.
   bool lasts_until_restart = false;  // The loss ends once the pods read the new tempo.yaml.
-  bool is_of_onboarded = false;      // The change adds the tenant, so it should have no traces yet.
+  bool is_of_new_tenant = false;     // The change adds the tenant, so it should have no traces yet.
   // These flags mark what the webhook knows only from a ConfigMap that it fetched. Any pod can ask
   // the webhook, so no answer may show those parts.
   struct Hidden {
@@ -68,7 +68,8 @@ struct LossCause {
   [[nodiscard]] Subject subject() const { return {kind, affects, tenant}; }
 
   [[nodiscard]] bool is_about_retention() const {
-    return kind == Kind::retention || kind == Kind::unseen_blocks || kind == Kind::overrides_path;
+    return kind == Kind::retention || kind == Kind::unseen_overrides ||
+           kind == Kind::overrides_path;
   }
   [[nodiscard]] bool is_about_volume() const {
     return kind == Kind::volume || kind == Kind::claims;
@@ -107,7 +108,7 @@ enum class NeighbourIs : bool { unguarded, guarded };
 // Returns the cause for a change whose files do not fit the budget of a review.
 [[nodiscard]] inline LossCause too_large_to_compare() {
   static const Setting unread{.missing = "the files are too large to compare"};
-  LossCause cause = unknown_cause(LossCause::Kind::unseen_blocks, unread);
+  LossCause cause = unknown_cause(LossCause::Kind::unseen_overrides, unread);
   cause.evidence = {Evidence::unverifiable};
   return cause;
 }

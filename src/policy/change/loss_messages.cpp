@@ -1,6 +1,6 @@
 // This file words the findings about a change that loses stored traces: the message says who loses
 // what, and the hint says how to keep the traces. A cause is one setting whose change loses traces.
-// Its `changed_block` names the tenant whose overrides are edited, and is empty for other edits.
+// Its `edited_tenant` names the tenant whose overrides are edited, and is empty for other edits.
 //
 // A hint should name the key that the user edits. So `chart_or_kind` names the Helm chart, or the
 // kind of tempo-operator's resource, that generates tempo.yaml. A name or a value is "hidden" if it
@@ -77,7 +77,7 @@ std::string short_digest(std::string_view text) {
 // Returns a text such as "a, b, c and 2 more". The causes that name a tenant must come first.
 std::string affected_tenants_text(std::span<const LossCause> causes) {
   constexpr std::size_t max_named = 3;
-  if (causes.front().affects == LossCause::Affects::blocks_without_retention)
+  if (causes.front().affects == LossCause::Affects::overrides_without_retention)
     return "tenants whose overrides set no retention";
   const auto named_count = static_cast<std::size_t>(
       std::ranges::count(causes, LossCause::Affects::tenant, &LossCause::affects));
@@ -125,7 +125,7 @@ struct FixedWords {
 
 // In the hints, "blocks" are the files in which Tempo stores traces.
 constexpr auto fixed_words = std::to_array<FixedWords>({
-    {.kind = LossCause::Kind::unseen_blocks,
+    {.kind = LossCause::Kind::unseen_overrides,
      .message = "the tenants' overrides may change",
      .hint = "check that no tenant gets a shorter retention"},
     {.kind = LossCause::Kind::overrides_path,
@@ -214,16 +214,16 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view chart
   const auto value =
       in_largest_unit(static_cast<std::uint64_t>(cause.before->number), units_for_go);
   const std::string entry = "compaction.block_retention: " + value;
-  if (chart_or_kind == "TempoStack" && !cause.changed_block.empty())
-    return "to keep them, set spec.retention.perTenant." + std::string(cause.changed_block) +
+  if (chart_or_kind == "TempoStack" && !cause.edited_tenant.empty())
+    return "to keep them, set spec.retention.perTenant." + std::string(cause.edited_tenant) +
            ".traces: " + value + ", beside the tenant's limits";
   // The change removes the tenant's overrides. The hint asks for its limits too: with only a
   // retention, the tenant would have no rate limit, and Tempo would refuse all its spans.
-  if (cause.loses_block)
+  if (cause.removes_overrides)
     return "to keep them, keep the tenant's overrides, with its limits and " + entry;
-  if (!cause.changed_block.empty())
+  if (!cause.edited_tenant.empty())
     return "to keep them, set " + entry +
-           (cause.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
+           (cause.edited_tenant == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
   return how_to_set_for_all(cause, chart_or_kind, value);
 }
 
@@ -255,7 +255,7 @@ std::string how_to_keep_hidden(const LossCause& cause, std::string_view chart_or
   const ShellCommand tenants_command{"tempo-admission", "tenants", "--cluster", "-n",
                                      namespace_name};
   const std::string where_to_look = " (" + tenants_command.text() + " shows it)";
-  if (!cause.changed_block.empty())
+  if (!cause.edited_tenant.empty())
     return "to keep them, set compaction.block_retention in the tenant's overrides to its current "
            "retention" +
            where_to_look;

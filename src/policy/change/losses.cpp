@@ -59,7 +59,7 @@ bool hides_something(const LossCause& cause) {
 
 // Returns whether a confirmation would have to quote a hidden new value or a hidden block's name.
 bool hides_confirmation(const LossCause& cause) {
-  return cause.hidden.after || hides_block(cause);
+  return cause.hidden.after || hides_edited_tenant(cause);
 }
 
 // Causes can share a finding if they agree in all that decides its message, hint and confirmation.
@@ -92,12 +92,12 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .kind = kind_for_grouping(cause),
           .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
           .new_value = cause.hidden.after ? "" : new_value_of(cause),
-          .changes_block = !cause.changed_block.empty(),
+          .changes_block = !cause.edited_tenant.empty(),
           .rests_on_neighbour = cause.rests_on_neighbour(),
           .has_hidden_confirmation = hides_confirmation(cause),
-          .has_hidden_block = hides_block(cause),
+          .has_hidden_block = hides_edited_tenant(cause),
           .is_undo = cause.is_undo(),
-          .is_of_new_tenant = cause.is_of_onboarded};
+          .is_of_new_tenant = cause.is_of_new_tenant};
 }
 
 std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Model& model,
@@ -133,7 +133,7 @@ void locate_loss(const LossCause& cause, Loss& loss) {
   Diagnostic& description = loss.finding.what;
   const bool has_path_in_tempo_yaml = !new_setting.field.empty();
   const bool is_set_in_block = cause.kind == LossCause::Kind::retention && !has_path_in_tempo_yaml;
-  if (cause.changed_block.empty() && !is_set_in_block) {
+  if (cause.edited_tenant.empty() && !is_set_in_block) {
     description.position = new_setting.position;
     // tempo.yaml may be merged from several texts. `layer` points to the text with this setting.
     loss.text = new_setting.layer;
@@ -176,7 +176,7 @@ std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& co
   const bool can_show_values = group.is_uniform && !hides_confirmation(first);
   const bool has_digest = !context.digest_of_write.empty();
   // Blocks that could not be read have no telling values, so a digest is more exact.
-  const bool prefers_digest = !can_show_values || first.kind == LossCause::Kind::unseen_blocks;
+  const bool prefers_digest = !can_show_values || first.kind == LossCause::Kind::unseen_overrides;
   if (has_digest && prefers_digest) return Naming::by_write;
   if (can_show_values) return Naming::by_values;
   return std::nullopt;
@@ -255,7 +255,7 @@ Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& c
                                                     : describe_group(group, context),
                         .evidence = evidence_of_group(group, collector)},
             .handling = {.confirmation = group.confirmed_by}};
-  loss.is_of_onboarded = std::ranges::all_of(group.causes, &LossCause::is_of_onboarded);
+  loss.is_of_new_tenant = std::ranges::all_of(group.causes, &LossCause::is_of_new_tenant);
   loss.finding.expired_confirmations = expired_confirmations_of(first, model, context);
   locate_loss(first, loss);
   if (is_secret_retention) return loss;

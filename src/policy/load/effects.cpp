@@ -362,7 +362,7 @@ class EffectList {
   // rows too, if the policy makes them an error.
   void add_losses(Mode mode, const FileCoverage& coverage) {
     const auto weakening_for = [&](const FindingInfo& info) {
-      return by_suppressions(info, {.namespaces = coverage.namespaces}, model_, now_);
+      return weakening_by_suppressions(info, {.namespaces = coverage.namespaces}, model_, now_);
     };
     const Weakening loss_weakening = weakening_for(code::change_loses_traces);
     const Mode ceiling = ceiling_by_severity(code::change_loses_traces);

@@ -57,8 +57,8 @@ std::string part_suppressed(const Suppression& suppression, const RefusalScope& 
 
 }  // namespace
 
-Weakening by_suppressions(const FindingInfo& finding, const RefusalScope& scope, const Model& model,
-                          std::chrono::sys_seconds now) {
+Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
+                                    const Model& model, std::chrono::sys_seconds now) {
   const std::string code(finding.code);
   std::vector<std::string> parts;
   for (const Suppression& suppression : model.suppressions) {
@@ -96,7 +96,7 @@ Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope, const 
                            ? Weakening()
                            : weakening_by_operations(refusal.operations, *scope.filter);
   if (combined.ceiling == Mode::off) return combined;
-  Weakening suppressed = by_suppressions(*refusal.finding, scope, model, now);
+  Weakening suppressed = weakening_by_suppressions(*refusal.finding, scope, model, now);
   if (suppressed.ceiling == Mode::off) return suppressed;
   if (const auto severity = model.severities.find(code);
       severity != model.severities.end() && severity->second == Severity::warning) {

@@ -36,8 +36,9 @@ struct RefusalScope {
 
 // Returns the ceiling `off` if the finding is suppressed in the whole scope. Otherwise the words
 // name the suppressed parts, if there are any.
-[[nodiscard]] Weakening by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
-                                        const Model& model, std::chrono::sys_seconds now);
+[[nodiscard]] Weakening weakening_by_suppressions(const FindingInfo& finding,
+                                                  const RefusalScope& scope, const Model& model,
+                                                  std::chrono::sys_seconds now);
 
 // Returns words such as ", only on CREATE" if the filter lacks some of the operations, and the
 // ceiling `off` if it has none of them.

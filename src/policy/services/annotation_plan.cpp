@@ -228,7 +228,7 @@ std::optional<std::string> AnnotationPlan::new_record() const {
 
 // Moves the additions into the decision as two patches. The patch of the enforced rules is sent.
 // The patch of the other rules is held back and only shown, so its values are redacted.
-void AnnotationPlan::hand_out(Decision& decision) && {
+void AnnotationPlan::move_patches_into(Decision& decision) && {
   const kube::StringMap present = write_.service().annotations();
   AnnotationPatch sent(present);
   AnnotationPatch held_back(present);

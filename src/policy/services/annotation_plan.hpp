@@ -60,7 +60,7 @@ class AnnotationPlan {
 
   // Sets `decision.patch` to the changes of the enforced rules, and `decision.would_patch` to those
   // of the rules that only warn or audit.
-  void hand_out(Decision& decision) &&;
+  void move_patches_into(Decision& decision) &&;
 
  private:
   void plan(const Claim& claim);

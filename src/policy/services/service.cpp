@@ -330,7 +330,7 @@ void judge_service(const Review& review, Decision& decision) {
                                      "metadata.annotations is not a map of strings", decision);
   AnnotationPlan plan(write);
   ServiceJudge(write, plan, decision).judge();
-  if (review.phase == kube::Phase::mutate) std::move(plan).hand_out(decision);
+  if (review.phase == kube::Phase::mutate) std::move(plan).move_patches_into(decision);
 }
 
 }  // namespace tempo_admission::policy

@@ -343,7 +343,7 @@ class PartList {
                              std::ranges::count(preset_.severities, entry) == 0;
       if (is_raised && can_refuse_if_raised(finding, model_))
         add("severity: " + entry.first,
-            by_suppressions(finding, RefusalScope(), model_, now_).ceiling,
+            weakening_by_suppressions(finding, RefusalScope(), model_, now_).ceiling,
             [code = entry.first](Model& model) { model.severities.erase(code); });
     }
   }

@@ -39,7 +39,7 @@ class Planned {
   Decision handed_out() {
     Decision decision;
     decision.rules.emplace_back();
-    std::move(*plan).hand_out(decision);
+    std::move(*plan).move_patches_into(decision);
     return decision;
   }
 

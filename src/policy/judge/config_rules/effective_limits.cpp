@@ -178,8 +178,8 @@ std::optional<LimitBreach> EffectiveLimits::check_flags(const Limit& limit, Effo
 }
 
 // Returns whether the entries of the overrides file leave no tenant with the default of this field.
-bool EffectiveLimits::is_replaced_by(const std::vector<tempo::Tenant>& entries,
-                                     std::string_view field) const {
+bool EffectiveLimits::is_default_replaced_by(const std::vector<tempo::Tenant>& entries,
+                                             std::string_view field) const {
   const auto has_entry = [&](std::string_view name) {
     return std::ranges::count(entries, name, &tempo::Tenant::name) > 0;
   };

@@ -35,8 +35,8 @@ class EffectiveLimits {
   [[nodiscard]] std::optional<LimitBreach> check_flags(const Limit& limit, Effort& effort) const;
 
   // Returns whether these entries leave no tenant with the default of this field.
-  [[nodiscard]] bool is_replaced_by(const std::vector<tempo::Tenant>& entries,
-                                    std::string_view field) const;
+  [[nodiscard]] bool is_default_replaced_by(const std::vector<tempo::Tenant>& entries,
+                                            std::string_view field) const;
 
   [[nodiscard]] const tempo::EffectiveConfig& settings() const { return settings_; }
 

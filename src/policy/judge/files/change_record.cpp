@@ -118,7 +118,7 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
 // For an undo, returns whether the neighbour still keeps traces as long as it did before the undone
 // change. In the comments below, the undone change took this ConfigMap from the files A0 to A1, and
 // this write goes back to A0.
-bool ChangeHistory::is_neighbour_as_before() const {
+bool ChangeHistory::neighbour_has_shortened_nothing() const {
   if (current_neighbour_digest_ == unread_neighbour || !reverted_change_) return false;
   const std::string& neighbour_at_undone_change = this_write_.neighbour_digest;
   const bool seems_unchanged = current_neighbour_digest_ == neighbour_at_undone_change;

@@ -42,7 +42,7 @@ class ChangeHistory {
   [[nodiscard]] bool is_undo() const { return this_write_.is_undo; }
   // For an undo, returns whether the neighbour is known to keep every tenant's traces at least as
   // long as it did before the undone change.
-  [[nodiscard]] bool is_neighbour_as_before() const;
+  [[nodiscard]] bool neighbour_has_shortened_nothing() const;
   void note_that_nothing_is_shortened() { this_write_.shortens_nothing = true; }
 
   // Returns the patch that gives the object the correct record, or nullopt if it has that already.

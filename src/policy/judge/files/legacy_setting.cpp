@@ -87,7 +87,7 @@ bool may_overlook_legacy_setting(const Review& review) {
 // means that its file might have changed the verdict.
 void mark_as_missed_if_unread(Neighbour& neighbour) {
   const bool is_too_large = neighbour.effort.is_spent();
-  if (neighbour.is_unread || is_too_large) neighbour.is_missed = true;
+  if (neighbour.is_unread || is_too_large) neighbour.was_needed_in_vain = true;
 }
 
 }  // namespace

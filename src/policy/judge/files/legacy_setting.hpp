@@ -20,7 +20,8 @@ namespace tempo_admission::policy {
 // the policy. For any other problem, it returns nullopt.
 //
 // If the ConfigMap with tempo.yaml could not be read, adding the hint has a side effect: it sets
-// `config_map.review.neighbour->is_missed`, so that the answer also reports the failed read.
+// `config_map.review.neighbour->was_needed_in_vain`, so that the answer also reports the failed
+// read.
 [[nodiscard]] std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                                      const Diagnostic& problem);
 

@@ -132,9 +132,9 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
       is_guarded(review.model.has_strict_updates) {}
 
 // Returns a finding that tells the user why the neighbour's file was not read. The user is told
-// only if some check needed the file, and has therefore set `is_missed`.
+// only if some check needed the file, and has therefore set `was_needed_in_vain`.
 std::optional<Diagnostic> Neighbour::remark() const {
-  if (!is_missed) return std::nullopt;
+  if (!was_needed_in_vain) return std::nullopt;
   // is_absent() means that the ConfigMap does not exist, rather than that fetching it failed.
   if (rule.format == TextFormat::config && stored.is_absent())
     return diagnostic(code::configmap_not_read, Position(),

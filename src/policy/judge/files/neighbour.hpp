@@ -81,7 +81,7 @@ struct Neighbour {
 
   // A check sets this flag if its verdict depends on the file, and it could not read all of the
   // file. Only then does remark() tell the user.
-  bool is_missed = false;
+  bool was_needed_in_vain = false;
   // Collects the warnings that only both files together reveal. Its findings are appended to the
   // review's decision at the end.
   Decision warnings;

@@ -195,7 +195,7 @@ class DefaultsJudge {
     const EffectiveLimits& limits = side == Side::written ? written_ : *stored_;
     auto breach = limits.check_default(limit, effort);
     if (!breach || is_breach_an_error_) return breach;
-    const bool is_harmless = limits.is_replaced_by(states_.entries(side), limit.path) ||
+    const bool is_harmless = limits.is_default_replaced_by(states_.entries(side), limit.path) ||
                              is_met_by_other_version(limit, breach->limit.field);
     return is_harmless ? std::nullopt : breach;
   }

@@ -86,7 +86,7 @@ class InheritedRetention {
     fetched_format_ = neighbour.rule.format;
     if (is_read) check(both_before, both_after, neighbour.effort);
     // This flag makes the review tell the writer that the neighbour could not be read.
-    if (!is_read || neighbour.effort.is_spent()) neighbour.is_missed = true;
+    if (!is_read || neighbour.effort.is_spent()) neighbour.was_needed_in_vain = true;
   }
 
  private:

@@ -130,7 +130,7 @@ class UpdateComparison {
     // If either path leads to entries that this ConfigMap does not show, `causes` already says that
     // unseen entries change. The cause about the path is more exact, and replaces that cause.
     const auto is_about_unseen_entries = [](const LossCause& cause) {
-      return cause.kind == LossCause::Kind::unseen_blocks;
+      return cause.kind == LossCause::Kind::unseen_overrides;
     };
     const bool are_all_entries_seen = std::erase_if(causes, is_about_unseen_entries) == 0;
     const bool turns_overrides_on_or_off = old_path.text.empty() || new_path.text.empty();
@@ -183,7 +183,8 @@ class UpdateComparison {
     const ObjectFiles both_after = after_.beside(fetched_file);
     if (file.text == nullptr || both_after.is_unreadable() ||
         !pay_for_loss_search(both_before, both_after, review_.model, budget_for_neighbour)) {
-      neighbour.is_missed = true;  // The user will be told that the neighbour was not read.
+      neighbour.was_needed_in_vain =
+          true;  // The user will be told that the neighbour was not read.
       return causes_alone;
     }
     const ComparedStates& states = with_neighbour_.emplace(both_before, both_after);
@@ -235,7 +236,7 @@ class UpdateComparison {
     const bool depends_on_neighbour =
         cause.is_about_retention() && !has_all_files && !is_set_in_reviewed_entry;
     if (!depends_on_neighbour) return true;
-    return review_.history->is_neighbour_as_before() &&
+    return review_.history->neighbour_has_shortened_nothing() &&
            is_neighbour_of_same_tempo(with_neighbour_ ? *with_neighbour_ : object_alone_);
   }
 
@@ -359,8 +360,8 @@ void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> eval
   for (const ConfigMapUnderRule* evaluation : evaluations) {
     if (evaluation->rule.mode < evaluation->model.loss_mode) continue;
     std::erase_if(causes, [&](const LossCause& cause) {
-      return cause.loses_block && !cause.is_certain() &&
-             is_foreign_entry(*evaluation, cause.changed_block);
+      return cause.removes_overrides && !cause.is_certain() &&
+             is_foreign_entry(*evaluation, cause.edited_tenant);
     });
   }
 }
@@ -388,8 +389,8 @@ ChangeContext context_of(const Review& review, const std::vector<const Diagnosti
 // Returns whether the review has the overrides file, in the ConfigMap itself or in its neighbour.
 bool sees_all_entries(const ObjectFiles& files, const ConfigMapUnderRule& config_map) {
   const Neighbour* neighbour = config_map.review.neighbour;
-  return files.has_tenants() ||
-         (neighbour != nullptr && neighbour->stored.object().present() && !neighbour->is_missed);
+  return files.has_tenants() || (neighbour != nullptr && neighbour->stored.object().present() &&
+                                 !neighbour->was_needed_in_vain);
 }
 
 // Adds the loss to the findings of one rule. `key` is the ConfigMap's key at which it is reported.
