@@ -2,8 +2,9 @@
 // file may be known to be Tempo's anyway, as when Tempo mounts the key "limits.yaml" of a ConfigMap
 // without labels. This file rewrites a copy of the rules (`model.texts`) so that they check it.
 //
-// The "holder" says where such a file is: in a Kubernetes object, or on its own. A file on its own
-// may have a "planned object", the ConfigMap that a chart or kustomize will make of it.
+// A Question is a request together with what is known about its files. The question's "holder" says
+// where such a file is: in a Kubernetes object, or on its own. A file on its own may have a
+// "planned object", the ConfigMap that a chart or kustomize will make of the file.
 #include "policy/judge/files/held_files.hpp"
 
 #include <cstddef>
@@ -31,6 +32,7 @@
 namespace tempo_admission::policy {
 namespace {
 
+// A Review pairs the question with the rules of the policy.
 bool is_checked_by_some_rule(const Review& review, std::string_view key) {
   return !why_not_judged(review, key).has_value();
 }
@@ -80,9 +82,9 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
   return filter;
 }
 
-// A file is checked only under a rule. This rule has no limits, and serves to report a file's own
-// errors where the policy has no rule for it. It only warns, as the policy would not refuse the
-// file.
+// Makes up a rule for a file that no rule of the policy selects, because only a rule can report the
+// file's errors. The made-up rule has no limits. It only warns, since the policy would not refuse
+// the file.
 TextRule fallback_rule_for(TextFormat format, const std::string& key) {
   TextRule rule;
   rule.name = to_string(format);
@@ -93,9 +95,9 @@ TextRule fallback_rule_for(TextFormat format, const std::string& key) {
   return rule;
 }
 
-// Adapts the rules to a file on its own. The rules that will select its planned object now select
-// the file by its key alone, and all others are turned off. If no rule is left for the request's
-// operation, the fallback rule is added.
+// Adapts the rules to a file on its own. Only the rules that will select the planned object stay
+// on. The request wraps the file in a stand-in ConfigMap, so these rules are changed to select by
+// the key alone. If no rule is left for the request's operation, the fallback rule is added.
 void adapt_to_lone_file(const Model& model, const Question& question,
                         std::vector<TextRule>& rules) {
   const Holder& holder = question.holder;
@@ -103,7 +105,9 @@ void adapt_to_lone_file(const Model& model, const Question& question,
   const auto& [format, key] = *holder.keys.begin();
   const kube::AdmissionRequest& request = question.request;
   std::vector<std::size_t> selecting_indexes;
-  if (!holder.has_namespace || !is_exempt(model.exempt, request))
+  // If the file's namespace is unknown, the request has a placeholder, which must not exempt it.
+  const bool is_file_exempt = holder.has_namespace && is_exempt(model.exempt, request);
+  if (!is_file_exempt)
     selecting_indexes = rules_selecting(model, format, holder.planned,
                                         holder.has_namespace ? request.namespace_name : "");
   for (TextRule& rule : rules) rule.mode = Mode::off;

@@ -15,16 +15,18 @@
 
 namespace tempo_admission::policy {
 
-// Returns a copy of the policy's rules for files, in the same order, with selectors and keys
-// rewritten to match the files that `question.holder` lists as Tempo's.
+// Returns a copy of the policy's rules for files (`model.texts`), in the same order.
+// `question.holder` lists the files of the request that are known to be Tempo's. The selectors and
+// keys of the copied rules are rewritten to match these files.
 //
 // A file may be outside any Kubernetes object, like a plain tempo.yaml on disk. If no rule applies
 // to such a file, a rule without limits is appended, so that the file is still checked for errors.
 [[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);
 
-// Returns the rules that will select a file once it is in the `planned` ConfigMap, as indexes into
-// `model.texts`. If no rule matches, the search is repeated without regard to label selectors and
-// keys. Pass an empty namespace if the namespace is unknown.
+// `planned` is the ConfigMap that a chart or kustomize will make of a file, and `format` is the
+// kind of that file, such as tempo.yaml. Returns the rules that will select the ConfigMap, as
+// indexes into `model.texts`. If no rule matches, the search is repeated without regard to label
+// selectors and keys. Pass an empty namespace if the namespace is unknown.
 [[nodiscard]] std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
                                                        const kube::PlannedObject& planned,
                                                        std::string_view namespace_name);

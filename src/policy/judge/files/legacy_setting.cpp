@@ -1,7 +1,7 @@
-// Looks for enable_legacy_overrides, without which Tempo 3 refuses overrides in the old, flat
-// format (with names such as ingestion_rate_limit_bytes). The setting may be in the setup (the
-// files and flags that Tempo is known to run with), or in the neighbour (the separate ConfigMap
-// with tempo.yaml).
+// Tempo 3 refuses overrides in the old, flat format (with names such as
+// ingestion_rate_limit_bytes), unless it runs with enable_legacy_overrides. That setting is in
+// tempo.yaml or in a flag. So the review of a ConfigMap with overrides may have to look for the
+// setting outside that ConfigMap.
 #include "policy/judge/files/legacy_setting.hpp"
 
 #include <algorithm>
@@ -33,36 +33,55 @@ bool mentions_legacy(std::string_view config) {
   return config.find("enable_legacy_overrides") != std::string_view::npos;
 }
 
+// Returns the options for parsing a tempo.yaml just like the files of the reviewed ConfigMap: for
+// the same version of Tempo, with the same expansion of ${VARIABLES}, and within the same budget of
+// work.
+tempo::ConfigSettings parse_options_like(const ConfigMapUnderRule& config_map) {
+  const auto& budget_and_cache = config_map.review.terms.work;
+  const auto& tempo_version = config_map.new_version;
+  const auto& reviewed_files = config_map.readings.after;
+  // process() turns the version into options for the parser.
+  tempo::ConfigSettings options{budget_and_cache.given_to(tempo_version.process())};
+  options.expand_env = reviewed_files.expands_variables();
+  return options;
+}
+
+// The setup has the tempo.yaml and the containers' flags that are known in advance, for example
+// from the manifests in a repository. EffectiveConfig combines the file with the flags.
 bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   const Setup& setup = config_map.review.setup;
-  // given_to() makes the parser use the review's cache and budget of work.
-  tempo::ConfigSettings settings{
-      config_map.review.terms.work.given_to(config_map.new_version.process())};
-  settings.expand_env = config_map.readings.after.expands_variables();
-  tempo::ConfigSources sources{.version = settings.version, .containers = setup.containers};
+  const tempo::ConfigSettings options = parse_options_like(config_map);
+  tempo::ConfigSources sources{.version = options.version, .containers = setup.containers};
   tempo::ConfigContents contents;
   if (const Text* config = setup.text(TextFormat::config);
       config && mentions_legacy(config->bytes)) {
-    contents = tempo::config_contents(config->bytes, settings);
+    contents = tempo::config_contents(config->bytes, options);
     sources.layers = {layer_of(contents)};
   }
   return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
 }
 
+// Returns whether the setting gets the benefit of the doubt. The neighbour is the separate
+// ConfigMap with tempo.yaml, which the webhook fetches. Its new contents may not be stored yet:
+// Helm creates the overrides first, and a dry run stores nothing.
+bool may_assume_legacy_setting(const Neighbour& neighbour, const kube::AdmissionRequest& request) {
+  // A wrong assumption must be caught later. `is_guarded` says that the webhook would refuse a
+  // workload whose two files do not fit together.
+  if (!neighbour.is_guarded) return false;
+  const bool is_created_first =
+      request.operation == kube::Operation::create && neighbour.stored.is_absent();
+  return is_created_first || request.dry_run;
+}
+
 bool is_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
-  if (config_map.review.neighbour == nullptr) return false;
-  // The new tempo.yaml may not be stored yet: Helm creates the overrides first, and a dry run
-  // stores nothing. The setting is then assumed to be on, provided that a later review would refuse
-  // a workload whose two files do not fit together (`is_guarded`).
-  const kube::AdmissionRequest& request = config_map.request;
-  const bool comes_first = request.operation == kube::Operation::create &&
-                           config_map.review.neighbour->stored.is_absent();
-  if (config_map.review.neighbour->is_guarded && (comes_first || request.dry_run)) return true;
-  NeighbourFile& config = neighbour_file(config_map.review, config_map.readings.after);
+  const Review& review = config_map.review;
+  if (review.neighbour == nullptr) return false;
+  if (may_assume_legacy_setting(*review.neighbour, config_map.request)) return true;
+  NeighbourFile& config = neighbour_file(review, /*reviewed_files=*/config_map.readings.after);
   if (config.text == nullptr || !mentions_legacy(config.text->text())) return false;
-  return config.readings.config_contents(*config.text, config_map.new_version)
-      .effective()
-      .allows_flat_tenants();
+  auto& parser = config.readings;
+  const auto& parsed_config = parser.config_contents(*config.text, config_map.new_version);
+  return parsed_config.effective().allows_flat_tenants();
 }
 
 bool has_config_in_same_object(const Review& review) {
@@ -79,13 +98,13 @@ bool has_config_in_same_object(const Review& review) {
 // setting. Other callers, such as the command `check`, can supply both files.
 bool may_overlook_legacy_setting(const Review& review) {
   const bool is_from_api_server = review.has_writer();
-  return is_from_api_server && !review.model.tempo.legacy_overrides.has_value() &&
-         !has_config_in_same_object(review);
+  const bool is_stated_by_policy = review.model.tempo.legacy_overrides.has_value();
+  return is_from_api_server && !is_stated_by_policy && !has_config_in_same_object(review);
 }
 
-// A neighbour that could not be read is reported to the user only if it is marked as missed, which
-// means that its file might have changed the verdict.
-void mark_as_missed_if_unread(Neighbour& neighbour) {
+// If the neighbour's tempo.yaml could not be read, this sets `was_needed_in_vain`. That flag adds a
+// message about the failed read to the webhook's response.
+void tell_user_if_unread(Neighbour& neighbour) {
   const bool is_too_large = neighbour.effort.is_spent();
   if (neighbour.is_unread || is_too_large) neighbour.was_needed_in_vain = true;
 }
@@ -96,15 +115,16 @@ bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
   return is_enabled_by_setup(config_map) || is_enabled_by_neighbour(config_map);
 }
 
-// If the problem is the flat format and may be a false alarm, returns a copy whose hint says how to
-// declare the setting in the policy. An unread neighbour may be to blame for the alarm, so it is
-// marked for the final answer too. Returns nullopt for any other problem.
+// A complaint about the flat format is a false alarm if the review has overlooked the setting.
+// Where that is possible, this returns a copy of `problem` with a way out in its hint: the user can
+// state the setting in the policy. Returns nullopt for any other problem.
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                        const Diagnostic& problem) {
   const Review& review = config_map.review;
   if (problem.code != code::overrides_legacy_format.code || !may_overlook_legacy_setting(review))
     return std::nullopt;
-  if (review.neighbour != nullptr) mark_as_missed_if_unread(*review.neighbour);
+  // An unread neighbour may be the reason why the setting was overlooked.
+  if (review.neighbour != nullptr) tell_user_if_unread(*review.neighbour);
   Diagnostic advised = problem;
   advised.hint.insert(0,
                       "if Tempo runs with enable_legacy_overrides, set tempo.legacyOverrides: true "

@@ -9,19 +9,20 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether the flat format is enabled by Tempo's known flags and tempo.yaml, or by the
-// separate ConfigMap with tempo.yaml. `config_map` pairs a ConfigMap with a rule of the policy,
-// which must be a rule for overrides. Call config_map.choose_versions() first, which decides the
-// version of Tempo that reads the files.
+// Returns whether the setting is on in one of two places:
+// - the flags and the tempo.yaml that are known in advance, as from a repository's manifests;
+// - the separate ConfigMap with tempo.yaml, if the webhook has fetched it.
+//
+// `config_map` is the reviewed ConfigMap, paired with the policy's rule for its overrides. Call
+// config_map.choose_versions() first, to decide which version of Tempo reads the files.
 [[nodiscard]] bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map);
 
-// The webhook may report the flat format only because it cannot see the setting in another object's
-// tempo.yaml. For such a problem, this returns a copy whose hint says how to declare the setting in
-// the policy. For any other problem, it returns nullopt.
+// A complaint about the flat format may be a false alarm, because the webhook cannot always see the
+// setting. For such a `problem`, this returns a copy with a way out in its hint: the user can state
+// the setting in the policy. For any other problem, it returns nullopt.
 //
-// If the ConfigMap with tempo.yaml could not be read, adding the hint has a side effect: it sets
-// `config_map.review.neighbour->was_needed_in_vain`, so that the answer also reports the failed
-// read.
+// The false alarm may come from a failure to read the ConfigMap with tempo.yaml. In that case, the
+// function also makes the webhook's response mention the failure.
 [[nodiscard]] std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                                      const Diagnostic& problem);
 

@@ -35,8 +35,9 @@ namespace {
 // The neighbour's budget of work is that of the reviewed files, divided by this.
 constexpr std::uint64_t neighbour_budget_divisor = 4;
 
-// Makes up a rule that only says under which keys the neighbour's file may be: the keys of all the
-// policy's rules for that kind of file, and last the key that Tempo's charts use.
+// Files are always read under a rule of the policy, so this makes up a rule for the neighbour. The
+// rule only lists the data keys to try: first the keys of the policy's rules for that kind of file,
+// and then the key that Tempo's charts use.
 TextRule rule_for_neighbour(const Review& review, TextFormat format) {
   TextRule joint_rule;
   joint_rule.format = format;
@@ -47,9 +48,10 @@ TextRule rule_for_neighbour(const Review& review, TextFormat format) {
   return joint_rule;
 }
 
-// Returns the name of the ConfigMap with the wanted file. The name comes from the policy, else from
-// an annotation that the chart tempo-tenants puts on its overrides, else from the names NAME-config
-// and NAME-runtime of the chart tempo-distributed.
+// Returns the name of the ConfigMap with the wanted file, from the first source that has one:
+// 1. the pairs that the policy (`review.model`) lists in tempo.neighbours;
+// 2. an annotation, which the chart tempo-tenants puts on its overrides;
+// 3. the convention of the chart tempo-distributed, which pairs NAME-config with NAME-runtime.
 std::optional<NeighbourName> find_neighbour_name(const Review& review, TextFormat wanted) {
   std::string_view reviewed_name = review.request.name;
   const bool wants_config = wanted == TextFormat::config;
@@ -128,7 +130,7 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
       stored(review.fetched, name),
       rule(rule_for_neighbour(review, identity.format)),
       effort(review.model.text_steps / neighbour_budget_divisor),
-      // `strictUpdates` in the policy guards the neighbour against harmful later writes.
+      // With strictUpdates, the policy refuses a later write that would make the pair harmful.
       is_guarded(review.model.has_strict_updates) {}
 
 // Returns a finding that tells the user why the neighbour's file was not read. The user is told
@@ -172,8 +174,9 @@ NeighbourFile::NeighbourFile(const Review& review, Variables variables)
   review.neighbour->is_unread = text == nullptr;
 }
 
-// Returns the neighbour's file, in which ${VARIABLES} are treated as in the reviewed object's
-// files. A review may try both treatments, so the file is cached once for each.
+// Returns the neighbour's file. Its ${VARIABLES} are expanded only if they are expanded in
+// `reviewed_files`. A review tries both ways if it does not know Tempo's flags, so the file is
+// cached once for each way.
 NeighbourFile& neighbour_file(const Review& review, const Readings& reviewed_files) {
   const Variables variables = reviewed_files.variables();
   std::unique_ptr<NeighbourFile>& file = review.neighbour->files[variables];

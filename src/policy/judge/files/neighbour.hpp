@@ -30,13 +30,15 @@ enum class PairedBy : std::uint8_t {
   chart_names  // The names are NAME-config and NAME-runtime, as in the chart tempo-distributed.
 };
 
+// Identifies a neighbour before it is fetched.
 struct NeighbourName {
   std::string name;
   TextFormat format = TextFormat::config;  // The neighbour holds this kind of file.
   PairedBy paired_by = PairedBy::policy;
 };
 
-// Returns whether the new object has a file of this kind that a rule of the policy checks.
+// Returns whether a rule of the policy checks a file of this kind in the new object. A Review is
+// one admission request together with the policy.
 [[nodiscard]] bool has_selected_file(const Review& review, TextFormat format);
 
 // Returns which ConfigMap to fetch, or nullopt if the review needs no neighbour or none is known.
@@ -57,7 +59,7 @@ struct NeighbourFile {
 struct Neighbour {
   Neighbour(const Review& review, const NeighbourName& identity);
 
-  // Returns the finding configmap/not-read if a check needed the neighbour's file in vain.
+  // Returns a message for the user if a check needed the neighbour's file and could not read it.
   [[nodiscard]] std::optional<Diagnostic> remark() const;
 
   // Returns whether the two ConfigMaps really belong together. `overrides_path` is where tempo.yaml

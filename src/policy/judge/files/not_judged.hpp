@@ -1,4 +1,6 @@
-// Explains to people why a rule, or every rule, does not check a key of an object.
+// A rule of the policy checks a file only if the rule selects the ConfigMap and lists the file's
+// data key. A user may wonder why a file such as "overrides.yaml" went unchecked. These functions
+// put the reason into words.
 #pragma once
 
 #include <optional>
@@ -12,17 +14,19 @@
 
 namespace tempo_admission::policy {
 
-// Returns the rest of a sentence about a rule, such as "is for other names", or "" if the filter
-// selects the request's object.
+// The filter has a rule's conditions on an object, such as its labels and namespace. If the
+// request's object misses a condition, this returns words to follow the rule's name, such as "is
+// for other namespaces". Returns "" if the object meets all conditions.
 [[nodiscard]] std::string missed_condition(const ObjectFilter& filter,
                                            const kube::AdmissionRequest& request);
 
-// Returns a sentence on why the rule does not select the object, or nullopt if it does.
+// Returns a whole sentence, such as "rule 'tenants' is for other namespaces", or nullopt if the
+// rule selects the reviewed object. A Review is one admission request together with the policy.
 [[nodiscard]] std::optional<std::string> why_not_selected(const Review& review,
                                                           const TextRule& rule);
 
-// Returns why the first rule for this key does not check it, or that there is no such rule. Returns
-// nullopt if some rule checks the key.
+// Returns why no rule checks this data key of the reviewed object, or nullopt if some rule does. If
+// several rules list the key, the reason is about the first of them.
 [[nodiscard]] std::optional<std::string> why_not_judged(const Review& review, std::string_view key);
 
 }  // namespace tempo_admission::policy

@@ -36,9 +36,10 @@ struct ObjectFile {
   const ConfigMapText* text = nullptr;     // Null if the object has no such file.
 };
 
-// Returns the file under the first key of `config_map->rule` that an object has. For the stored
-// object, pass its readings and the member `stored_version`. For the new object, pass its readings
-// and `new_version`.
+// Finds a rule's file in one object, by trying the rule's data keys in order. `config_map` pairs
+// the reviewed ConfigMap with that rule, and may be null. The other arguments choose the object:
+// - for the stored object, pass its readings and &ConfigMapUnderRule::stored_version;
+// - for the new object, pass its readings and &ConfigMapUnderRule::new_version.
 inline ObjectFile file_under(const ConfigMapUnderRule* config_map, Readings& readings,
                              ChosenVersion ConfigMapUnderRule::* version) {
   if (config_map == nullptr) return ObjectFile();
@@ -119,9 +120,10 @@ class ObjectFiles {
   }
 
   // Estimates the CPU instructions for working out and checking the tenants' retentions, so that
-  // the caller can charge its budget first. A setup would add facts from outside the files, such as
-  // Tempo's flags. This class goes by the files alone, and so passes the empty `unknown_setup`.
+  // the caller can charge its budget first. Each tenant may get a finding, which must be looked up
+  // in the suppressions of the policy (`model`).
   [[nodiscard]] std::uint64_t instructions(const Model& model) const {
+    // `unknown_setup` says that nothing outside the files is known, such as Tempo's flags.
     return instructions_for_retentions(&tenants(), unknown_setup) +
            (tenants().tenants.size() * cost_of(model.suppressions));
   }
@@ -179,13 +181,14 @@ class ObjectFiles {
   ObjectFile tenants_;
 };
 
+// Holds the files of the stored object (`before`) and of the new object (`after`).
 struct FilesOfWrite {
   ObjectFiles before;
   ObjectFiles after;
 };
 
-// Returns the files of the stored and of the new object. The pointers are the reviewed ConfigMap as
-// a rule for tempo.yaml sees it, and as a rule for overrides sees it. One of the two may be null.
+// The first two arguments pair the reviewed ConfigMap with a rule for tempo.yaml, and with a rule
+// for overrides. One of the two may be null.
 inline FilesOfWrite files_of_write(const ConfigMapUnderRule* under_config_rule,
                                    const ConfigMapUnderRule* under_tenant_rule,
                                    ReviewReadings& readings) {

@@ -13,10 +13,12 @@
 
 namespace tempo_admission::policy {
 
-// Returns the tenant rules that select `object`, which holds one of Tempo's two files, or the
-// ConfigMap with the other file. Each rule is given by its index in `review.model.texts`, the list
-// of the policy's rules for files. `overrides_path` is where tempo.yaml expects the overrides file,
-// and may be empty.
+// `object` is the reviewed ConfigMap, and holds at least one of Tempo's two files. A tenant rule
+// applies if it selects either `object` or the ConfigMap with the other file. Returns these rules
+// as indexes into `review.model.texts`, the list of the policy's rules for files.
+//
+// `overrides_path` is where tempo.yaml expects the overrides file, and may be empty. The path shows
+// whether a rule for an unusual data key, such as "limits.yaml", is about this Tempo.
 [[nodiscard]] std::vector<std::size_t> tenant_rules_of_tempo(const Review& review,
                                                              const kube::Object& object,
                                                              std::string_view overrides_path);

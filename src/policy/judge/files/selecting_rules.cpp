@@ -68,13 +68,15 @@ const TextRule* rule_before_upgrade(const Review& review, const TextRule& rule) 
 bool is_for_request(const TextRule& rule, const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) return false;
-  // A kind of file is checked in Secrets only if it has a webhook for Secrets.
+  // Only some kinds of file are checked in Secrets too. Each of them names a webhook for Secrets.
   if (request.is_core("Secret") && kind_of(rule.format).secrets_webhook.name == nullptr)
     return false;
   return request.operation != kube::Operation::remove || judges_deletion(rule);
 }
 
-// Returns the ConfigMap as the rule sees it, or nullopt if the rule has nothing to check.
+// Pairs the reviewed ConfigMap with the rule, and records whether the stored and the new object are
+// under the rule. Returns nullopt if the rule has nothing to check. `readings`, the cache of parsed
+// files, is only passed on.
 std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRule& rule,
                                              ReviewReadings& readings) {
   const bool was_selected = is_stored_object_under(rule, review.request);

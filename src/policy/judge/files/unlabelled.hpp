@@ -1,4 +1,6 @@
-// Decides which product a ConfigMap belongs to, if its labels do not say that it is Tempo's.
+// The policy's rules usually select Tempo's ConfigMaps by the label app.kubernetes.io/name: tempo.
+// A hand-written ConfigMap may lack that label, and is then called "unlabelled". These functions
+// recognize such a ConfigMap, without mistaking another product's files for Tempo's.
 #pragma once
 
 #include <string_view>
@@ -13,19 +15,29 @@ namespace tempo_admission::policy {
 // Returns whether the labels name a product that could be mistaken for Tempo, such as Loki, Mimir,
 // this webhook, or the memcached of Tempo's charts.
 [[nodiscard]] bool is_of_other_product(const kube::Object& object);
-// Returns true if the text has this top-level key, and its keys say that it is not Tempo's.
+
+// Returns whether the YAML text is another product's file. The text must have a line that starts
+// with `top_level_key`, and the names of its fields must fit neither of Tempo's files. For example,
+// Loki's overrides start with "overrides:" like Tempo's, but set other limits.
 [[nodiscard]] bool is_foreign_file(std::string_view text, std::string_view top_level_key);
-// Returns whether the key holds Grafana's data sources, whose file is often called tempo.yaml too.
+
+// Returns whether this data key of the ConfigMap holds a Grafana data source. The data source for
+// Tempo is often called tempo.yaml, like Tempo's own configuration.
 [[nodiscard]] bool holds_data_source(const kube::Object& object, std::string_view key);
 
-// Returns whether the policy's option `recognize.unlabelled` is on and applies to the rule. It
-// applies to rules for tempo.yaml or overrides that require Tempo's label app.kubernetes.io/name.
+// Returns whether the rule also checks unlabelled ConfigMaps. The policy (`model`) must have the
+// option `recognize.unlabelled`. The rule must ask for Tempo's label, and must be for tempo.yaml or
+// for the overrides file.
 [[nodiscard]] bool takes_unlabelled(const Model& model, const TextRule& rule);
 
-// Returns whether the new ConfigMap looks like Tempo's, and lacks only the label
-// app.kubernetes.io/name to be selected by the rule. It must have `tempo` in its name or hold
-// Tempo's tempo.yaml, and one of the rule's keys must hold a file of the rule's kind. `readings`
-// provides the new object's files, and the budget of work for reading them.
+// Returns whether the rule checks the request's new ConfigMap although Tempo's label is missing.
+// All of these conditions must hold:
+// - takes_unlabelled() is true, and the rule would select the ConfigMap if it had the label.
+// - The ConfigMap's labels name no other product.
+// - The ConfigMap has "tempo" in its name, or holds Tempo's tempo.yaml.
+// - The file that the rule would check, such as "overrides.yaml", looks like Tempo's.
+//
+// `readings` provides the files of the new ConfigMap, and bounds the work of reading them.
 [[nodiscard]] bool is_unlabelled_under(const Model& model, const TextRule& rule,
                                        const kube::AdmissionRequest& request, Readings& readings);
 

@@ -18,6 +18,7 @@ namespace tempo_admission::policy {
 
 std::vector<std::string> wanted_config_maps(const Policy& policy,
                                             const kube::AdmissionRequest& request) {
+  // The model has the rules of the policy as they apply in this namespace.
   const Model& model = in_namespace(policy, request.namespace_name).model();
   if (!request.is_core("ConfigMap") || !request.sub_resource.empty() ||
       is_exempt(model.exempt, request))
@@ -32,8 +33,8 @@ std::vector<std::string> wanted_config_maps(const Policy& policy,
       creates_copy ? for_original(review, kube::Operation::update) : request;
   std::vector<std::string> names;
   if (creates_copy) names.emplace_back(effective_request.name);
-  // If the ConfigMap has only one of tempo.yaml and the overrides file, its neighbour has the
-  // other.
+  // Some checks need both tempo.yaml and the overrides file. If the ConfigMap has only one of them,
+  // the ConfigMap with the other file (the neighbour) must be fetched too.
   if (auto neighbour = neighbour_of({{.request = effective_request}, model}))
     names.push_back(std::move(neighbour->name));
   return names;
