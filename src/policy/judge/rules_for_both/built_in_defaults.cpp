@@ -35,6 +35,8 @@ std::string below_defaults(std::string_view path) {
 
 }  // namespace
 
+// `config_` combines tempo.yaml with Tempo's flags and built-in defaults. The defaults are unknown
+// if the user's Tempo is newer or older than the versions that this program knows.
 BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const ReadConfig& config,
                                  const tempo::Text* config_source)
     : config_map_(config_map),
@@ -56,12 +58,14 @@ tempo::Setting BuiltInDefaults::value_of(std::string_view path) const {
     const auto default_of_version = tempo::config_default(below_defaults(path), version);
     return default_of_version && setting.value != default_of_version->value.value;
   };
+  // If the version of Tempo is unknown, `others` has the further candidates.
   const auto& chosen = config_map_.new_version;
   if (differs(chosen.version) || std::ranges::any_of(chosen.others, differs))
     setting.missing = "the version is not known";
   return setting;
 }
 
+// Returns the limits to write into an entry, or none without --keep-defaults.
 std::vector<WrittenDefault> BuiltInDefaults::for_entry() const {
   std::vector<WrittenDefault> defaults;
   if (!config_map_.review.terms.keeps_defaults) return defaults;

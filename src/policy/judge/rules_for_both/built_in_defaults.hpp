@@ -25,9 +25,9 @@ struct WrittenDefault {
 // Looks up the built-in defaults that one tempo.yaml leaves in effect. Borrows its arguments.
 class BuiltInDefaults {
  public:
-  // `config_map` is the reviewed object, and `config` is the parsed tempo.yaml. If that file comes
-  // from outside the reviewed object, `config_source` says whether it is in a Secret, of which
-  // nothing may be revealed.
+  // `config_map` is the reviewed object, and `config` is the parsed tempo.yaml. Pass
+  // `config_source` if tempo.yaml comes from outside the reviewed object. The source says whether
+  // the file is in a Secret, whose values must not be revealed.
   BuiltInDefaults(const ConfigMapUnderRule& config_map, const ReadConfig& config,
                   const tempo::Text* config_source = nullptr);
 
@@ -37,11 +37,12 @@ class BuiltInDefaults {
   [[nodiscard]] std::vector<WrittenDefault> for_entry() const;
 
  private:
+  // Returns what a tenant without an entry gets for the limit at `path`.
   [[nodiscard]] tempo::Setting value_of(std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
   const tempo::Text* config_source_;
-  tempo::EffectiveConfig config_;
+  tempo::EffectiveConfig config_;  // Combines tempo.yaml with Tempo's flags and defaults.
 };
 
 }  // namespace tempo_admission::policy

@@ -2,17 +2,13 @@
 // This file checks the ways around the policy's limits: the defaults in tempo.yaml, which a tenant
 // without an entry gets, Tempo's flags, and Tempo's API for overrides.
 //
-// A config rule of the policy checks tempo.yaml, and a tenant rule checks the overrides file.
-// `model.texts` lists both kinds. An evaluation (ConfigMapUnderRule) is the reviewed ConfigMap as
-// one rule sees it. If that ConfigMap has only one of the two files, the webhook may have fetched
-// the ConfigMap with the other file, the neighbour.
-//
-// A finding can carry evidence that softens it. `Evidence::advice` makes the finding a warning.
-// `Evidence::old` does so too, and says that the problem was there before this write.
+// The policy's rules for files are in `model.texts`. A config rule checks tempo.yaml, and a tenant
+// rule checks the overrides file.
 #include "policy/judge/rules_for_both/default_limits.hpp"
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -69,29 +65,40 @@ bool is_on_in_namespace(const TextRule& rule, const Review& review) {
          (!name || rule.filter.namespaces.empty() || matches_any(rule.filter.namespaces, *name));
 }
 
-// Returns the evidence for a breach that was there before this write. A rule with the option
-// `ratchet` tolerates such a breach. With `kept_by_edit`, an error stays an error.
-Evidence evidence_of_old_breach(const TextRule& rule) {
-  return rule.ratchet ? Evidence::old : Evidence::kept_by_edit;
+// Says where the checked tempo.yaml comes from.
+enum class PlaceOfConfig : std::uint8_t {
+  reviewed_config_map,
+  // The reviewed ConfigMap has only the overrides, and the webhook has fetched tempo.yaml.
+  fetched_config_map,
+  // The file was known before the review, as when the command `check` finds it in a repository.
+  known_in_advance
+};
+
+PlaceOfConfig place_of_config(const TempoStates& states, const Review& review) {
+  if (states.holds_config()) return PlaceOfConfig::reviewed_config_map;
+  return has_config_elsewhere(review) ? PlaceOfConfig::fetched_config_map
+                                      : PlaceOfConfig::known_in_advance;
 }
 
 // Checks one tempo.yaml, and collects a part of the decision for each rule that has a finding.
 class DefaultsJudge {
  public:
-  // `states` provides both of Tempo's files, wherever they are, before the write (Side::stored) and
-  // after it (Side::written). Its subject is the evaluation by a config rule if there is one, and
-  // else by a tenant rule.
-  DefaultsJudge(TempoStates& states, const ReadConfig& written_config)
+  // An evaluation is one rule's check of the reviewed ConfigMap. Here it supplies the request, the
+  // policy and Tempo's version. `states` finds Tempo's two files, inside or outside that ConfigMap,
+  // as they are before the write (Side::stored) and after it (Side::written).
+  DefaultsJudge(const ConfigMapUnderRule& evaluation, TempoStates& states,
+                const ReadConfig& written_config)
       : states_(states),
-        evaluation_(states.subject()),
+        evaluation_(evaluation),
         review_(evaluation_.review),
         collector_(review_.collector()),
-        is_config_in_neighbour_(has_config_elsewhere(review_)),
-        // A write of the overrides is never refused for defaults that are in the neighbour.
-        is_breach_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
-                            !is_config_in_neighbour_),
         variables_(evaluation_.readings.after.variables()),
-        spare_effort_(evaluation_.spare_effort()),
+        config_place_(place_of_config(states, review_)),
+        // A default above a limit is a "breach". The policy chooses whether a breach is an error.
+        // But a write of the overrides is never refused for defaults in a fetched ConfigMap.
+        is_breach_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
+                            !has_config_elsewhere(review_)),
+        spare_budget_(evaluation_.spare_effort()),
         written_(written_config, variables_, review_.setup) {
     if (const ReadConfig* stored_config = states.config(Side::stored))
       stored_.emplace(*stored_config, variables_, review_.setup);
@@ -120,7 +127,7 @@ class DefaultsJudge {
     // (such as warn or enforce), which the rule's mode caps.
     for (const Limit& limit : evaluation.limits_here(evaluation.rule.limits)) {
       const Mode mode = under_ceiling(limit.mode, evaluation.rule.mode);
-      if (auto breach = written_.check_flags(limit, effort_for(mode)))
+      if (auto breach = written_.check_flags(limit, budget_for(mode)))
         add(rule_index, {.mode = mode,
                          .what = std::move(breach->diagnostic),
                          .broken_limit = std::move(breach->limit)});
@@ -132,6 +139,7 @@ class DefaultsJudge {
   void check_overrides_api() {
     const tempo::Setting api_switch = written_.settings().value(overrides_api_switch);
     if (!api_switch.is_on()) return;
+    // Evidence::old marks a finding as present before this write.
     const bool was_on = stored_ && stored_->settings().value(overrides_api_switch).is_on();
     for (std::size_t rule_index = 0; rule_index < review_.model.texts.size(); ++rule_index) {
       const TextRule& rule = review_.model.texts[rule_index];
@@ -169,32 +177,47 @@ class DefaultsJudge {
     for (const Limit& limit : strictest_first(evaluation_.limits_here(rule.limits))) {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (!binds_defaults(limit) || reported.contains({mode, limit.path})) continue;
-      Effort& effort = effort_for(mode);  // The budget of work.
-      auto breach = breach_on(Side::written, limit, effort);
-      if (effort.is_spent())
-        return add(rule_index, {.mode = mode,
-                                .what = yaml::too_costly(effort, Position()),
-                                .evidence = evidence_if(!is_breach_an_error_, Evidence::advice)});
+      Effort& budget = budget_for(mode);
+      auto breach = breach_to_report(Side::written, limit, budget);
+      if (budget.is_spent()) return add(rule_index, finding_for_spent_budget(mode, budget));
       if (!breach) continue;
       reported.emplace(mode, limit.path);
-      const auto stored = breach_on(Side::stored, limit, spare_effort_);
-      const bool is_old =
-          stored && stored->diagnostic.offending_value == breach->diagnostic.offending_value;
+      const bool is_old = was_stored_before(*breach, limit);
+      // Evidence::old lowers an error to a warning, and Evidence::kept_by_edit does not.
+      const bool tolerates_old_errors = rule.ratchet;
+      const Evidence if_old = tolerates_old_errors ? Evidence::old : Evidence::kept_by_edit;
       add(rule_index, {.mode = mode,
                        .what = std::move(breach->diagnostic),
-                       .evidence = evidence_if(is_old, evidence_of_old_breach(rule)),
+                       .evidence = evidence_if(is_old, if_old),
                        .broken_limit = std::move(breach->limit)});
     }
   }
 
-  // Returns how the default breaks the limit. A warning is dropped if entries replace the default
-  // for all tenants, or if Tempo may be a version whose default is fine. An error is kept even
-  // then, because the entries or the version can change later.
-  std::optional<LimitBreach> breach_on(Side side, const Limit& limit, Effort& effort) {
-    if (side == Side::stored && !stored_) return std::nullopt;
+  // An unfinished check must not weigh more than a breach would. So if a breach only warns,
+  // Evidence::advice makes this finding a warning too.
+  [[nodiscard]] Finding finding_for_spent_budget(Mode mode, const Effort& budget) const {
+    return {.mode = mode,
+            .what = yaml::too_costly(budget, Position()),
+            .evidence = evidence_if(!is_breach_an_error_, Evidence::advice)};
+  }
+
+  // Returns whether the same value already broke the limit before this write.
+  bool was_stored_before(const LimitBreach& breach, const Limit& limit) {
+    if (!stored_) return false;
+    const auto old_breach = breach_to_report(Side::stored, limit, spare_budget_);
+    return old_breach &&
+           old_breach->diagnostic.offending_value == breach.diagnostic.offending_value;
+  }
+
+  // Returns how the default breaks the limit, or nullopt if there is nothing to report.
+  std::optional<LimitBreach> breach_to_report(Side side, const Limit& limit, Effort& budget) {
     const EffectiveLimits& limits = side == Side::written ? written_ : *stored_;
-    auto breach = limits.check_default(limit, effort);
-    if (!breach || is_breach_an_error_) return breach;
+    auto breach = limits.check_default(limit, budget);
+    if (!breach) return std::nullopt;
+    // An error is reported even if no tenant gets the default today, because that can change.
+    if (is_breach_an_error_) return breach;
+    // A mere warning is spared if entries replace the default for all tenants, or if Tempo may be a
+    // version with a lower default.
     const bool is_harmless = limits.is_default_replaced_by(states_.entries(side), limit.path) ||
                              is_met_by_other_version(limit, breach->limit.field);
     return is_harmless ? std::nullopt : breach;
@@ -213,33 +236,36 @@ class DefaultsJudge {
     });
   }
 
-  // A check that cannot refuse the write must not use up the budget that the verdict needs.
-  Effort& effort_for(Mode mode) {
+  // A budget bounds the work of a review. A check that cannot refuse the write gets a spare budget,
+  // so that it does not use up the main budget.
+  Effort& budget_for(Mode mode) {
     return is_breach_an_error_ && mode == Mode::enforce ? evaluation_.readings.after.effort()
-                                                        : spare_effort_;
+                                                        : spare_budget_;
   }
 
+  // Adds the finding to the rule's part of the decision.
   void add(std::size_t rule_index, Finding finding) {
     const TextRule& rule = review_.model.texts[rule_index];
     finding.rule = rule.name;
     finding.key = states_.key();
     // A ConfigMap that lacks Tempo's label, and only looks like Tempo's, is never refused.
     finding.evidence.add(evidence_if(evaluation_.is_unlabelled, Evidence::unlabelled));
-    // Without a config rule, tempo.yaml came from the neighbour or from the caller. The writer of
-    // the overrides is then told only of new breaches, and is shown nothing of that file.
-    if (!states_.holds_config()) {
-      if (finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit))
-        return;
+    if (config_place_ != PlaceOfConfig::reviewed_config_map) {
+      // The user writes only the overrides, and is not bothered with old problems of tempo.yaml.
+      const bool is_old =
+          finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit);
+      if (is_old) return;
       hide_config(finding);
-      finding.evidence.add(evidence_if(is_config_in_neighbour_, Evidence::advice));
     }
+    // A problem in a fetched ConfigMap only warns.
+    if (config_place_ == PlaceOfConfig::fetched_config_map) finding.evidence.add(Evidence::advice);
     Decision& part = parts_by_rule_index_[rule_index];
     part.rules = {{.rule = review_.model.services.size() + rule_index, .mode = rule.mode}};
     collector_.add(std::move(finding), part);
   }
 
-  // Removes the values and positions of a tempo.yaml that is outside the reviewed object. The
-  // finding is then reported at the overrides file, in the policy's words.
+  // Removes the values and positions of tempo.yaml from the finding, because the user may have no
+  // right to read that file. The new message quotes only the policy.
   static void hide_config(Finding& finding) {
     Diagnostic& diagnostic = finding.what;
     if (const auto& limit = finding.broken_limit)
@@ -252,10 +278,10 @@ class DefaultsJudge {
   const ConfigMapUnderRule& evaluation_;
   const Review& review_;
   const FindingCollector collector_;
-  const bool is_config_in_neighbour_;
-  const bool is_breach_an_error_;
   const Variables variables_;  // Whether Tempo expands ${NAME} in its files.
-  Effort spare_effort_;
+  const PlaceOfConfig config_place_;
+  const bool is_breach_an_error_;
+  Effort spare_budget_;
   EffectiveLimits written_;
   std::optional<EffectiveLimits> stored_;
   std::map<std::size_t, Decision> parts_by_rule_index_;
@@ -265,16 +291,16 @@ class DefaultsJudge {
 // overrides must check them too.
 bool must_check_defaults_with_tenants(const ConfigMapUnderRule& under_tenant_rule) {
   const Review& review = under_tenant_rule.review;
-  const bool is_config_in_neighbour = has_config_elsewhere(review);
-  // A tenant whose entry is removed may fall back to the neighbour's defaults.
-  if (is_config_in_neighbour)
+  const bool is_config_fetched = has_config_elsewhere(review);
+  // A tenant whose entry is removed may fall back to the defaults of the fetched tempo.yaml.
+  if (is_config_fetched)
     return std::ranges::count(under_tenant_rule.decision.changes, TenantChange::What::removed,
                               &TenantChange::what) > 0;
-  // Files that are checked outside any Kubernetes object, such as in Helm values, need no rule to
-  // select them. Their tempo.yaml thus always gets a check of its own.
+  // Otherwise the defaults are checked here only if tempo.yaml gets no check of its own. Plain
+  // files and Helm values always get that check.
   const bool is_in_kubernetes_object = review.holder.is == Holder::Is::object;
   if (!is_in_kubernetes_object) return false;
-  // If the policy has no config rule here, this is the only chance to check the defaults.
+  // In a Kubernetes object, tempo.yaml gets that check only from a config rule.
   const auto reviews_config = [&](const TextRule& rule) {
     return rule.format == TextFormat::config && is_on_in_namespace(rule, review);
   };
@@ -299,11 +325,13 @@ std::vector<Decision> check_default_limits(std::span<ConfigMapUnderRule* const> 
       (under_tenant_rule == nullptr || !must_check_defaults_with_tenants(*under_tenant_rule)))
     return {};
   TempoStates states(under_config_rule, under_tenant_rule);
+  const ConfigMapUnderRule& primary =
+      under_config_rule != nullptr ? *under_config_rule : *under_tenant_rule;
   const auto has_no_limits = [](const TextRule& rule) { return rule.limits.empty(); };
-  if (std::ranges::all_of(states.subject().model.texts, has_no_limits)) return {};
+  if (std::ranges::all_of(primary.model.texts, has_no_limits)) return {};
   const ReadConfig* config = states.config(Side::written);
   if (config == nullptr) return {};
-  DefaultsJudge judge(states, *config);
+  DefaultsJudge judge(primary, states, *config);
   judge.check_tenant_rules();
   judge.check_overrides_api();
   for (const ConfigMapUnderRule* evaluation : evaluations)

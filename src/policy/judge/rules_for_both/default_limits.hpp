@@ -11,12 +11,12 @@
 
 namespace tempo_admission::policy {
 
-// Checks the Tempo to which the reviewed ConfigMap belongs. An evaluation is that ConfigMap as one
-// rule of the policy sees it, and `evaluations` has one for each rule that selects the ConfigMap.
+// Checks the Tempo to which the reviewed ConfigMap belongs. `evaluations` has an element for each
+// rule of the policy that selects the ConfigMap. The element pairs that rule with the ConfigMap.
 //
-// Returns a partial decision for each rule that has findings. Rules without an evaluation can have
-// findings too: a rule may select only the ConfigMap with the overrides, and still limit the
-// defaults in the ConfigMap with tempo.yaml.
+// Returns the findings as one Decision for each rule, for the caller to merge. A rule can have
+// findings without being in `evaluations`. For example, a rule may select only the ConfigMap with
+// the overrides, and still limit the defaults in the ConfigMap with tempo.yaml.
 [[nodiscard]] std::vector<Decision> check_default_limits(
     std::span<ConfigMapUnderRule* const> evaluations);
 

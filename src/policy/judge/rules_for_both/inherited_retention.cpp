@@ -2,10 +2,8 @@
 // tenant without a retention in the overrides file inherits one, usually from tempo.yaml, so only
 // both files together show whether that tenant meets the limit.
 //
-// This check runs after the policy's rules have checked each file. Each rule has left an evaluation
-// (ConfigMapUnderRule), which is the reviewed ConfigMap with that rule's findings. An evaluation's
-// `readings` parse the files of the stored object (`before`) and of the new object (`after`), each
-// within a budget of work, an Effort.
+// This check runs after the policy's rules. Each rule has left an evaluation (ConfigMapUnderRule),
+// which is the reviewed ConfigMap with that rule's findings.
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 
 #include <algorithm>
@@ -16,6 +14,7 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
@@ -48,6 +47,13 @@ bool has_stored_files_to_compare(const ConfigMapUnderRule& evaluation) {
   return evaluation.was_selected;
 }
 
+// Returns the policy's limits on retention for this namespace, with their conflicts resolved. For
+// example, no default retention can be both "at least 365d" for "archive-*" and "at most 30d" for
+// the other tenants. The limit for "archive-*" then applies only to tenants with an entry.
+std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluation) {
+  return with_a_possible_default(evaluation.limits_here(evaluation.model.retention));
+}
+
 // Checks the two files against the policy's limits on retention, and adds the findings to
 // `evaluation`. A finding that any of `evaluations` already has is not repeated.
 class InheritedRetention {
@@ -60,25 +66,30 @@ class InheritedRetention {
         if (finding.evidence.has(Evidence::retention_limit)) remember_if_new(finding);
   }
 
-  // Checks a ConfigMap that holds both files. The rules have already seen the two new files
-  // together, so this check only adds what a change causes, such as the removal of a tenant's
-  // entry.
+  // Checks a ConfigMap that holds both files.
   void check_in_one_object(const ObjectFiles& before, const ObjectFiles& after) {
-    Effort& effort = evaluation_.readings.after.effort();
-    if (!has_stored_files_to_compare(evaluation_) || !after.has_config() || effort.is_spent())
-      return;
-    check(before, after, effort);
-    if (effort.is_spent())
-      add_finding(evaluation_.rule.mode, {.diagnostic = yaml::too_costly(effort, Position())});
+    // A creation needs no further check, because the rules had both new files at hand. But an
+    // update can remove a tenant's entry, so that its 90 days drop to a default of 14 days. Only
+    // the stored files still name that tenant.
+    if (!has_stored_files_to_compare(evaluation_)) return;
+    // A budget bounds the work on the files of the new object.
+    Effort& budget = evaluation_.readings.after.effort();
+    if (!after.has_config() || budget.is_spent()) return;
+    check(before, after, budget);
+    if (budget.is_spent())
+      add_finding(evaluation_.rule.mode, {.diagnostic = yaml::too_costly(budget, Position())});
   }
 
   // Checks a ConfigMap that holds only one of the files. The other file is in the neighbour, a
   // ConfigMap that the webhook has fetched, and that the writer may have no right to read.
   void check_with_neighbour(Neighbour& neighbour, const ObjectFiles& before,
                             const ObjectFiles& after) {
-    if (!neighbour.stored.object().present()) return;
-    // All rules have run, so the stored object no longer needs its budget.
-    neighbour.effort.take_rest_of(evaluation_.readings.before.effort());
+    const bool is_fetched = neighbour.stored.object().present();
+    if (!is_fetched) return;
+    // The neighbour has a budget of its own. It also gets what the rules have left of the budget
+    // for the reviewed ConfigMap's old files.
+    Effort& budget_for_old_files = evaluation_.readings.before.effort();
+    neighbour.effort.take_rest_of(budget_for_old_files);
     const ObjectFile fetched_file = read_file_of(neighbour);
     const ObjectFiles both_before = before.beside(fetched_file);
     const ObjectFiles both_after = after.beside(fetched_file);
@@ -99,15 +110,16 @@ class InheritedRetention {
             .text = file.text};
   }
 
-  void check(const ObjectFiles& stored, const ObjectFiles& written, Effort& effort) {
+  // Checks the files against each limit, as long as the budget lasts.
+  void check(const ObjectFiles& stored, const ObjectFiles& written, Effort& budget) {
     const auto& model = evaluation_.model;
     // The check is paid for in advance: instructions() estimates its cost in CPU instructions.
-    if (!effort.spend(steps_of(stored.instructions(model) + written.instructions(model)),
+    if (!budget.spend(steps_of(stored.instructions(model) + written.instructions(model)),
                       checking_retention))
       return;
     const RetentionAndStorage before = stored.state();
     const RetentionAndStorage after = written.state();
-    // `more_blocks` is unknown if the overrides may have further entries that could not be read.
+    // `more_blocks` stands for entries that are out of sight. It is "known" if there are none.
     const bool are_all_entries_known = after.more_blocks.is_known();
     if (!are_all_entries_known) return;
     // The path in tempo.yaml may show that Tempo gets its overrides from some other ConfigMap.
@@ -118,22 +130,18 @@ class InheritedRetention {
         .before = has_stored_files_to_compare(evaluation_) ? &before : nullptr,
         .after = after,
         .fetched = fetched_format_};
-    // A limit for tenants such as "archive-*" also applies to the default retention, because such a
-    // tenant may have no entry. If no default could then meet all limits of this namespace,
-    // with_a_possible_default() exempts the default from that limit.
-    for (const Limit& limit : with_a_possible_default(evaluation_.limits_here(model.retention))) {
-      if (!pay_for_limit(limit, after, model, effort)) return;
+    for (const Limit& limit : reconciled_retention_limits(evaluation_)) {
+      if (!pay_for_limit(limit, after, model, budget)) return;
       findings_of_limit_ = 0;
       check_inherited_retention(limit, change, [&](RetentionFinding violation) {
         return add_finding(limit.mode, std::move(violation));
       });
       // The check also went through the stored entries, to find the removed ones.
-      if (!pay_for_limit(limit, before, model, effort)) return;
+      if (!pay_for_limit(limit, before, model, budget)) return;
     }
   }
 
-  // Returns whether more findings are wanted. Overrides from the neighbour get only one finding for
-  // each limit, because the number of findings would reveal something about their tenants.
+  // Reports the violation, and returns whether more findings are wanted for the current limit.
   bool add_finding(Mode mode, RetentionFinding violation) {
     // A rule with a ratchet tolerates a violation that was there before this write.
     if (violation.is_old && evaluation_.has_ratchet_in(mode)) return true;
@@ -147,9 +155,12 @@ class InheritedRetention {
         evaluation_.findings.collector().add(std::move(finding), evaluation_.decision,
                                              {.path = retention_path}))
       ++findings_of_limit_;
-    return findings_of_limit_ < (fetched_format_ == TextFormat::overrides ? 1 : max_findings);
+    // The number of findings must not reveal how many tenants the neighbour has.
+    const bool are_tenants_fetched = fetched_format_ == TextFormat::overrides;
+    return findings_of_limit_ < (are_tenants_fetched ? 1 : max_findings);
   }
 
+  // Returns false if an earlier finding has the same mode, code and tenant.
   bool remember_if_new(const Finding& finding) {
     return reported_.emplace(finding.mode, finding.what.code, finding.what.tenant_name).second;
   }

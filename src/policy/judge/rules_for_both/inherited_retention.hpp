@@ -11,9 +11,10 @@ namespace tempo_admission::policy {
 
 // Checks the inherited retentions against the policy's limits, if both files are at hand.
 //
-// An evaluation is the reviewed ConfigMap with the findings of one rule. `evaluations` has one for
-// each rule that has checked the ConfigMap, in policy order. Violations that no rule has reported
-// yet are added to one of the evaluations. They never quote a file of another ConfigMap.
+// An evaluation is the reviewed ConfigMap with the findings of one rule. `evaluations` covers all
+// rules that have checked the ConfigMap, in the order of the policy. Each violation is added to one
+// of the evaluations, unless a rule has already reported it. No message quotes a file of another
+// ConfigMap, because the user may have no right to read that file.
 void note_inherited_retention(std::span<ConfigMapUnderRule* const> evaluations);
 
 }  // namespace tempo_admission::policy

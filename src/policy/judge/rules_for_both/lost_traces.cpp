@@ -1,17 +1,12 @@
 // Reports the updates of a ConfigMap that lose stored traces, such as a retention that drops from
 // 90 to 14 days, or another bucket. A user who intends such a loss can confirm it.
 //
-// A retention depends on two files: tempo.yaml, and the overrides file with the tenants' entries
-// ("blocks" in the names of members). If the ConfigMap has only one of the files, the webhook can
-// fetch the ConfigMap with the other file, called the neighbour.
+// A retention depends on two files: tempo.yaml, and the overrides file with the tenants' entries.
+// If the ConfigMap has only one of the files, the webhook can fetch the ConfigMap with the other
+// file, called the neighbour.
 //
-// A LossCause is one way in which the update loses traces. If the loss is uncertain, the member
-// `missing` says why. The member `evidence` has the facts by which the policy later decides between
-// a refusal and a warning. Most of them matter for the policy's option strictUpdates:
-// - unverifiable: no review can show the change to be harmless, so strictUpdates treats the
-//   uncertain loss as a certain loss.
-// - incomplete: the write of another object may make the change harmless, so the loss is only a
-//   warning unless strictUpdates is on.
+// A LossCause is one way in which the update loses traces. If the loss is uncertain, its member
+// `missing` says why. Its `evidence` later decides between a refusal and a warning.
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 
 #include <algorithm>
@@ -67,6 +62,28 @@ struct ComparedStates {
   RetentionAndStorage after;
 };
 
+// Tenants' entries can be out of sight, as when the overrides file is in another ConfigMap.
+// `more_blocks` stands for such entries, and is "known" only if there are none.
+bool may_have_unseen_entries(const RetentionAndStorage& state) {
+  return !state.more_blocks.is_known();
+}
+
+bool shows_entry_of(std::string_view tenant, const RetentionAndStorage& state) {
+  return state.block_of(tenant) != nullptr;
+}
+
+// A policy is "strict" if it has the option strictUpdates, and "lenient" otherwise. This makes a
+// strict policy treat an uncertain loss as certain. It is for changes that no review can verify.
+void treat_as_certain_if_strict(LossCause& cause) {
+  cause.evidence.add(Evidence::unverifiable);
+}
+
+// This makes a lenient policy only warn of the loss. It is for changes that the write of another
+// object may make harmless.
+void only_warn_if_lenient(LossCause& cause) {
+  cause.evidence.add(Evidence::incomplete);
+}
+
 // A budget of work bounds each review. This charges it the estimated cost of comparing the files,
 // and returns false if the budget does not suffice.
 bool pay_for_loss_search(const ObjectFiles& before, const ObjectFiles& after, const Model& model,
@@ -80,7 +97,8 @@ bool pay_for_loss_search(const ObjectFiles& before, const ObjectFiles& after, co
 LossCause cause_for_removed_config() {
   static const Setting unknown{.missing = "the next tempo.yaml cannot be compared with this one"};
   LossCause cause = unknown_cause(LossCause::Kind::config_file, unknown);
-  cause.evidence = {Evidence::unverifiable, Evidence::incomplete};
+  treat_as_certain_if_strict(cause);
+  only_warn_if_lenient(cause);
   return cause;
 }
 
@@ -103,9 +121,7 @@ class UpdateComparison {
     std::vector<LossCause> causes = loss_causes_between(object_alone_.before, object_alone_.after,
                                                         review_.request.namespace_name);
     const bool changes_path = add_changed_overrides_path(causes);
-    // The history records this update in an annotation, so that later reviews can excuse an undo.
-    if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
-      review_.history->note_that_nothing_is_shortened();
+    record_if_nothing_is_shortened(causes);
     if (!changes_path && is_neighbour_worth_reading(causes))
       causes = refined_by_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
@@ -127,26 +143,33 @@ class UpdateComparison {
     const bool is_old_path_comparable = old_path.is_known() || old_path.has_variable;
     if (!after_.has_config() || !is_old_path_comparable || old_path.is_same(new_path)) return false;
 
-    // If either path leads to entries that this ConfigMap does not show, `causes` already says that
-    // unseen entries change. The cause about the path is more exact, and replaces that cause.
+    // Entries are unseen if a path names some other file than this ConfigMap's overrides file.
     const auto is_about_unseen_entries = [](const LossCause& cause) {
       return cause.kind == LossCause::Kind::unseen_overrides;
     };
-    const bool are_all_entries_seen = std::erase_if(causes, is_about_unseen_entries) == 0;
+    const bool involves_other_file = std::ranges::any_of(causes, is_about_unseen_entries);
     const bool turns_overrides_on_or_off = old_path.text.empty() || new_path.text.empty();
-    // In this case `causes` already has the exact losses of the entries that come or go.
-    if (are_all_entries_seen && turns_overrides_on_or_off) return false;
+    // If this ConfigMap's own entries come or go, `causes` already has the exact losses.
+    if (!involves_other_file && turns_overrides_on_or_off) return false;
 
-    EvidenceSet evidence{Evidence::unverifiable};
-    // With all entries seen, both paths end in the name of this ConfigMap's overrides file. The new
-    // directory is harmless if the workloads move their mount too.
-    if (are_all_entries_seen) evidence.add(Evidence::incomplete);
-    causes.push_back({.kind = LossCause::Kind::overrides_path,
-                      .before = &old_path,
-                      .after = &new_path,
-                      .missing = "the tenants may get shorter retentions",
-                      .evidence = evidence});
+    LossCause changed_path{.kind = LossCause::Kind::overrides_path,
+                           .before = &old_path,
+                           .after = &new_path,
+                           .missing = "the tenants may get shorter retentions"};
+    treat_as_certain_if_strict(changed_path);
+    // A move from /a/overrides.yaml to /b/overrides.yaml is harmless if the mount moves too.
+    if (!involves_other_file) only_warn_if_lenient(changed_path);
+    // The changed path tells the user more than the cause about unseen entries, and replaces it.
+    std::erase_if(causes, is_about_unseen_entries);
+    causes.push_back(std::move(changed_path));
     return true;
+  }
+
+  // The history describes the ConfigMap's last update in an annotation. A later rollback of the
+  // neighbour reads there whether this update has shortened any retention.
+  void record_if_nothing_is_shortened(const std::vector<LossCause>& causes) const {
+    if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
+      review_.history->note_that_nothing_is_shortened();
   }
 
   // The neighbour can settle an uncertain loss. Its entries can even refute a certain loss, by
@@ -183,8 +206,8 @@ class UpdateComparison {
     const ObjectFiles both_after = after_.beside(fetched_file);
     if (file.text == nullptr || both_after.is_unreadable() ||
         !pay_for_loss_search(both_before, both_after, review_.model, budget_for_neighbour)) {
-      neighbour.was_needed_in_vain =
-          true;  // The user will be told that the neighbour was not read.
+      // This flag tells the user that the neighbour was not read.
+      neighbour.was_needed_in_vain = true;
       return causes_alone;
     }
     const ComparedStates& states = with_neighbour_.emplace(both_before, both_after);
@@ -200,42 +223,46 @@ class UpdateComparison {
   // then fetches the real ConfigMap, and uses it as the stored object.
   [[nodiscard]] bool is_stored_object_fetched() const { return review_.is_of_copy; }
 
+  // Returns whether the setting is in the reviewed ConfigMap's file, and not in the neighbour's.
+  // Call this only if there is a neighbour, so that each ConfigMap has one of the two files.
+  [[nodiscard]] bool is_in_reviewed_file(const Setting& setting) const {
+    const bool is_in_config = !setting.field.empty();  // `field` is a path in tempo.yaml.
+    const bool is_in_overrides = !is_in_config;
+    return after_.has_config() ? is_in_config : is_in_overrides;
+  }
+
   // Returns which of the old value, the new value and the tenant's name come from a fetched
-  // ConfigMap. The writer may have no right to read that ConfigMap, so no message may show them.
+  // ConfigMap. The user may have no right to read that ConfigMap, so no message may show them.
   [[nodiscard]] LossCause::Hidden parts_to_hide(const LossCause& cause) const {
     if (!is_stored_object_fetched() && !cause.rests_on_neighbour()) return LossCause::Hidden();
     const bool is_tenant_in_request =
-        object_alone_.after.block_of(cause.tenant) != nullptr ||
-        (!is_stored_object_fetched() && object_alone_.before.block_of(cause.tenant) != nullptr);
-    const auto is_in_reviewed_file = [&](const Setting* setting) {
-      const bool is_in_config = !setting->field.empty();  // `field` is a path in tempo.yaml.
-      return is_in_config == after_.has_config();
-    };
-    return {.before = is_stored_object_fetched() || !is_in_reviewed_file(cause.before),
-            .after = cause.rests_on_neighbour() && !is_in_reviewed_file(cause.after),
+        shows_entry_of(cause.tenant, object_alone_.after) ||
+        (!is_stored_object_fetched() && shows_entry_of(cause.tenant, object_alone_.before));
+    return {.before = is_stored_object_fetched() || !is_in_reviewed_file(*cause.before),
+            .after = cause.rests_on_neighbour() && !is_in_reviewed_file(*cause.after),
             .tenant = !cause.tenant.empty() && !is_tenant_in_request};
   }
 
-  // A webhook that may fetch the neighbour should learn what replaces a known retention. In case it
-  // has not, this evidence makes strictUpdates treat the uncertain loss as a certain loss. The
-  // evidence changes nothing for a loss that is certain anyway.
+  // Suppose that an update removes a tenant's 90 days, and the neighbour with the default cannot be
+  // read. Evidence::unread_neighbour makes a strict policy treat that uncertain loss as certain.
   void mark_if_known_retention_is_replaced(LossCause& cause) const {
     const bool may_fetch = review_.fetched.is_allowed;
+    // There is no need to test for a failed read: the evidence has no effect on a certain loss.
     if (may_fetch && cause.kind == LossCause::Kind::retention && cause.before->is_known())
       cause.evidence.add(Evidence::unread_neighbour);
   }
 
   // Returns whether the loss only takes back what the ConfigMap's last change gave, as a rollback
-  // does. If the loss also depends on the neighbour, that must have shortened nothing since.
+  // does. Such a loss only warns.
   [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
     if (review_.history == nullptr || !review_.history->is_undo()) return false;
-    const bool are_all_entries_seen = object_alone_.after.more_blocks.is_known();
-    const bool has_all_files = after_.has_config() && are_all_entries_seen;
+    const bool has_all_files = after_.has_config() && !may_have_unseen_entries(object_alone_.after);
     const bool is_set_in_reviewed_entry =
         !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
     const bool depends_on_neighbour =
         cause.is_about_retention() && !has_all_files && !is_set_in_reviewed_entry;
     if (!depends_on_neighbour) return true;
+    // The undo restores the earlier retention only if the neighbour has not shortened it since.
     return review_.history->neighbour_has_shortened_nothing() &&
            is_neighbour_of_same_tempo(with_neighbour_ ? *with_neighbour_ : object_alone_);
   }
@@ -262,7 +289,7 @@ class UpdateComparison {
          loss_causes_between(object_alone_.before, until_restart_.emplace(mixture.state()))) {
       if (!is_worse_than_lasting_loss(interim)) continue;
       interim.lasts_until_restart = true;
-      interim.evidence.add(Evidence::incomplete);
+      only_warn_if_lenient(interim);
       if (is_stored_object_fetched())
         interim.hidden = {.before = true, .after = true, .tenant = true};
       causes.push_back(interim);
@@ -302,9 +329,9 @@ class UpdateComparison {
   std::optional<RetentionAndStorage> for_tempo_2_;
 };
 
-// An evaluation is one policy rule's check of the ConfigMap. This returns the first evaluation of
-// the given kind of file that takes the stored ConfigMap for Tempo's, or null. Either the rule
-// selected the stored ConfigMap, or the ConfigMap lacks Tempo's label and is known by its files.
+// An evaluation is one policy rule's check of the ConfigMap. This returns the first evaluation for
+// the given kind of file, or null. An evaluation counts only if the stored ConfigMap is Tempo's
+// too: either the rule selected it, or the ConfigMap lacks Tempo's label but has Tempo's files.
 ConfigMapUnderRule* first_comparable_for(TextFormat format,
                                          std::span<ConfigMapUnderRule* const> evaluations) {
   const auto match =
@@ -377,7 +404,7 @@ std::string_view chart_name_of(const kube::Object& object) {
 ChangeContext context_of(const Review& review, const std::vector<const Diagnostic*>& errors) {
   const kube::AdmissionRequest& request = review.request;
   return {.namespace_name = request.namespace_name,
-          .writer = chart_name_of(request.object),
+          .writer = chart_name_of(request.object),  // The chart that generates the files.
           .now = review.now,
           .digest_of_write = errors.empty() ? digest_of_files(request.object) : "",
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
@@ -422,8 +449,8 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations) {
   drop_refused_values(errors, causes);
   drop_doubts_about_foreign_entries(evaluations, causes);
   if (causes.empty()) return;
-  // A file that Tempo refuses loses nothing yet. A policy that refuses losses must still do so now,
-  // because the update that repairs the file will show no loss.
+  // A file that Tempo cannot load loses nothing yet, so warnings call its losses only possible.
+  // Errors are not downgraded, because the update that repairs the file will show no loss.
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, primary->model);
   ChangeContext context = context_of(primary->review, errors);
   context.sees_all_entries = sees_all_entries(after, *primary);
@@ -437,8 +464,9 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations) {
   }
 }
 
-// If the overrides of an upgrade to Tempo 3 are refused, Helm still stores the new tempo.yaml from
-// the other ConfigMap. The compactor of Tempo 2 stays, and ignores the retention in that file.
+// Warns if `decision` refuses the overrides during an upgrade to Tempo 3. Helm still stores the
+// other ConfigMap with the new tempo.yaml. The compactor of Tempo 2 keeps running, and ignores the
+// retention in that file.
 void warn_of_half_upgrade(const Review& review, Decision& decision) {
   const kube::AdmissionRequest& request = review.request;
   const auto refusal = std::ranges::find_if(decision.findings, denies);
