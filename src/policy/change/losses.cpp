@@ -3,9 +3,8 @@
 // finding of each group. The finding offers a confirmation: a suppression that the user can add to
 // the policy to let an intended loss pass.
 //
-// A cause is uncertain if the loss is only possible; its member `missing` then gives the reason. A
-// "block" is one tenant's part of the overrides file. If that file and tempo.yaml are in two
-// ConfigMaps, the "neighbour" is the ConfigMap that the request does not write.
+// A cause is uncertain if the loss is only possible; its member `missing` then gives the reason. An
+// "entry" is one tenant's part of the overrides file. The entry "*" serves all other tenants.
 #include "policy/change/losses.hpp"
 
 #include <algorithm>
@@ -57,12 +56,18 @@ bool hides_something(const LossCause& cause) {
   return cause.hidden.before || cause.hidden.after || cause.hidden.tenant;
 }
 
-// Returns whether a confirmation would have to quote a hidden new value or a hidden block's name.
+// Returns whether a confirmation would have to quote a hidden new value or a hidden entry's name.
 bool hides_confirmation(const LossCause& cause) {
   return cause.hidden.after || hides_edited_tenant(cause);
 }
 
-// Causes can share a finding if they agree in all that decides its message, hint and confirmation.
+// Returns whether an edit of an entry causes the loss. `edited_tenant` names that entry, which is
+// either the affected tenant's own or "*".
+bool is_caused_by_entry(const LossCause& cause) {
+  return !cause.edited_tenant.empty();
+}
+
+// Causes with equal keys share a finding. The key has every fact that shapes the finding's text.
 // Hidden values are left out, because the grouping would reveal which of them are equal.
 struct CauseGroupKey {
   const Suppression* confirmed_by;
@@ -70,12 +75,13 @@ struct CauseGroupKey {
   LossCause::Kind kind;
   std::int64_t old_value;  // This is 0 if the value is hidden or the cause is uncertain.
   std::string new_value;   // This is empty if the value is hidden.
-  bool changes_block;
+  bool is_caused_by_entry;
+  // The loss shows only together with the "neighbour", the ConfigMap with Tempo's other file.
   bool rests_on_neighbour;
-  bool has_hidden_confirmation;
-  bool has_hidden_block;
-  bool is_undo;  // The write only takes back the ConfigMap's last change.
-  bool is_of_new_tenant;
+  bool hides_confirmation;
+  bool hides_edited_tenant;  // The name of the edited entry is hidden.
+  bool is_undo;              // The write only takes back the ConfigMap's last change.
+  bool is_of_new_tenant;     // The change adds the tenant, which should have no traces yet.
 
   std::strong_ordering operator<=>(const CauseGroupKey&) const = default;
 };
@@ -92,14 +98,15 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .kind = kind_for_grouping(cause),
           .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
           .new_value = cause.hidden.after ? "" : new_value_of(cause),
-          .changes_block = !cause.edited_tenant.empty(),
+          .is_caused_by_entry = is_caused_by_entry(cause),
           .rests_on_neighbour = cause.rests_on_neighbour(),
-          .has_hidden_confirmation = hides_confirmation(cause),
-          .has_hidden_block = hides_edited_tenant(cause),
+          .hides_confirmation = hides_confirmation(cause),
+          .hides_edited_tenant = hides_edited_tenant(cause),
           .is_undo = cause.is_undo(),
           .is_of_new_tenant = cause.is_of_new_tenant};
 }
 
+// Sorts the causes into uniform groups, and into mixed groups once max_loss_findings is reached.
 std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Model& model,
                                   const ChangeContext& context) {
   std::vector<CauseGroup> groups;
@@ -125,23 +132,26 @@ std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Mo
   return groups;
 }
 
-// Sets the file and the position at which the finding points. That is the new value, unless a block
-// was changed and no block has the new value. The finding then points at the block that now applies
-// to the tenant.
+// Sets the file and the position at which the finding points.
 void locate_loss(const LossCause& cause, Loss& loss) {
   const auto& new_setting = *cause.after;
-  Diagnostic& description = loss.finding.what;
+  auto& position = loss.finding.what.position;
   const bool has_path_in_tempo_yaml = !new_setting.field.empty();
-  const bool is_set_in_block = cause.kind == LossCause::Kind::retention && !has_path_in_tempo_yaml;
-  if (cause.edited_tenant.empty() && !is_set_in_block) {
-    description.position = new_setting.position;
-    // tempo.yaml may be merged from several texts. `layer` points to the text with this setting.
+  const bool is_from_entry = cause.kind == LossCause::Kind::retention && !has_path_in_tempo_yaml;
+  if (is_from_entry && new_setting.position.known()) {
+    // An entry spells out the new retention.
+    loss.file = TextFormat::overrides;
+    position = new_setting.position;
+  } else if (is_from_entry || is_caused_by_entry(cause)) {
+    // No line of the overrides file has the new value, as when the tenant's retention was deleted.
+    // The finding points at the whole entry ("block") that now applies to the tenant.
+    loss.file = TextFormat::overrides;
+    position = cause.block_position;
+  } else {
+    // The setting is in tempo.yaml, which may be merged from several texts ("layers").
     loss.text = new_setting.layer;
-    return;
+    position = new_setting.position;
   }
-  loss.file = TextFormat::overrides;
-  description.position =
-      is_set_in_block && new_setting.position.known() ? new_setting.position : cause.block_position;
 }
 
 Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context) {
@@ -150,9 +160,9 @@ Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context)
              : describe_loss(group.causes, context.writer);
 }
 
-// Evidence is the set of facts by which the policy refuses a finding or only warns of it. A group
-// gets the evidence of its strictest cause, so that grouping never weakens the verdict. Among
-// equally strict causes, a cause that is not an undo is preferred.
+// Evidence is a set of facts about a cause, such as "this is an undo". From those facts the
+// collector decides whether to refuse the change or only to warn. A group gets the evidence of its
+// strictest cause, so that grouping never weakens the verdict.
 EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& collector) {
   const auto strictness = [&](const LossCause& cause) {
     const Enforcement enforcement = collector.enforcement_of(cause.evidence);
@@ -175,7 +185,7 @@ std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& co
   const LossCause& first = group.causes.front();
   const bool can_show_values = group.is_uniform && !hides_confirmation(first);
   const bool has_digest = !context.digest_of_write.empty();
-  // Blocks that could not be read have no telling values, so a digest is more exact.
+  // Overrides that could not be read have no values to quote, so a digest is more exact.
   const bool prefers_digest = !can_show_values || first.kind == LossCause::Kind::unseen_overrides;
   if (has_digest && prefers_digest) return Naming::by_write;
   if (can_show_values) return Naming::by_values;
@@ -205,33 +215,37 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
 // Returns whether the cause may take a retention below the limit's minimum. Returns false for a
 // hidden tenant or value, because the result of the comparison would reveal something about it.
 bool may_fall_below(const Limit& limit, const LossCause& cause, const ChangeContext& context) {
-  if (!limit.min || !cause.is_about_retention() || cause.hidden.tenant || cause.hidden.after)
-    return false;
-  // The remaining kinds change blocks that were not read, and that may have any retention.
-  if (cause.kind != LossCause::Kind::retention) return true;
-  if (cause.after->is_known() &&
-      static_cast<long double>(cause.after->number) >= number_in(*limit.min))
-    return false;
+  if (!limit.min || cause.hidden.tenant || cause.hidden.after) return false;
+  // With these two kinds, unread entries take effect, and they may have any retention.
+  if (cause.kind == LossCause::Kind::unseen_overrides ||
+      cause.kind == LossCause::Kind::overrides_path)
+    return true;
+  if (cause.kind != LossCause::Kind::retention) return false;
+  const bool meets_minimum = cause.after->is_known() &&
+                             static_cast<long double>(cause.after->number) >= number_in(*limit.min);
+  if (meets_minimum) return false;
   if (!cause.tenant.empty()) return is_under_limit(cause.tenant, limit);
-  // The cause is about all tenants without a block. A limit for specific tenants then counts only
-  // if the overrides file was not read, because any tenant may lack a block.
-  return limit.tenants.empty() || !context.sees_all_entries;
+  // The cause is about a default retention. Only the entries show whether a limit's specific
+  // tenants use that default. If the entries were read, a separate check enforces such a limit. If
+  // not, the limit may be broken unnoticed.
+  const bool is_limit_for_all_tenants = limit.tenants.empty();
+  return is_limit_for_all_tenants || !context.sees_all_entries;
 }
 
-// Adds to the message the longest minimum retention of the policy that the loss may break. This
-// review may be unable to enforce that minimum, so the user must see it before confirming.
+// Appends a reminder such as "the policy requires at least 30d", so that the user sees the minimum
+// before confirming the loss. If the loss may break several minimums, the longest is named.
 void add_minimum_to_message(const CauseGroup& group, const std::vector<Limit>& retention_limits,
                             const ChangeContext& context, Diagnostic& description) {
   constexpr std::size_t max_named = 3;
-  constexpr std::size_t max_compared = 100;  // Among more tenants, any minimum may apply.
+  // A larger group is not searched, and is assumed to break every minimum.
+  constexpr std::size_t max_compared = 100;
   const Limit* longest = nullptr;
   for (const Limit& limit : retention_limits) {
     const auto may_break = [&](const LossCause& cause) {
       return may_fall_below(limit, cause, context);
     };
-    if (limit.mode < Mode::warn || !limit.min ||
-        (longest != nullptr && !is_stricter(limit, *longest, &Limit::min)))
-      continue;
+    if (limit.mode < Mode::warn || !limit.min) continue;
+    if (longest != nullptr && !is_stricter(limit, *longest, &Limit::min)) continue;
     if (group.causes.size() > max_compared || std::ranges::any_of(group.causes, may_break))
       longest = &limit;
   }

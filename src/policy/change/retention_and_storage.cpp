@@ -123,9 +123,8 @@ RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setu
   const tempo::EffectiveConfig config = effective_config(std::move(files), setup);
   RetentionAndStorage state{config.retentions()};
   state.multitenancy = config.multitenancy();
-  // The gateway of tempo-operator replaces each tenant's name with an ID, under which Tempo stores
-  // the traces. So a new ID puts old traces out of reach, and a replaced name has no traces to
-  // lose.
+  // The gateway of tempo-operator replaces each tenant's name with an ID, and Tempo stores the
+  // traces under that ID. So a new ID puts the old traces out of reach.
   for (const auto& [name, id] : setup.tenant_ids) state.tenant_ids[name].text = id;
   state.replaced_names = setup.replaced_names();
   if (!config.has_config() && setup.containers.empty()) {

@@ -1,5 +1,6 @@
-// RetentionAndStorage has all settings that decide whether stored traces stay and can be read. It
-// knows nothing of changes or findings.
+// A valid change of Tempo's settings can lose stored traces, as with a shorter retention or another
+// bucket. RetentionAndStorage collects the settings that matter for this, so that callers can
+// compare them before and after a change.
 #pragma once
 
 #include <cstdint>
@@ -20,35 +21,45 @@ using tempo::for_ever;
 using tempo::Setting;
 using tempo::TenantBlock;
 
+// The base class has each tenant's retention. A Setting holds a value (as `text` or `number`), or
+// the reason why the value is unknown.
 struct RetentionAndStorage : tempo::Retentions {
-  Setting backend = {};
-  std::vector<Setting> address = {};  // This has the bucket and prefix, or the path.
-  Setting endpoint = {};
-  bool is_plain_http = false;
-  bool is_on_no_volume = false;  // The pods are known, and their local path is on no volume.
-  Setting volume = {};  // This volume holds the local path. Its text is empty if none does.
+  Setting backend = {};               // This is "s3", "gcs", "azure" or "local".
+  std::vector<Setting> address = {};  // This has the bucket and prefix, or the local path.
+  Setting endpoint = {};              // This is the host of the object store.
+  bool is_plain_http = false;         // The S3 endpoint is used without TLS.
+
+  // The members of this group are for the backend "local".
+  bool is_on_no_volume = false;  // It is certain that no volume holds the path.
+  Setting volume = {};           // This names the volume that holds the path, if one is known.
   std::optional<Setting> storage_class = {};  // This is the class of that volume, if it is known.
   Setting claims = {};  // This counts the PersistentVolumeClaims, if each pod has its own.
   bool deletes_spare_claims = false;  // Scaling down deletes the claims of the removed pods.
-  std::string bundled_store = {};     // This store holds the bucket, and is removed with Tempo.
-  Setting multitenancy = {};
-  // The gateway of tempo-operator replaces a tenant's name with an ID. This maps names to IDs.
+
+  // This is set if Tempo's Helm chart also installs the object store (MinIO).
+  std::string bundled_store = {};
+
+  Setting multitenancy = {};  // This says whether Tempo stores each tenant's traces separately.
+  // The gateway of tempo-operator replaces a tenant's name, such as "shop", with an ID. Tempo then
+  // stores the traces under the ID. This maps names to IDs.
   std::map<std::string, Setting> tenant_ids = {};
-  // Tempo never sees these keys of `tenant_ids`, because no tenant has one of them as its ID.
+  // The gateway replaces these names, so Tempo stores no traces under them.
   std::set<std::string> replaced_names = {};
 };
 
-// Returns what a Tempo with these files runs with, given the setup's flags and what it leaves
-// unknown. The result borrows the setup.
+// Returns the values that Tempo really uses: a flag wins over the files, and the files win over the
+// defaults. `setup` describes Tempo's containers, with their flags and volumes. The setup must
+// outlive the result.
 [[nodiscard]] tempo::EffectiveConfig effective_config(tempo::ConfigSources files,
                                                       const Setup& setup);
 
-// Returns at most how many CPU instructions it takes to find and compare the retentions. `tenants`
-// may be null.
+// Estimates the CPU instructions for finding and comparing all tenants' retentions. Callers charge
+// the estimate to the request's budget of work, so that a huge file cannot stall the webhook.
+// `tenants` is the parsed overrides file, or null if there is none.
 [[nodiscard]] std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
                                                         const Setup& setup);
 
-// The result borrows from the files and from the setup.
+// Collects the settings of one Tempo. The parsed files and the setup must outlive the result.
 [[nodiscard]] RetentionAndStorage retention_and_storage(tempo::ConfigSources files,
                                                         const Setup& setup);
 
