@@ -1,7 +1,9 @@
-// This file finds the traces that a change of a whole installation loses, as when a pull request
-// shortens a retention or names another bucket. A Change has two setups, which describe the files
-// and flags that Tempo runs with before and after. Each harmful difference is a LossCause, and the
-// causes become findings (Loss). A cause is uncertain if a value is unknown; `missing` says why.
+// This file finds the traces that a change of a whole installation loses. For example, the command
+// `check --base` asks whether a pull request shortens a retention or names another bucket.
+//
+// A Change has two setups, which describe the files and flags that Tempo runs with before and
+// after. Each harmful difference is a LossCause, and the causes become findings (Loss). A cause is
+// uncertain if one of its values is in doubt; the member `missing` then says why.
 //
 // The files of a setup can be broken in two ways. They are "refused" if Tempo would not load them,
 // though their settings may still be compared. They are "unreadable" if not even the settings can
@@ -39,14 +41,6 @@ void leave_claims_behind(RetentionAndStorage& state) {
   state.bundled_store.clear();
 }
 
-// Returns whether an uncertain retention is a chart's default that does not get shorter. Such a
-// default has its length in `number` and an empty `text`, unlike a value from a variable.
-bool keeps_or_extends_default(const LossCause& cause) {
-  return cause.kind == LossCause::Kind::retention && cause.before->text.empty() &&
-         cause.after->text.empty() && cause.before->number > 0 &&
-         cause.after->number >= cause.before->number;
-}
-
 // Marks the causes about tenants that the change onboards. Such a tenant had neither overrides nor
 // a way to write, so it probably has no traces to lose.
 void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
@@ -59,7 +53,7 @@ void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
                              old_state.multitenancy.is_on() && !had_overrides(cause.tenant);
 }
 
-// The causes refer to `old_state` and `new_state`, which are the states of the two setups.
+// Compares the retention and storage of the two setups. The causes point into both states.
 std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
                                  const RetentionAndStorage& old_state,
                                  const RetentionAndStorage& new_state) {
@@ -70,13 +64,13 @@ std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
   return causes;
 }
 
-// Files that Tempo refuses lose nothing yet, so their causes become uncertain, unless the policy
-// treats losses as errors. The preview of an upgrade is excepted: it gives today's files to a later
-// Tempo, and assumes that the user will remove whatever that version refuses.
+// Files that Tempo refuses lose no traces yet. If the policy only warns of losses, their causes are
+// therefore downgraded from certain to uncertain.
 void downgrade_if_files_are_refused(const Change& change, const Model& model,
                                     const ParsedSetup& after, std::vector<LossCause>& causes) {
-  if (!causes.empty() && !change.is_upgrade && after.is_refused())
-    downgrade_if_losses_only_warn(causes, model);
+  // The preview of a Tempo upgrade assumes that the user will repair the files for the new version.
+  if (change.is_upgrade) return;
+  if (!causes.empty() && after.is_refused()) downgrade_if_losses_only_warn(causes, model);
 }
 
 // Returns whether the change breaks a file, and the calling command does not report such errors.
@@ -86,22 +80,25 @@ bool breaks_files_unnoticed(const Change& change, const ParsedSetup& before,
   return change.hides_errors && after.is_broken() && !before.is_broken();
 }
 
-// Returns an uncertain cause which says that the tenants' overrides ("blocks") could not be seen.
+// Returns an uncertain cause that asks the user to check the tenants' retentions by hand. The kind
+// `unseen_overrides` selects that advice, and is used whichever file is broken.
 LossCause cause_for_broken_files() {
   static const Setting unread{.missing = std::string(new_file_is_refused)};
   return unknown_cause(LossCause::Kind::unseen_overrides, unread);
 }
 
-// This class predicts what the webhook will say about settings with a reference such as ${BUCKET}.
-// The webhook reviews a ConfigMap without its pods, so it cannot see the variable's value. The
-// class therefore compares the files again, with the containers' environment removed.
-class ChangedReferences {
+// A pull request should show every finding that the user must confirm to get the change past the
+// webhook. Suppose that `bucket: traces` becomes `bucket: ${BUCKET}`, and the pods set BUCKET to
+// "traces". The setups show no loss. But the webhook reviews the ConfigMap without its pods, and
+// reports a possible loss. This class finds such causes by comparing the files again, with the
+// containers' environment removed.
+class ComparisonWithoutEnv {
  public:
-  ChangedReferences(const Change& change, const ParsedSetup& before, const ParsedSetup& after)
-      : old_pods_(without_variables(change.before)),
-        new_pods_(without_variables(change.after)),
-        old_state_(before.state_in(old_pods_)),
-        new_state_(after.state_in(new_pods_)) {}
+  ComparisonWithoutEnv(const Change& change, const ParsedSetup& before, const ParsedSetup& after)
+      : old_setup_(without_variables(change.before)),
+        new_setup_(without_variables(change.after)),
+        old_state_(before.state_in(old_setup_)),
+        new_state_(after.state_in(new_setup_)) {}
 
   // Adds the causes that involve a variable, in place of any uncertain cause about the same
   // setting. The added causes point into this object.
@@ -127,15 +124,15 @@ class ChangedReferences {
     return setup;
   }
 
-  Setup old_pods_;
-  Setup new_pods_;
+  Setup old_setup_;
+  Setup new_setup_;
   RetentionAndStorage old_state_;
   RetentionAndStorage new_state_;
 };
 
-// Returns whether some container spells out the value of an environment variable. Only then does
-// the comparison of setups know a value that the webhook does not.
-bool has_literals(const Change& change) {
+// Returns whether some container spells out the value of an environment variable. Otherwise the
+// setups know no more values than the webhook, and ComparisonWithoutEnv is not needed.
+bool has_literal_env_values(const Change& change) {
   const auto has_literal_values = [](const TempoContainer& container) {
     return !container.literals.empty();
   };
@@ -143,8 +140,25 @@ bool has_literals(const Change& change) {
          std::ranges::any_of(change.after.containers, has_literal_values);
 }
 
+// Returns whether the cause compares two retentions, and the new retention is at least as long.
+bool keeps_or_extends_retention(const LossCause& cause) {
+  if (cause.kind != LossCause::Kind::retention) return false;
+  // A duration is in `number`. Anything else, such as a ${VARIABLE}, is in `text`.
+  const bool are_durations = cause.before->text.empty() && cause.after->text.empty();
+  return are_durations && cause.before->number > 0 && cause.after->number >= cause.before->number;
+}
+
+// Removes credentials from the texts that the user will see.
+void redact_loss(Loss& loss) {
+  tempo::redact(loss.finding.what.message);
+  tempo::redact(loss.finding.what.hint);
+  tempo::redact(loss.finding.confirmation);
+}
+
 }  // namespace
 
+// Returns a finding for each certain or possible loss of the change. It parses both setups,
+// collects the causes of loss, and turns the causes into findings.
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Model& model = in_namespace(policy, change.namespace_name).model();
   if (model.loss_mode == Mode::off) return {};
@@ -158,36 +172,36 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
                               .release = change.release};
   if (before.is_too_large() || after.is_too_large())
     return losses_of(model, context, {too_large_to_compare()});
+
   const RetentionAndStorage old_state = before.state();
   RetentionAndStorage new_state = after.state();
   if (change.changes_namespace) leave_claims_behind(new_state);
   std::vector<LossCause> causes = causes_of(change, after, old_state, new_state);
-  std::optional<ChangedReferences> references;  // This must outlive the use of `causes`.
-  if (has_literals(change) && !after.is_unreadable())
-    references.emplace(change, before, after).add_to(causes);
+  std::optional<ComparisonWithoutEnv> without_env;  // This must outlive the use of `causes`.
+  if (has_literal_env_values(change) && !after.is_unreadable())
+    without_env.emplace(change, before, after).add_to(causes);
   downgrade_if_files_are_refused(change, model, after, causes);
   if (causes.empty() && breaks_files_unnoticed(change, before, after))
     causes.push_back(cause_for_broken_files());
+
   std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {
     // `text` is the source text in which the finding's position lies.
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
-    tempo::redact(loss.finding.what.message);
-    tempo::redact(loss.finding.what.hint);
-    tempo::redact(loss.finding.confirmation);
+    redact_loss(loss);
   }
   return losses;
 }
 
-// Returns the finding change/not-known, in the caller's words, for a change without two setups to
-// compare, such as an upgrade to an unknown chart. A stand-in cause goes through losses_of(), so
-// that the user can confirm this finding like any other loss. The stand-in has the kind `storage`,
-// which involves no tenant and no retention.
+// Returns the finding change/not-known with the caller's message and hint. It is for a change that
+// cannot be compared at all, such as an upgrade to an unknown chart.
 std::optional<Loss> unknown_change(const Policy& policy, std::string_view namespace_name,
                                    std::chrono::sys_seconds now, std::string message,
                                    std::string hint) {
   const Model& model = in_namespace(policy, namespace_name).model();
   if (model.loss_mode == Mode::off) return std::nullopt;
+  // A made-up cause goes through losses_of(), so that the user can confirm this finding like any
+  // other loss. The kind `storage` fits, because it needs no tenant and no retention.
   const Setting unknown{.missing = "nothing is known"};
   const LossCause cause = unknown_cause(LossCause::Kind::storage, unknown);
   Loss loss =
@@ -200,22 +214,28 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
   return loss;
 }
 
+// Returns whether the setup turns on Tempo's multitenancy, or why that is unknown.
 Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
   const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned);
   const Setting setting = files.state().multitenancy;
   return {.is_on = setting.is_on(), .missing = setting.missing};
 }
 
-// Returns whether an automatic edit of the files may lose traces, whatever the policy confirms.
+// Returns whether the change may lose traces, even if the user has confirmed the loss. The command
+// `check --fix` asks this about its own edits of the user's files.
 bool may_lose_traces(const Policy& policy, const Change& change) {
   const ParsedSetup before(policy.model(), change.before, ParsedSetup::Is::running);
   const ParsedSetup after(policy.model(), change.after, ParsedSetup::Is::planned);
   if (before.is_unreadable() || after.is_unreadable()) return false;
   const RetentionAndStorage old_state = before.state();
   const RetentionAndStorage new_state = after.state();
-  // An uncertain cause is ignored if Tempo refuses the old files, because it never ran with them.
   const auto is_possible_loss = [&](const LossCause& cause) {
-    return cause.is_certain() || (!before.is_refused() && !keeps_or_extends_default(cause));
+    if (cause.is_certain()) return true;
+    // A mere doubt is ignored if Tempo refuses the old files, because Tempo never ran with them.
+    if (before.is_refused()) return false;
+    // A default retention is in doubt if unread Helm values may override it. The default's length
+    // is still known, and the edit is harmless if that length does not fall.
+    return !keeps_or_extends_retention(cause);
   };
   return std::ranges::any_of(loss_causes_between(old_state, new_state), is_possible_loss);
 }

@@ -1,3 +1,5 @@
+// An edit of a file should not be blamed for a problem that the file already had. So the problems
+// in the file's two states, before and after the edit, are matched by a key.
 #include "tempo_admission/policy/finding_identity.hpp"
 
 #include <string>
@@ -6,9 +8,12 @@
 
 namespace tempo_admission::policy {
 
+// Returns a key that is equal if the same value of the same field has the same problem.
 std::string identity_across_states(const Diagnostic& problem) {
   std::string identity =
       problem.code + '\0' + problem.tenant_name + '\0' + problem.offending_value + '\0';
+  // The path is appended without its indexes, so "forwarders[12].name" becomes "forwarders[].name".
+  // Otherwise, inserting an item into a list would make the problems of all later items look new.
   for (const char c : problem.path) {
     const bool is_in_index = is_digit(c) && identity.ends_with('[');
     if (!is_in_index) identity += c;

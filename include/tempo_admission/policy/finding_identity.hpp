@@ -1,5 +1,6 @@
-// These functions define when two findings are the same: within one text, and before and after a
-// change.
+// A finding is a problem that a rule of the policy has found in a file. These functions return keys
+// that say when two findings are the same. Callers use the keys to drop duplicates, and to tell an
+// old problem from a new problem.
 #pragma once
 
 #include <string>
@@ -16,16 +17,15 @@ namespace tempo_admission::policy {
   return std::tie(problem.position, problem.path, problem.code, problem.message, finding.key);
 }
 
-// Returns a key that is equal if a second pass of one rule over the same text has repeated the
-// finding. The key includes the mode, because a limit that only warns and a limit that refuses may
-// give the same message.
+// Returns a key that is equal if one rule has reported the same problem twice in one file. The key
+// includes the mode (such as warn or enforce), so that a refusal is never dropped as the duplicate
+// of a warning.
 [[nodiscard]] inline auto identity_in_text(const Finding& finding) {
   return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule, finding.mode));
 }
 
-// Returns a key that is equal if the same value of the same field has the same problem in two
-// states of a file. It leaves out the wording, the position and the indexes of lists, which change
-// with unrelated edits.
+// Returns a key that recognizes a problem before and after an edit of the file. The key leaves out
+// the wording, the position and the indexes of lists, because unrelated edits change them.
 [[nodiscard]] std::string identity_across_states(const Diagnostic& problem);
 
 }  // namespace tempo_admission::policy
