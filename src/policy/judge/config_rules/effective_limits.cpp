@@ -42,13 +42,14 @@ std::string in_defaults(std::string_view field) {
   return std::string(defaults_section).append(field);
 }
 
-// Returns the limit as it applies to overrides.defaults. Only `max` and `allowed` cap what any
-// tenant may get. The other demands, such as `min` and `required`, say how to write an entry.
+// Turns a limit on tenants' entries into a limit on the same field of overrides.defaults.
 Limit moved_to_defaults(Limit limit) {
+  // Only the caps `max` and `allowed` hold for defaults. Other demands are meant for entries alone.
+  // For example, `forbidden` often means "leave this field to the defaults".
   for (const Demand& demand : limit_demands)
     if (!is_one_of(demand.key, {"max", "allowed"})) demand.remove_from(limit);
   limit.path = in_defaults(limit.path);
-  limit.except.clear();
+  limit.except.clear();  // `except` names exempt tenants, but the defaults serve any tenant.
   return limit;
 }
 
@@ -104,44 +105,47 @@ EffectiveLimits::EffectiveLimits(const ReadConfig& config, Variables variables, 
     : config_(config), variables_(variables), settings_(config.effective(setup.containers)) {}
 
 // Returns whether the default of this field needs no check.
-bool EffectiveLimits::has_no_effect(std::string_view field) const {
-  const auto is_unset = [&](std::string_view limit) {
-    return is_zero_or_empty(settings_.value(in_defaults(limit)));
+bool EffectiveLimits::is_default_harmless(std::string_view field) const {
+  const auto defaults_to_zero_or_empty = [&](std::string_view path) {
+    return is_zero_or_empty(settings_.value(in_defaults(path)));
   };
-  const bool refuses_all_spans =
-      is_unset("ingestion.rate_limit_bytes") || is_unset("ingestion.burst_size_bytes");
   // With a default rate or burst of 0, tenants without an entry can send nothing. The default then
-  // matters only if entries that omit the field inherit it.
+  // matters only for the fields that an entry inherits from the defaults.
+  const bool refuses_all_spans = defaults_to_zero_or_empty("ingestion.rate_limit_bytes") ||
+                                 defaults_to_zero_or_empty("ingestion.burst_size_bytes");
   if (refuses_all_spans && !settings_.inherits_default(field)) return true;
   // A value that the user has set is checked. The remaining cases are Tempo's built-in values.
   if (settings_.value(in_defaults(field)).origin != tempo::Setting::Origin::builtin) return false;
   // The metrics generator does nothing without processors.
-  if (field.starts_with("metrics_generator.") && is_unset("metrics_generator.processors"))
+  if (field.starts_with("metrics_generator.") &&
+      defaults_to_zero_or_empty("metrics_generator.processors"))
     return true;
   // A built-in zero is checked only where it means "unlimited".
-  return is_unset(field) && zero_means(field) != ZeroMeans::unlimited;
+  return defaults_to_zero_or_empty(field) && zero_means(field) != ZeroMeans::unlimited;
 }
 
 // Checks the value that a tenant without an entry gets. A flag wins over tempo.yaml.
 std::optional<LimitBreach> EffectiveLimits::check_default(const Limit& limit,
                                                           Effort& effort) const {
-  constexpr std::uint64_t lookup_instructions = 400'000;  // This bounds the CPU cost.
-  if (!limit.versions.contains(settings_.version()) ||
-      !effort.spend(steps_of(lookup_instructions), "checking the limits") ||
-      has_no_effect(limit.path))
-    return std::nullopt;
+  if (!limit.versions.contains(settings_.version())) return std::nullopt;
+  // The budget is charged in advance with the estimated CPU cost of looking up the settings.
+  constexpr std::uint64_t lookup_instructions = 400'000;
+  if (!effort.spend(steps_of(lookup_instructions), "checking the limits")) return std::nullopt;
+  if (is_default_harmless(limit.path)) return std::nullopt;
   const Limit on_defaults = moved_to_defaults(limit);
-  return settings_.flags_for(on_defaults.path).empty() ? check_file(on_defaults, limit.path, effort)
-                                                       : check_flags(on_defaults, effort);
+  const bool is_set_by_flag = !settings_.flags_for(on_defaults.path).empty();
+  return is_set_by_flag ? check_flags(on_defaults, effort)
+                        : check_default_in_file(on_defaults, limit.path, effort);
 }
 
 // Checks a default that no flag sets. `field` is its path in an entry, and `limit.path` is the same
 // path below overrides.defaults.
-std::optional<LimitBreach> EffectiveLimits::check_file(const Limit& limit, std::string_view field,
-                                                       Effort& effort) const {
+std::optional<LimitBreach> EffectiveLimits::check_default_in_file(const Limit& limit,
+                                                                  std::string_view field,
+                                                                  Effort& effort) const {
   const tempo::Setting setting = settings_.value(limit.path);
-  // If tempo.yaml has a ${VARIABLE} whose value the pod's `env` spells out, that value is checked.
-  // Otherwise part_under() takes the field from tempo.yaml, or else from the built-in values.
+  // part_under() gives the field as tempo.yaml spells it, which is best for the message. But if the
+  // file has a ${VARIABLE} that the pod's `env` defines, only `setting` has the real value.
   const bool is_from_pod_env = setting.is_from_literal;
   tempo::Tenant entry =
       is_from_pod_env ? entry_with(setting, limit) : part_under(limit, config_, variables_);

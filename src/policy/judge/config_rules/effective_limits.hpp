@@ -1,4 +1,6 @@
-// Checks the defaults and the flags of one Tempo against a limit of the policy.
+// A limit of the policy, such as "ingestion.rate_limit_bytes is at most 20MB", is checked on each
+// tenant's entry in the overrides file. But a tenant without an entry gets a default, and a
+// command-line flag can override tempo.yaml. EffectiveLimits checks those defaults and flags.
 #pragma once
 
 #include <optional>
@@ -16,34 +18,39 @@
 
 namespace tempo_admission::policy {
 
-// Two breaches of one limit are the same if their diagnostics have the same offending value.
 struct LimitBreach {
-  Diagnostic diagnostic;
-  BrokenLimit limit;
+  Diagnostic diagnostic;  // This says which value breaks the limit, and where.
+  BrokenLimit limit;      // This says what the policy demands, and why.
 };
 
-// Checks one tempo.yaml together with its setup, which is what is known of how Tempo is run, such
-// as the flags of its containers. It borrows both.
 class EffectiveLimits {
  public:
+  // `config` is the parsed tempo.yaml, and `variables` says whether Tempo expands ${NAME} in it.
+  // `setup` has the flags of Tempo's containers. The config and the setup must outlive this object.
   EffectiveLimits(const ReadConfig& config, Variables variables, const Setup& setup);
 
-  // Checks what a tenant without an entry gets. The limit must apply to all tenants, and have `max`
-  // or `allowed`. Finds nothing once `effort`, the budget of work, is spent.
+  // Checks the default value of the limited field. The limit must apply to all tenants, and have a
+  // maximum or a list of allowed values. `effort` is the request's budget of work; once it is
+  // spent, the result is nullopt.
   [[nodiscard]] std::optional<LimitBreach> check_default(const Limit& limit, Effort& effort) const;
   // Checks the flags that override the limited field of tempo.yaml, as long as `effort` lasts.
   [[nodiscard]] std::optional<LimitBreach> check_flags(const Limit& limit, Effort& effort) const;
 
-  // Returns whether these entries leave no tenant with the default of this field.
+  // Returns true if no tenant gets the default of this field. For example, the overrides file may
+  // have the wildcard entry "*", which serves every tenant without an entry of its own.
   [[nodiscard]] bool is_default_replaced_by(const std::vector<tempo::Tenant>& entries,
                                             std::string_view field) const;
 
+  // Returns the values that Tempo runs with, from its flags, tempo.yaml and built-in defaults.
   [[nodiscard]] const tempo::EffectiveConfig& settings() const { return settings_; }
 
  private:
-  [[nodiscard]] bool has_no_effect(std::string_view field) const;
-  [[nodiscard]] std::optional<LimitBreach> check_file(const Limit& limit, std::string_view field,
-                                                      Effort& effort) const;
+  // Returns whether the field's default needs no check, as when its feature is turned off.
+  [[nodiscard]] bool is_default_harmless(std::string_view field) const;
+  // Does the work of check_default() if no flag sets the default.
+  [[nodiscard]] std::optional<LimitBreach> check_default_in_file(const Limit& limit,
+                                                                 std::string_view field,
+                                                                 Effort& effort) const;
 
   const ReadConfig& config_;
   Variables variables_;

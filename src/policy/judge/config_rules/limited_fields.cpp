@@ -25,7 +25,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the limit is about what the file itself sets, so that no default may stand in.
+// Returns whether the limit demands that the file sets or omits something. A default of Tempo
+// neither meets nor breaks such a limit.
 bool asks_whether_set(const Limit& limit) {
   return limit.is_section || limit.required || limit.forbidden;
 }
@@ -33,17 +34,17 @@ bool asks_whether_set(const Limit& limit) {
 }  // namespace
 
 // Returns the field at this path, or all fields that the file sets in the section at this path.
-ConfigFields fields_at(const tempo::Tenant& contents, std::string_view path) {
+ConfigFields fields_at(const tempo::Tenant& file, std::string_view path) {
   ConfigFields fields;
-  for (const auto& field : contents.fields)
+  for (const auto& field : file.fields)
     if (is_at_or_below(field.path, path)) fields.push_back(&field);
   return fields;
 }
 
 // Returns the open places that may set the field at this path, or any field of that section.
-ConfigFields open_places_at(const tempo::Tenant& contents, std::string_view path) {
+ConfigFields open_places_at(const tempo::Tenant& file, std::string_view path) {
   ConfigFields places;
-  for (const auto& place : contents.placeholders) {
+  for (const auto& place : file.placeholders) {
     const bool is_at_top_level = place.path.empty();
     if (is_at_top_level || is_at_or_below(path, place.path) || is_at_or_below(place.path, path))
       places.push_back(&place);

@@ -1,4 +1,8 @@
-// Presents the fields of a tempo.yaml as a tenant's entry, so that one check of limits serves both.
+// The policy can limit a field or a section of tempo.yaml, for example to allow only "s3" as
+// storage.trace.backend. These functions pick the fields that such a limit is about.
+//
+// The check of limits was made for a tenant's overrides, so it takes a tempo::Tenant. That type is
+// a named list of fields, and here it holds the fields of tempo.yaml.
 #pragma once
 
 #include <cstdint>
@@ -16,22 +20,28 @@ namespace tempo_admission::policy {
 
 using ConfigFields = std::vector<const tempo::Field*>;
 
-// Returns the field, or all fields that are set in the section.
-[[nodiscard]] ConfigFields fields_at(const tempo::Tenant& contents, std::string_view path);
+// Returns the fields that the file sets at or below `path`. The path names either one field or a
+// whole section, such as "storage.trace".
+[[nodiscard]] ConfigFields fields_at(const tempo::Tenant& file, std::string_view path);
 
-// Returns the places where the environment may set the field, or any field of the section.
-[[nodiscard]] ConfigFields open_places_at(const tempo::Tenant& contents, std::string_view path);
+// An "open place" is a variable that stands for a whole section, as in `storage: ${STORAGE}`. It is
+// kept as a Field with the section's path. Returns the open places that may set a field at or below
+// `path`.
+[[nodiscard]] ConfigFields open_places_at(const tempo::Tenant& file, std::string_view path);
 
-// Returns what Tempo holds where the file sets no value: zero after a null, and else its default.
+// Returns the value that Tempo uses if the file gives the field no value. That is zero if the file
+// has a YAML null there. Otherwise it is Tempo's default, or nullopt if there is no default.
+// `contents` supplies the file's nulls and Tempo's version.
 [[nodiscard]] std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
                                                         std::string_view path);
 
-// Returns the fields that the limit is about. If the file omits a limited value, the result has the
-// value that Tempo uses in its place.
+// Returns the part of the parsed tempo.yaml that the limit is about. If the file omits a limited
+// value, implied_field() fills it in. `variables` says whether Tempo expands ${NAME} in the file.
 [[nodiscard]] tempo::Tenant part_under(const Limit& limit, const ReadConfig& config,
                                        Variables variables);
 
-// Returns what checking that part costs, in steps of the review's budget of work.
+// Estimates the CPU cost of checking a result of part_under() against the limit. Each request has a
+// budget of work, which is counted in "steps".
 [[nodiscard]] std::uint64_t steps_for_config_limit(const Limit& limit, const tempo::Tenant& part);
 
 }  // namespace tempo_admission::policy
