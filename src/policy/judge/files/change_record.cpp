@@ -43,8 +43,7 @@ std::string_view record_text_of(const kube::Object& object) {
 }
 
 // Returns a text of the form "SECONDS.BEFORE.AFTER.NEIGHBOUR.change.keeps". The last word says
-// whether the change may shorten a retention. The search for lost traces finds that out, and sets
-// `shortens_nothing` through note_that_nothing_is_shortened().
+// whether the change may shorten a retention.
 std::string text_of_record(const ChangeRecord& record) {
   return std::to_string(record.time.time_since_epoch().count()) + '.' + record.before + '.' +
          record.after + '.' + record.neighbour_digest + (record.is_undo ? ".undo" : ".change") +
@@ -73,6 +72,16 @@ std::string digest_of_neighbour(const Neighbour* neighbour) {
   const bool is_read = neighbour != nullptr &&
                        (neighbour->stored.object().present() || neighbour->stored.is_absent());
   return is_read ? digest_of_files(neighbour->stored.object()) : std::string(unread_neighbour);
+}
+
+// These two functions order a change of one ConfigMap and a change of its neighbour. They ask
+// whether `change` saw the neighbour's files from just before or from just after `other`.
+bool was_made_before(const ChangeRecord& change, const ChangeRecord& other) {
+  return change.neighbour_digest == other.before;
+}
+
+bool was_made_after(const ChangeRecord& change, const ChangeRecord& other) {
+  return change.neighbour_digest == other.after;
 }
 
 }  // namespace
@@ -111,41 +120,42 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   reverted_change_ = last_change;
   const auto age = this_write_.time - last_change->time;
   this_write_.is_undo = age >= -max_clock_difference && age <= time_to_undo;
-  // An undo records the neighbour as it was at the time of the undone change.
+  // An undo records the neighbour as the undone change saw it.
   if (this_write_.is_undo) this_write_.neighbour_digest = last_change->neighbour_digest;
 }
 
-// For an undo, returns whether the neighbour still keeps traces as long as it did before the undone
-// change. In the comments below, the undone change took this ConfigMap from the files A0 to A1, and
-// this write goes back to A0.
+// Call this only for an undo. An undo restores the old retentions only if the neighbour has not
+// shortened any in the meantime. Returns whether the records prove that.
 bool ChangeHistory::neighbour_has_shortened_nothing() const {
   if (current_neighbour_digest_ == unread_neighbour || !reverted_change_) return false;
-  const std::string& neighbour_at_undone_change = this_write_.neighbour_digest;
-  const bool seems_unchanged = current_neighbour_digest_ == neighbour_at_undone_change;
+  const ChangeRecord& our_change = *reverted_change_;
+  const bool neighbour_seems_unchanged = our_change.neighbour_digest == current_neighbour_digest_;
 
-  // The recorded digest could be forged, so the neighbour's record of its own last change is asked
-  // too. That change does not matter if it is clearly older than the undone change.
-  const auto neighbour_change =
+  // A user could have forged that digest in our record, so the neighbour's record is consulted too.
+  // Their last change does not matter if it is clearly older than our change.
+  const auto their_change =
       record_of(review_.neighbour->stored.object(), current_neighbour_digest_);
-  if (!neighbour_change || neighbour_change->time < reverted_change_->time - max_clock_difference)
-    return seems_unchanged;
+  if (!their_change || their_change->time < our_change.time - max_clock_difference)
+    return neighbour_seems_unchanged;
 
-  const std::string& our_files_at_neighbour_change = neighbour_change->neighbour_digest;
-  if (seems_unchanged) {
-    // If the neighbour's change saw A1, it came after the undone change in spite of the digest.
-    // Such a change is accepted only if it was harmless.
-    const bool came_later = our_files_at_neighbour_change == this_write_.before;
-    return !came_later || neighbour_change->shortens_nothing || neighbour_change->is_undo;
+  if (neighbour_seems_unchanged) {
+    if (!was_made_after(*their_change, our_change)) return true;
+    // The neighbour was changed after our change, and then changed back.
+    if (their_change->is_undo) return true;
+    // The neighbour did change later, so our record may be forged. Only their record counts.
+    return their_change->shortens_nothing;
   }
 
-  // The neighbour has changed since, as in a Helm upgrade. Its record vouches for only one change.
-  const bool is_one_change_ahead = neighbour_change->before == neighbour_at_undone_change;
-  if (!is_one_change_ahead) return false;
-  // If the neighbour has undone a change that it made beside A0, this write completes a rollback of
-  // both ConfigMaps to files that they had together.
-  const bool completes_rollback =
-      neighbour_change->is_undo && our_files_at_neighbour_change == this_write_.after;
-  return neighbour_change->shortens_nothing || completes_rollback;
+  // The neighbour has changed since our change. Their record describes only one change, so it
+  // proves nothing if there were several.
+  const bool has_changed_only_once = was_made_before(our_change, *their_change);
+  if (!has_changed_only_once) return false;
+  if (their_change->shortens_nothing) return true;
+  // A rollback of both ConfigMaps is fine too, because it restores files that they had together:
+  //   1. `helm upgrade` changes the neighbour, and then this ConfigMap (our change).
+  //   2. `helm rollback` restores the neighbour (their change), and now this ConfigMap.
+  // The record of their undo has the digest from step 1, so it counts as made before our change.
+  return their_change->is_undo && was_made_before(*their_change, our_change);
 }
 
 // Returns the patch that gives the object the correct record, or nullopt if none is needed. An

@@ -28,11 +28,12 @@ struct ChangeRecord {
   // This is the digest of the neighbour's files at the time of the change. The record of an undo
   // copies this digest from the record of the undone change.
   std::string neighbour_digest = {};
-  bool is_undo = false;
+  bool is_undo = false;           // The change took back the change before it.
   bool shortens_nothing = false;  // No retention gets shorter, whatever the neighbour holds.
 };
 
-// Tells what the records say about one update. It borrows the review, which must have a time.
+// A ChangeHistory compares one update with the ConfigMap's stored record. The Review holds the
+// admission request. It must outlive this object, and its clock `now` must be set.
 class ChangeHistory {
  public:
   explicit ChangeHistory(const Review& review);
@@ -43,12 +44,13 @@ class ChangeHistory {
   // For an undo, returns whether the neighbour is known to keep every tenant's traces at least as
   // long as it did before the undone change.
   [[nodiscard]] bool neighbour_has_shortened_nothing() const;
+  // The caller has compared the retentions, and none gets shorter. The new record will say so.
   void note_that_nothing_is_shortened() { this_write_.shortens_nothing = true; }
 
   // Returns the patch that gives the object the correct record, or nullopt if it has that already.
   [[nodiscard]] std::optional<kube::PatchOp> patch() const;
-  // Returns configmap/bad-record if the annotation has the digest of the new files, but describes
-  // this write falsely. A record with another digest passes, because later reviews ignore it.
+  // Returns the error configmap/bad-record if the request carries a forged record. A stale record,
+  // whose `after` does not match the new files, passes because later reviews ignore it.
   [[nodiscard]] std::optional<Diagnostic> check() const;
 
  private:
@@ -59,8 +61,9 @@ class ChangeHistory {
 
   const Review& review_;
   std::string current_neighbour_digest_;
-  ChangeRecord this_write_;
-  // This is the ConfigMap's last change if the update takes it back, even too late for an undo.
+  ChangeRecord this_write_;  // This is the true record of the update.
+  // If the update takes back the last change, this is the record of that change. It is set even if
+  // the hour for an undo is over.
   std::optional<ChangeRecord> reverted_change_;
 };
 

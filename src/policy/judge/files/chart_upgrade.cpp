@@ -1,5 +1,7 @@
-// Detects that the upgrade of a Helm chart moves a ConfigMap from the policy's rule for the old
-// versions of that chart to the rule for the new ones.
+// A rule of the policy can select ConfigMaps by the version of their Helm chart. For example, one
+// rule may be for "tempo-distributed <2" and another for "tempo-distributed >=2". An upgrade of the
+// chart then moves a ConfigMap from the first rule to the second. This file detects such a move, so
+// that the update is not mistaken for an escape from the first rule.
 #include "policy/judge/files/chart_upgrade.hpp"
 
 #include <algorithm>
@@ -16,29 +18,35 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Returns whether the filter stops selecting the object only because of the new chart version.
+// `filter.chart` must be set.
 bool leaves_only_by_version(const ObjectFilter& filter, const kube::AdmissionRequest& update) {
   if (!selects(filter, update.old_object, update) || selects(filter, update.object, update))
     return false;
   ObjectFilter any_version = filter;
-  any_version.chart->bounds.clear();
+  any_version.chart->bounds.clear();  // This drops conditions such as "<2".
   return selects(any_version, update.object, update);
 }
 
 }  // namespace
 
+// Returns whether the request is a chart upgrade after which the rule `to` takes over from `from`.
 bool upgrade_moves(const Review& review, const TextRule& from, const TextRule& to) {
   const kube::AdmissionRequest& request = review.request;
-  if (!from.filter.chart || request.operation != kube::Operation::update ||
-      from.mode == Mode::off || to.mode == Mode::off || to.format != from.format ||
-      !review.is_covered_by(to.filter))
-    return false;
-  const auto stays_checked = [&](const std::string& key) {
-    return is_one_of(key, to.keys) ||
-           !(holds_key(request.old_object, key) || holds_key(request.object, key));
+  if (!from.filter.chart || request.operation != kube::Operation::update) return false;
+  if (from.mode == Mode::off || to.mode == Mode::off) return false;
+  if (to.format != from.format) return false;  // The rules are for different kinds of file.
+  const bool new_rule_checks_updates = review.is_covered_by(to.filter);
+  if (!new_rule_checks_updates) return false;
+
+  // A rule checks only the ConfigMap keys that it lists. No file may escape its checks by the move.
+  const auto escapes_checks = [&](const std::string& key) {
+    if (is_one_of(key, to.keys)) return false;
+    return holds_key(request.old_object, key) || holds_key(request.object, key);
   };
   return leaves_only_by_version(from.filter, request) &&
          selects(to.filter, request.object, request) &&
-         std::ranges::all_of(from.keys, stays_checked);
+         std::ranges::none_of(from.keys, escapes_checks);
 }
 
 }  // namespace tempo_admission::policy

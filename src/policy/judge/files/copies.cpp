@@ -1,6 +1,7 @@
-// Recognizes preflight copies. A deployment tool creates such a ConfigMap before it changes
-// anything, to have it checked in the place of the real one, its original. The copy's mark is an
-// annotation with the name of the original.
+// An upgrade that is refused halfway leaves some objects changed. To fail early, a deployment tool
+// can first create a "preflight copy": a second ConfigMap with the planned contents. The webhook
+// checks the copy as if it were a write of the real ConfigMap, the "original".
+// The copy's "mark" is an annotation with the name of the original.
 #include "policy/judge/files/copies.hpp"
 
 #include <algorithm>
@@ -27,8 +28,13 @@ std::string_view copy_mark_of(const kube::Object& object) {
   return object.annotations().find(copy_annotation).value_or("");
 }
 
-// Returns whether a rule selects `name` but not the original. The policy then takes it for the name
-// of a real ConfigMap, which must not escape its rule.
+// If Tempo is known to read some key of the ConfigMap, the ConfigMap is real despite any mark.
+bool has_key_read_by_tempo(const Review& review) {
+  return !review.holder.keys.empty();
+}
+
+// Returns whether a rule of the policy selects `name` but not the original. The policy then expects
+// a real ConfigMap of that name, which must not escape its rule by posing as a copy.
 bool has_separate_rule(const Review& review, std::string_view name, std::string_view original) {
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
     return matches_any(rule.filter.names, name) && !matches_any(rule.filter.names, original);
@@ -37,16 +43,16 @@ bool has_separate_rule(const Review& review, std::string_view name, std::string_
 
 }  // namespace
 
+// Returns the name of the object's original, or "" if the object is not a valid copy.
 std::string_view original_of(const Review& review, const kube::Object& object) {
   const std::string_view original = copy_mark_of(object);
-  // `holder.keys` lists the keys that Tempo is known to read. A ConfigMap with such a key is real,
-  // whatever its annotation says.
-  if (original.empty() || !review.request.is_core("ConfigMap") || !review.holder.keys.empty())
+  if (original.empty() || !review.request.is_core("ConfigMap") || has_key_read_by_tempo(review))
     return std::string_view();
   const bool has_name_of_copy = object.name() == std::string(original) + copy_ending;
   return has_name_of_copy && !has_separate_rule(review, object.name(), original) ? original : "";
 }
 
+// Returns the request for a copy, rewritten as this operation on the original.
 kube::AdmissionRequest for_original(const Review& review, kube::Operation operation) {
   kube::AdmissionRequest request = review.request;
   request.name = original_of(review, request.object);
@@ -54,14 +60,15 @@ kube::AdmissionRequest for_original(const Review& review, kube::Operation operat
   return request;
 }
 
+// Returns an error if the request creates an invalid copy, or if an update changes the mark.
 std::optional<Diagnostic> check_copy_mark(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   const std::string_view mark = copy_mark_of(request.object);
-  // Only a write that adds, changes or removes the mark is checked. The creation of a valid copy
-  // passes (`is_of_copy`), and the mark means nothing on a ConfigMap that Tempo is known to read.
-  if (!request.object.present() || mark == copy_mark_of(request.old_object) ||
-      !request.is_core("ConfigMap") || !review.holder.keys.empty() || review.is_of_copy)
+  const bool changes_mark = request.object.present() && mark != copy_mark_of(request.old_object);
+  if (!changes_mark || !request.is_core("ConfigMap") || has_key_read_by_tempo(review))
     return std::nullopt;
+  const bool creates_valid_copy = review.is_of_copy;
+  if (creates_valid_copy) return std::nullopt;
   const std::string annotation = std::string("the annotation ") + copy_annotation;
   if (request.operation == kube::Operation::create)
     return diagnostic(code::configmap_bad_copy, Position(),

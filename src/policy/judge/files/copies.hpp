@@ -1,5 +1,6 @@
-// A preflight copy is a ConfigMap that a deployment tool creates before it changes anything, to
-// have it checked in the place of the real one, its original.
+// An upgrade that is refused halfway leaves some objects changed. To fail early, a deployment tool
+// can first create a "preflight copy": a second ConfigMap with the planned contents. The webhook
+// checks the copy as if it were a write of the real ConfigMap, the "original".
 //
 // A copy is spared some checks, so a real ConfigMap must not be able to pose as one. A copy
 // therefore needs both the annotation tempo-admission.io/copy-of and the name ORIGINAL-preflight.
@@ -19,19 +20,19 @@ namespace tempo_admission::policy {
 // Returns the name of the object's original, or "" if the object is not a copy.
 [[nodiscard]] std::string_view original_of(const Review& review, const kube::Object& object);
 
-// Returns the request that the creation of a copy stands for, which has the original's name.
+// The reviewed request must create a copy. Returns the same request with the original's name and
+// with this operation.
 [[nodiscard]] kube::AdmissionRequest for_original(const Review& review, kube::Operation operation);
 
-// Returns configmap/bad-copy if the request puts the annotation on an object that cannot be a copy,
-// or changes it on a copy.
+// Returns the error configmap/bad-copy if the request misuses the annotation copy-of. Only a new,
+// validly named copy may get the annotation, and no update of a copy may change it.
 [[nodiscard]] std::optional<Diagnostic> check_copy_mark(const Review& review);
 
-// Returns configmap/not-read, which says why a new copy was not compared with its original.
+// Returns the finding configmap/not-read, which says why a copy was not compared with its original.
 [[nodiscard]] Diagnostic original_not_read(const Review& review, const std::string& why);
 
-// Returns whether the copy's label asks for a comparison with the original, or else no check at
-// all. Such a copy passes if the original cannot be read. Checked alone, it would be refused for
-// errors that the original already has, which could block an urgent upgrade.
+// Returns whether the copy asks to pass unchecked if its original cannot be read. Without the
+// original, old errors would look new and be refused, which could block an urgent upgrade.
 [[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {
   return copy.labels().find("tempo-admission.io/only-compare") == "true";
 }

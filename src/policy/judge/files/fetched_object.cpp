@@ -21,13 +21,20 @@ FetchedObject::FetchedObject(const Fetched& fetched, std::string_view name) {
   }
   const FetchedConfigMap& stored = entry->second;
   is_absent_ = stored.is_absent;
-  failure_ = stored.json.empty() ? stored.failure : "the API server's answer is not valid";
-  if (!stored.json.empty())
-    object_ = kube::Object(reader_.emplace().read({stored.json}).value_or(kube::JsonValue()));
+  if (stored.json.empty()) {
+    failure_ = stored.failure;
+    return;
+  }
+  kube::JsonReader& reader = reader_.emplace();  // The reader owns the parsed JSON.
+  object_ = kube::Object(reader.read({stored.json}).value_or(kube::JsonValue()));
+  if (!object_.present()) failure_ = "the API server's answer is not valid";
 }
 
+// Returns the file at this key of the ConfigMap, or nullopt if it is missing or cannot be unpacked.
 std::optional<std::string> file_in(const kube::Object& config_map, const std::string& key,
                                    const yaml::Limits& limits) {
+  // A file can be stored plain under KEY, or gzipped under KEY.gz. If the ConfigMap has both, the
+  // plain file comes first and is used.
   const auto texts = find_texts(config_map, key, limits);
   if (texts.empty() || texts.front().fault) return std::nullopt;
   return std::string(texts.front().text());
