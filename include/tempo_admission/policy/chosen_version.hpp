@@ -43,26 +43,26 @@ struct ChosenVersion {
   std::optional<Diagnostic> doubt;
   // If the source is `unknown`, these versions may run as well. They are in ascending order.
   std::vector<tempo::Version> others;
-  // This is the text of the label or the image's tag, such as "latest". It shows whether an update
-  // raises a new `doubt` or keeps the old one.
+  // This is the label or image tag that has caused `doubt`, such as "latest". If an update keeps
+  // this text, the doubt is not new.
   std::string doubted = {};
 
-  // If the release's minor (the 2.3 of 2.3.1) is not known, `version` only stands in for it. These
-  // two members then say whether the release is newer or older than `version`.
+  // This program may not know the release's minor (the 2.3 of 2.3.1). These two members then say
+  // whether the release is newer or older than `version`.
   bool is_newer = false;
   bool is_older = false;
-  // Even a release of a known minor may have more fields than `version`, for example because it is
-  // a later patch. This member gives the reason.
+  // A release of a known minor may still have more fields than `version`. Any value but `no` says
+  // why, for example because the release is a later patch.
   tempo::Later later = tempo::Later::no;
-  // An unknown minor may run, so no automatic fix is offered. This covers a newer or older release,
-  // and also a label such as "latest", which could mean any release.
+  // This is true if the release may be of an unknown minor: it is newer or older, or its label is
+  // as vague as "latest". No automatic fix is offered for such a release.
   bool is_foreign = false;
 
   // The user's tempo.yaml sets enable_legacy_overrides. Together with the version, that setting
   // decides whether Tempo accepts overrides in their old, flat format.
   bool enables_legacy = false;
 
-  // Returns the description of this Tempo that the parsers of its files take, with no flags set.
+  // Returns this choice as an input for the parsers of Tempo's files. No flags of Tempo are set.
   [[nodiscard]] tempo::TempoProcess process() const {
     return {.version = version,
             .is_newer = is_newer,

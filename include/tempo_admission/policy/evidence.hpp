@@ -1,11 +1,7 @@
-// The same fault should not always refuse a write. For example, an error that the stored ConfigMap
-// already has must not block the edit of another tenant. So a rule attaches evidence to each
-// finding: facts such as "the fault is old" or "the fault is uncertain". The rule only states the
-// facts. The table in src/policy/verdict/finding_collector.cpp turns them into a refusal or a
-// warning.
-//
-// Tempo has two files, tempo.yaml and the per-tenant overrides. If they are in two ConfigMaps, each
-// ConfigMap is the other's "neighbour".
+// The same fault should not always refuse a write. For example, an old error in one tenant's
+// settings must not block the edit of another tenant. So a rule attaches evidence to each finding:
+// facts such as "the fault is old" or "the fault is uncertain". The rule only states the facts.
+// FindingCollector later turns them into a refusal or a warning.
 #pragma once
 
 #include <cstdint>
@@ -19,14 +15,18 @@ enum class Evidence : std::uint8_t {
 
   // A pod template was checked together with the ConfigMaps that are stored now.
   workload,
-  // Only the neighbour reveals this loss of traces, and the next write may change the neighbour.
+  // The write would lose stored traces, judging by the "neighbour". Tempo's two files, tempo.yaml
+  // and the per-tenant overrides, may be in two ConfigMaps, and each is then the other's neighbour.
+  // The loss may never happen, because the user may update the neighbour next.
   neighbour,
-  // An object that the review has not seen may make the write harmless.
+  // The write looks faulty, but the review has not seen every object that matters. For example, one
+  // of the mounted ConfigMaps could not be read.
   incomplete,
   // No review can tell whether the change loses traces, as when a bucket's name becomes ${BUCKET}.
   unverifiable,
-  // A known retention is replaced, and only reading the neighbour could remove a doubt about the
-  // new retention.
+  // The write replaces a known retention, and the new retention may be set in a neighbour that was
+  // not read. For example, a tenant loses its own 30d and falls back to the default in tempo.yaml.
+  // A strict policy treats that risk as a certain loss of traces.
   unread_neighbour,
   // The fault exists only if Tempo runs with -config.expand-env, or only if it runs without.
   one_reading,
@@ -34,27 +34,28 @@ enum class Evidence : std::uint8_t {
   unlabelled,
   // The finding is worth knowing, but shows nothing that this write breaks.
   advice,
-  // A retention breaks a limit of the policy. Unlike a loss of traces, the user cannot confirm that
-  // as intended.
+  // A retention breaks a limit of the policy, such as "at least 10d".
   retention_limit,
-  // The retention that breaks the limit follows from both of Tempo's files together.
+  // A retention breaks a limit, and it takes both of Tempo's files to work out that retention. For
+  // example, a tenant inherits the default of tempo.yaml.
   inherited,
-  // To check that limit, one of the two files was fetched from the cluster. In a dry run, the
-  // fetched file may be about to be replaced.
+  // A retention was worked out with a file that the webhook fetched from the cluster.
   stored_file,
   // The finding only says that no rule checks a file, because the file is in a Secret.
   unchecked_secret,
 
   // The second group says how the write relates to what is stored.
 
-  // The stored object has the same fault, and the rule tolerates old faults. The finding becomes a
-  // warning with the remark "already present before this change".
+  // The stored object already has the same fault. The finding only warns, and is marked "already
+  // present before this change".
   old,
-  // The write does not worsen a lasting condition, such as a ConfigMap that is nearly full. An
-  // error is tolerated as old, but a warning is repeated as if it were new.
+  // The write does not worsen a lasting condition, such as a ConfigMap that is nearly full. The
+  // finding never refuses the write. Only an error is marked as already present, because a warning
+  // is worth repeating.
   no_worse,
-  // The write edits a tenant and leaves that tenant's fault in place. A warning is tolerated as
-  // old, but an error must be corrected now.
+  // The write edits a tenant and leaves that tenant's old fault in place. An error still refuses
+  // the write, because whoever edits a tenant must correct it. A mere warning is marked as already
+  // present.
   kept_by_edit,
   // The stored Service has the same fault in its annotations. Each write gets a warning about it.
   old_annotation,
@@ -62,12 +63,12 @@ enum class Evidence : std::uint8_t {
   outage,
   // The write only takes back what the last change gave, such as a longer retention.
   undo,
-  // An entry in the policy's suppressions confirms this very change as intended.
+  // The user has declared in the policy that this very loss of traces is intended.
   confirmed,
   // Refusing the write would save no healthy pod, for example because the stored workload is
   // already failing. A refusal could even block the repair.
   protects_no_pod,
-  // The workload seems to be made for an update of its ConfigMap that is not stored yet.
+  // The workload seems to expect a new tempo.yaml, but the cluster still has the old file.
   awaits_config_map
 };
 

@@ -1,5 +1,6 @@
-// These types hold the stored ConfigMaps that the review of a write may use beside its own object.
-// They know nothing of how those are read from the API server.
+// Some reviews need more than the object in the request. For example, a Deployment is checked with
+// the ConfigMaps that it mounts. The webhook fetches such ConfigMaps from the API server, and hands
+// them to the rules in these types.
 #pragma once
 
 #include <functional>
@@ -8,17 +9,20 @@
 
 namespace tempo_admission::policy {
 
-// Any pod can send a review to the webhook, even one that has no right to read this ConfigMap. An
-// answer must therefore quote nothing of `json`.
+// Holds one ConfigMap, or the reason why it could not be fetched.
 struct FetchedConfigMap {
-  std::string json = {};     // This is empty if the ConfigMap could not be read.
-  std::string failure = {};  // This says why not, as the end of a sentence: "it does not exist".
-  bool is_absent = false;    // The API server has said that there is none.
-  bool is_too_large = false;
+  // This is the whole ConfigMap, or "" after a failure. The webhook's answer must never quote it:
+  // any pod can send a review, even without the right to read this ConfigMap.
+  std::string json = {};
+  // After a failure, this gives the reason as the end of a sentence, such as "it does not exist".
+  std::string failure = {};
+  bool is_absent = false;     // The fetch failed because the ConfigMap does not exist.
+  bool is_too_large = false;  // The fetch failed because of a limit on size.
 };
 
+// Holds all ConfigMaps that were fetched for one review.
 struct Fetched {
-  bool is_allowed = false;  // The webhook may read ConfigMaps at all.
+  bool is_allowed = false;  // This is false if the webhook may not read any ConfigMap.
   // The keys are the names of ConfigMaps in the namespace of the request.
   std::map<std::string, FetchedConfigMap, std::less<>> config_maps = {};
 };

@@ -30,16 +30,17 @@ struct Change {
   const Setup& before;
   const Setup& after;
   std::string_view namespace_name = {};  // This is empty if it is not known.
-  // The writer generates Tempo's files. It is the name of a chart, the kind of a resource of
-  // tempo-operator, or empty.
+  // This names what generates Tempo's files: a Helm chart, or a kind of tempo-operator's resources
+  // such as TempoStack. It may be empty.
   std::string_view writer = {};
   std::optional<std::chrono::sys_seconds> now = {};  // Confirmations expire by this clock.
-  // The change gives today's files to a later Tempo. The user is assumed to remove whatever that
-  // version refuses in them.
+  // The change keeps the files and only moves to a later Tempo. The user is assumed to remove any
+  // setting that the later Tempo refuses.
   bool is_upgrade = false;
-  bool changes_namespace = false;  // PersistentVolumeClaims stay behind in the old namespace.
-  // Set this if the caller does not show the user the errors in the new files. A newly broken file
-  // may conceal a loss, so the comparison then reports the file as change/not-known.
+  // Tempo moves to another namespace, and so leaves its PersistentVolumeClaims behind.
+  bool changes_namespace = false;
+  // An error in a new file may conceal a loss. A caller that does not report such errors itself
+  // sets this option. A newly broken file is then reported as a possible loss.
   bool hides_errors = false;
   // The change adds these tenants. They could not send spans before, so they should have no traces
   // to lose.
@@ -77,8 +78,9 @@ struct Loss {
 // the policy has turned the check for losses off.
 [[nodiscard]] std::vector<Loss> decide(const Policy& policy, const Change& change);
 
-// Returns change/not-known with this message and hint, for a caller that lacks two setups to
-// compare. Returns nullopt if the policy has turned the check for losses off.
+// Makes the finding of a possible loss, with this message and hint. Call this if the two setups are
+// not available for a comparison. Returns nullopt if the policy has turned the check for losses
+// off.
 [[nodiscard]] std::optional<Loss> unknown_change(const Policy& policy,
                                                  std::string_view namespace_name,
                                                  std::chrono::sys_seconds now, std::string message,

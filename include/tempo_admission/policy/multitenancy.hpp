@@ -1,4 +1,5 @@
-// This header tells from a Tempo's flags and its tempo.yaml whether it keeps its tenants apart.
+// Finds out whether Tempo runs with multitenancy, which keeps the traces of its tenants apart.
+// Either a flag or tempo.yaml can turn multitenancy on.
 #pragma once
 
 #include <string>
@@ -7,12 +8,15 @@
 
 namespace tempo_admission::policy {
 
+// Multitenancy is on, off or unknown.
 struct Multitenancy {
-  bool is_on = false;   // This is true only if multitenancy is certainly on.
-  std::string missing;  // This says why the setting is not known, and is empty if it is known.
+  bool is_on = false;  // This is true only if multitenancy is certainly on.
+  // If the setting is unknown, this text says why. Otherwise it is empty.
+  std::string missing;
 };
 
-// The caller must set `setup.version`. The function has no side effects.
+// Reads the setting from `setup`, which holds the files, flags and version of one Tempo.
+// `setup.version` must have a value.
 [[nodiscard]] Multitenancy multitenancy_of(const Policy& policy, const Setup& setup);
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,10 @@
-// This header reads a file of tests for a policy. It knows nothing of how a test is run.
+// Users can test their policy without a cluster, with the command `policy test`. They list writes
+// and the expected answers in a YAML file, which this header loads:
+//
+//   tests:
+//   - name: a Service gets its owner
+//     object: service.yaml
+//     annotations: {example.com/owner: tracing}
 #pragma once
 
 #include <chrono>
@@ -18,50 +24,64 @@
 
 namespace tempo_admission::policy {
 
+// A test expects the webhook to refuse its write with this error.
 struct ExpectedError {
-  std::string code;
-  std::optional<std::string> path = {};  // Without a value, any path matches.
+  std::string code;  // An example is "change/loses-traces".
+  // This is the path of the faulty field. Without a value, any path matches.
+  std::optional<std::string> path = {};
 };
 
-// A test is one write and its expected result. Objects are JSON.
 struct PolicyTest {
   std::string name;
-  Position position;
-  std::string object;      // This is empty for a deletion.
-  std::string old_object;  // This is empty for a creation.
+  Position position;  // The test starts at this line and column of its file.
+
+  // The following members describe the write.
+
+  std::string object;      // This is the new object as JSON, or "" for a deletion.
+  std::string old_object;  // This is the old object as JSON, or "" for a creation.
   std::string user = "anyone";
   std::vector<std::string> groups;
-  // These ConfigMaps are stored. Without a value, the webhook may not read any.
+  // The test pretends that the cluster has these ConfigMaps, each given as JSON. With nullopt, it
+  // pretends that the webhook has no right to read ConfigMaps.
   std::optional<std::vector<std::string>> config_maps;
-  std::optional<std::chrono::sys_days> date;
+  std::optional<std::chrono::sys_days> date;  // The write happens on this day, by default today.
+
+  // The following members describe the expected answer.
+
+  // The write must be refused with these errors. If there are none, the write must be allowed.
   std::vector<ExpectedError> denied;
-  // An annotation whose value is nullopt must be absent.
+  // The object must end up with these annotations. The value nullopt means "must be absent".
   std::map<std::string, std::optional<std::string>> annotations;
+  // If this is true, some rule of the policy must apply to the write. Otherwise no rule may apply.
   bool is_selected = true;
 };
 
+// Holds the contents of one file of tests.
 struct PolicyTests {
-  std::optional<Mode> mode;  // The webhook must run in this mode.
+  // The file may demand that the webhook is set to a certain mode, such as `enforce`.
+  std::optional<Mode> mode;
   Position mode_position;
   std::vector<PolicyTest> tests;
 };
 
+// Holds a Kubernetes object that a test uses.
 struct TestObject {
   std::string kind;
   std::string json;
 };
 
-// This callback gets the name of a file, or the object itself.
-using ReadObject = std::function<Result<TestObject>(const yaml::Node& written)>;
+// A test either spells out an object, or names a file such as service.yaml. This callback must turn
+// either form of YAML node into the object.
+using ReadObject = std::function<Result<TestObject>(const yaml::Node& object_or_file_name)>;
 
-// Returns the tests, or else every mistake, with its position.
+// Parses a file of tests. On failure, returns every mistake in the file with its position.
 [[nodiscard]] Result<PolicyTests, Diagnostics> load_policy_tests(std::string_view yaml,
                                                                  const ReadObject& read_object);
 
-// Returns the JSON Schema (draft 2020-12) of such a file.
+// Returns the JSON Schema (draft 2020-12) for a file of tests.
 [[nodiscard]] std::string_view policy_tests_schema();
 
-// Explains to the author of a test why no rule has selected this write.
+// Explains to the author of a test why no rule of the policy applies to this write.
 [[nodiscard]] std::string why_unselected(const Policy& policy,
                                          const kube::AdmissionRequest& request);
 

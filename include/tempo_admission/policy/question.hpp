@@ -34,9 +34,9 @@ struct Holder {
   };
 
   Is is = Is::object;
-  // Maps a kind of file to the key in the object's `data` that Tempo is known to read, such as
-  // config -> "tempo.yaml". Such a file is checked even if no rule of the policy names it. A
-  // stand-in ConfigMap has exactly one entry.
+  // Tempo is known to read these keys of the object's `data`, such as "tempo.yaml" for the format
+  // `config`. Their files are checked even if no rule of the policy names them. A stand-in
+  // ConfigMap has exactly one entry.
   std::map<TextFormat, std::string> keys = {};
   bool is_mounted = false;  // A container is known to mount this object's per-tenant overrides.
   // This is false for a stand-in whose file may end up in any namespace. The request's namespace is
@@ -57,7 +57,8 @@ struct SharedWork {
   Effort* effort = nullptr;
   tempo::ParseCache* cache = nullptr;
 
-  // Returns the process, set to parse its files with this budget and this cache.
+  // A TempoProcess holds the options for parsing Tempo's files. Returns those options with this
+  // budget and this cache filled in.
   [[nodiscard]] tempo::TempoProcess given_to(tempo::TempoProcess process) const {
     process.yaml.effort = effort;
     process.cache = cache;
@@ -85,15 +86,15 @@ struct Terms {
   // If the user checks an upgrade to `version`, this is the version that runs today.
   std::optional<tempo::Version> upgraded_from = {};
   std::size_t max_findings = 0;  // This caps the findings in one file. 0 keeps the usual cap.
-  // A tenant with overrides of its own does not inherit the default limits of tempo.yaml. With this
-  // option (--keep-defaults), the finding about that carries the defaults, for --fix to copy.
+  // A tenant with overrides of its own does not inherit the default limits of tempo.yaml, and gets
+  // a finding that says so. This option (--keep-defaults) attaches the lost defaults to the
+  // finding, so that --fix can copy them to the tenant.
   bool keeps_defaults = false;
   // The object is already in the cluster, so its next write will be an update. Rules that cover
   // only updates then apply too, although the made-up request is a creation.
   bool is_stored = false;
-  // Neither the manifest nor the user has named a namespace, so the request has a default. Unlike
-  // Holder::has_namespace, this does not change which rules apply. It only keeps the rules from
-  // deciding by that default which tenants the object may own.
+  // The request's namespace is only a default, because neither the manifest nor the user has named
+  // one. The default still selects the rules, but must not decide which tenants the object may own.
   bool assumes_namespace = false;
   // Hints print kubectl commands with this beginning, which may have flags that choose a cluster.
   ShellCommand kubectl{"kubectl"};

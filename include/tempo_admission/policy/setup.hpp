@@ -1,6 +1,6 @@
-// A Setup describes the files, flags and version that one Tempo will run with, and what of that is
-// not known. Every kind of input becomes a Setup, so the rules know nothing of repositories, charts
-// or clusters.
+// Whether a tempo.yaml is valid depends on how Tempo runs. For example, ${BUCKET} is expanded only
+// with the flag -config.expand-env. A Setup therefore holds the files, version and flags of one
+// Tempo. It looks the same whether those facts come from Helm values, manifests or a cluster.
 #pragma once
 
 #include <algorithm>
@@ -22,34 +22,42 @@ namespace tempo_admission::policy {
 
 using tempo::Text;
 
-// Components that differ in their image or in -config.expand-env read the same files in different
-// ways, so each such group has a setup of its own. A default Setup knows nothing. The webhook uses
-// that when it sees only the object under review.
+// One Setup covers all of Tempo's components that have the same image and the same
+// -config.expand-env. Any member may be empty because the fact is not known.
 struct Setup {
+  // Each Text is one file that Tempo reads, such as tempo.yaml or the per-tenant overrides.
   std::vector<Text> texts = {};
 
-  std::string image_tag = {};      // The tag decides the version unless a flag or a rule does.
-  std::string version_label = {};  // A chart will give the object this label.
-  // This replaces every other choice, for a caller that judges the possible versions one by one.
+  // The tag of Tempo's image tells the version, unless the user names a version in the policy or
+  // with this program's option --tempo-version.
+  std::string image_tag = {};
+  // Helm or kustomize will put this app.kubernetes.io/version on the ConfigMap with the files. The
+  // label tells the version if the image's tag does not.
+  std::string version_label = {};
+  // If this is set, the version is already chosen, and the tag and the label are ignored.
   std::optional<ChosenVersion> version = {};
 
-  // This is -config.expand-env. Without a value, the policy decides.
+  // This says whether Tempo runs with -config.expand-env. Without a value, the policy says so.
   std::optional<bool> expand_env = {};
-  // This is what the files suggest about that flag. It counts only where the policy says `auto`.
+  // This is a guess at -config.expand-env from the user's files. The guess is used only if the
+  // policy leaves the question open, with `auto`.
   std::optional<bool> likely_expand_env = {};
-  std::vector<std::string> targets = {};  // This has the -target of each known process.
-  // Each known container comes with its flags and volumes, and the ports that Services lead to.
+  std::vector<std::string> targets = {};  // These are the values of Tempo's flag -target.
+  // These containers run Tempo. Each has its flags, volumes and ports.
   std::vector<TempoContainer> containers = {};
-  // The overrides files at these paths in the containers are known to be empty.
+  // Each string is the path of an empty overrides file, as the containers see it.
   std::vector<std::string> files_without_tenants = {};
-  // Rules select the overrides file by this object, which holds it. It is nullopt if no such file
-  // is known.
+  // This describes the ConfigMap that will hold the overrides file. The selectors of the policy's
+  // rules are matched against that ConfigMap.
   std::optional<kube::PlannedObject> overrides_object = {};
-  std::string bundled_store = {};  // This object store is installed and removed with Tempo.
-  // If a gateway replaces the names of tenants, this maps each name to its ID.
+  // This is "MinIO" if Tempo's chart also installs that object store. Removing the store would
+  // remove the traces.
+  std::string bundled_store = {};
+  // A gateway in front of Tempo may replace each tenant's name with an ID. This maps name to ID.
   std::map<std::string, std::string> tenant_ids = {};
 
-  std::vector<Gap> gaps = {};  // Each gap is a part of the input that is known to be missing.
+  // Each gap names an input that could not be seen, such as a mounted file.
+  std::vector<Gap> gaps = {};
 
   // Returns the first text of this format, or null if none is known.
   [[nodiscard]] const Text* text(TextFormat format) const {
@@ -57,8 +65,8 @@ struct Setup {
     return match == texts.end() ? nullptr : &*match;
   }
 
-  // Returns the names that a gateway replaces and that are no tenant's ID. Overrides under such a
-  // name apply to nobody.
+  // Returns the tenant names that never reach Tempo, because the gateway replaces them. Overrides
+  // under such a name apply to nobody.
   [[nodiscard]] std::set<std::string> replaced_names() const {
     std::set<std::string> names;
     for (const auto& [name, id] : tenant_ids) names.insert(name);
@@ -74,6 +82,7 @@ struct Setup {
   friend bool operator==(const Setup&, const Setup&) = default;
 };
 
+// The webhook uses this empty setup when it sees only the object under review.
 inline const Setup unknown_setup;
 
 }  // namespace tempo_admission::policy
