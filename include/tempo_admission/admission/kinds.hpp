@@ -1,4 +1,8 @@
-// Hands each reviewed object to the checks for its kind. Both functions are pure.
+// The webhook reviews Services, ConfigMaps, Secrets, workloads and the resources of tempo-operator.
+// These two functions pass a request to the checks for its kind of object. They do no I/O, so the
+// caller first asks which ConfigMaps to fetch, fetches them, and then asks for the decision.
+//
+// A Question holds the admission request and the ConfigMaps that were fetched so far.
 #pragma once
 
 #include <string>
@@ -10,12 +14,13 @@
 
 namespace tempo_admission::admission {
 
-// Returns the names of the stored ConfigMaps that decide_any_kind() would use, the most important
-// first. Names may repeat.
+// Returns the names of the ConfigMaps to fetch, such as those that a Deployment mounts. The most
+// important name comes first, and names may repeat.
 [[nodiscard]] std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
                                                               const policy::Question& question);
 
-// An object of a kind that no rule knows is allowed unchanged.
+// Decides whether the write is allowed, and with which warnings and patch. An object of an unknown
+// kind is allowed unchanged.
 [[nodiscard]] policy::Decision decide_any_kind(const policy::Policy& policy,
                                                const policy::Question& question);
 

@@ -1,5 +1,6 @@
-// Sends the write that a policy test describes through both phases of the webhook, mutate and
-// validate, as an API server does.
+// Users can test their policy without a cluster. Each test describes one write of an object.
+// run_test() plays the API server, and sends that write through both phases of the webhook: mutate,
+// then validate.
 #pragma once
 
 #include <chrono>
@@ -14,19 +15,20 @@
 
 namespace tempo_admission::admission {
 
+// Says what the webhook did with the write. The caller compares this with what the test expects.
 struct TestOutcome {
   struct Finding {
     std::string code;
-    std::string path;
+    std::string path;  // This is the path of the faulty field.
     std::string message;
-    bool denies = false;
+    bool denies = false;  // The finding refuses the write.
 
     friend bool operator==(const Finding&, const Finding&) = default;
   };
 
-  // These rules select the object.
+  // These are the names of the policy's rules that apply to the object.
   std::set<std::string> rules = {};
-  // The reason is empty if a rule selects the object.
+  // If no rule applies, this text says why. Otherwise it is empty.
   std::string why_unselected = {};
   std::vector<Finding> findings = {};
   // The object would be stored with these annotations, whose values may be secret.
@@ -35,8 +37,8 @@ struct TestOutcome {
   friend bool operator==(const TestOutcome&, const TestOutcome&) = default;
 };
 
-// Runs the test at its own date, or at `now` if it has none. An error says why the webhook would
-// not take the request.
+// Runs the test at its own date, or at `now` if it has none. A refused write is a normal outcome.
+// An error means that the test does not make a valid request.
 [[nodiscard]] Result<TestOutcome> run_test(const policy::Policy& policy,
                                            const policy::PolicyTest& test,
                                            std::chrono::sys_seconds now);
