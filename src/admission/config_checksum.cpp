@@ -1,5 +1,6 @@
-// Recomputes the checksum that a Helm chart or tempo-operator puts on Tempo's pods, by rebuilding
-// from a stored ConfigMap each text that they may have hashed.
+// A Helm chart or tempo-operator puts a checksum of Tempo's configuration on the pods. This file
+// recomputes that checksum from a stored ConfigMap, to tell whether the pods were made for it. A
+// chart hashes YAML text, which the API server does not keep, so the text is rebuilt byte for byte.
 #include "admission/config_checksum.hpp"
 
 #include <algorithm>
@@ -23,11 +24,12 @@ namespace {
 
 constexpr std::string_view chart_label = "helm.sh/chart";
 
-// Describes how a chart lays out its rendered ConfigMap, whose text most releases hash. The two
-// layouts below follow templates/configmap-tempo.yaml of the charts tempo and tempo-distributed.
+// Most releases of the charts hash the whole rendered ConfigMap. A ChartLayout describes that text.
+// The two layouts below follow templates/configmap-tempo.yaml of the charts tempo and
+// tempo-distributed.
 struct ChartLayout {
-  std::string_view first_key;  // The key tempo.yaml follows this one.
-  std::string_view start;
+  std::string_view first_key;  // `data` has this key first, and tempo.yaml second.
+  std::string_view start;      // This text comes before "apiVersion".
   std::string_view between_files;
   bool has_namespace_last;  // The namespace follows the labels, and is quoted.
 };
@@ -85,6 +87,7 @@ std::string literal_block(const kube::Object& config_map, std::string_view key) 
   return lines;
 }
 
+// Returns the text of the rendered ConfigMap up to the key `data`.
 std::string head_of(const kube::Object& config_map, const ChartLayout& layout,
                     const std::string& labels) {
   const std::string namespace_name(config_map.namespace_name());
@@ -117,6 +120,7 @@ std::string data_as_helms_yaml(const kube::Object& config_map) {
   for (const auto& [key, value] : config_map.data().entries()) files[key] = value.string_or_empty();
   std::string yaml;
   for (auto [key, text] : files) {
+    // The header of a YAML block must state the indentation if the text starts with white space.
     const bool names_indentation = text.starts_with(' ') || text.starts_with('\n');
     const char* const chomping = !text.ends_with('\n') ? "-" : text.ends_with("\n\n") ? "+" : "";
     yaml.append(key).append(names_indentation ? ": |2" : ": |").append(chomping).append("\n");
@@ -125,7 +129,7 @@ std::string data_as_helms_yaml(const kube::Object& config_map) {
       yaml.append(line.empty() ? "" : "  ").append(line).append("\n");
     }
   }
-  yaml.pop_back();
+  yaml.pop_back();  // toYaml drops the last line break.
   return yaml;
 }
 
@@ -147,10 +151,11 @@ ChecksumChange checksum_change_in(const kube::AdmissionRequest& request) {
           .after = value_in(request.object)};
 }
 
-// The operator hashes tempo.yaml alone. Source: its internal/manifests/config/configmap.go.
+// Returns every checksum that pods may have in `annotation` if they were made for this ConfigMap.
 std::vector<std::string> checksums_of(const kube::Object& config_map, std::string_view annotation) {
   const auto config = config_map.data().find("tempo.yaml");
   if (!config) return {};
+  // The operator hashes tempo.yaml alone. Source: its internal/manifests/config/configmap.go.
   if (annotation == policy::operator_checksum) return {crypto::sha256_hex(*config)};
   std::vector<std::string> texts{data_as_helms_yaml(config_map)};
   const auto* const layout = std::ranges::find_if(chart_layouts, [&](const ChartLayout& candidate) {

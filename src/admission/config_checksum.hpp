@@ -11,18 +11,19 @@
 
 namespace tempo_admission::admission {
 
-// Borrows from the request. All members are empty if the new pods have no such annotation.
+// Holds the checksum of a workload's pods before and after a write. The views point into the
+// request. All are empty if the new pods have no checksum.
 struct ChecksumChange {
-  std::string_view annotation;
-  std::string_view before;  // It is empty for a new workload.
+  std::string_view annotation;  // This is the name of the annotation with the checksum.
+  std::string_view before;      // This is empty if the write creates the workload.
   std::string_view after;
 };
 
 [[nodiscard]] ChecksumChange checksum_change_in(const kube::AdmissionRequest& request);
 
-// Returns the values that `annotation` may have for this ConfigMap. There are several, because the
-// API server does not keep the layout of the text that was hashed. A workload that has one of them
-// proves that its annotation covers this ConfigMap.
+// Returns the checksums that pods may have in `annotation` if they were made for this ConfigMap.
+// There are several candidates: a chart hashes the YAML text of the ConfigMap, and the API server
+// does not keep the layout of that text.
 [[nodiscard]] std::vector<std::string> checksums_of(const kube::Object& config_map,
                                                     std::string_view annotation);
 

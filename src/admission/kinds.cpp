@@ -1,5 +1,6 @@
-// Hands each reviewed object to the checks for its kind. A rollout is the review of an object that
-// runs Tempo: a workload, or a resource of tempo-operator.
+// Hands each reviewed object to the checks for its kind. A `question` holds the admission request
+// and the ConfigMaps that were fetched for it. A rollout is the review of an object that runs
+// Tempo: a workload such as a Deployment, or a resource of tempo-operator.
 #include "tempo_admission/admission/kinds.hpp"
 
 #include <cstdint>
@@ -32,7 +33,8 @@ Kind kind_of(const kube::AdmissionRequest& request) {
   return request.kind.group == policy::operator_group ? Kind::operator_resource : Kind::other;
 }
 
-// Returns nullopt if the write only serves a deletion, or if no rule selects the object.
+// Starts the review. Returns nullopt if no rule selects the object, or if the write only lets a
+// deletion finish, as the removal of a finalizer does.
 std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Question& question) {
   const policy::Policy& namespace_policy = in_namespace(policy, question);
   const auto rule = policy::rollout_rule_for(namespace_policy, question);
@@ -40,6 +42,7 @@ std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Qu
   return Rollout{.policy = namespace_policy, .question = question, .rule = *rule};
 }
 
+// Lets `judge` gather the findings, and turns them into the webhook's answer.
 policy::Decision decide_rollout(const policy::Policy& policy, const policy::Question& question,
                                 void (&judge)(Rollout&)) {
   auto rollout = rollout_of(policy, question);
@@ -49,6 +52,7 @@ policy::Decision decide_rollout(const policy::Policy& policy, const policy::Ques
   return policy::concluded(policy, question, std::move(rollout->decision));
 }
 
+// Returns the names of the ConfigMaps whose files the checks need.
 std::vector<std::string> wanted_files(const policy::Policy& policy,
                                       const policy::Question& question) {
   if (kind_of(question.request) != Kind::workload)
@@ -73,11 +77,12 @@ policy::Decision decide_by_kind(const policy::Policy& policy, const policy::Ques
 
 }  // namespace
 
+// Returns the names of all ConfigMaps that the webhook must fetch before it decides.
 std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
                                                 const policy::Question& question) {
   std::vector<std::string> names = wanted_files(policy, question);
-  // The owners of a namespace may confirm a loss of traces in a special ConfigMap. It is fetched if
-  // the write can lose traces: it depends on stored files, or updates anything but a Service.
+  // A write that loses traces passes only if someone confirms the loss as intended. The owners of a
+  // namespace may do so in a special ConfigMap, which must then be fetched too.
   const kube::AdmissionRequest& request = question.request;
   const bool may_lose_traces = !names.empty() || (request.operation == kube::Operation::update &&
                                                   !request.is_core("Service"));

@@ -1,5 +1,8 @@
-// Copies chosen fields of a reviewed object into a manifest of bounded size, and charges the cost
-// of reading it to an Effort, which is a budget of work.
+// The webhook checks a Deployment or a TempoStack by reusing the offline command `check`, which
+// takes the text of a manifest. This file makes that text from chosen fields of the object.
+//
+// `check` parses with no limit on the work, but a request is untrusted. So the manifest's size is
+// limited here, and the cost of parsing it is charged in advance to an Effort, a budget of work.
 #include "admission/manifest.hpp"
 
 #include <cstddef>
@@ -30,31 +33,36 @@ Json scalar_of(JsonValue value) {
   return number ? Json(*number) : Json();
 }
 
-// Returns JSON in ASCII, because it will be read as YAML, where more characters end a line.
+// Returns JSON text, which is also YAML. Characters outside ASCII are escaped, because YAML takes
+// some of them for line breaks.
 std::string as_yaml(const Json& value) {
   return value.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
-// Copies JSON values, and counts them and their bytes against the limits of a ManifestForm.
+// Kubernetes has base64 in the strings below a key "binaryData".
+enum class StringEncoding : std::uint8_t { plain, base64 };
+
+// Copies fields of an object into a manifest, until the size limits in `form` are exceeded.
 class Copier {
  public:
   explicit Copier(const ManifestForm& form) : form_(form) {}
 
+  // Copies the field at a path such as "spec.replicas" to the same path in the manifest.
   void copy(JsonValue object, std::string_view path, Json& manifest) {
     for (const std::string_view name : names_in_path(path)) object = object[name];
     if (object.is(JsonType::missing)) return;
     Json* target = &manifest;
     for (const std::string_view name : names_in_path(path)) target = &(*target)[std::string(name)];
-    *target = copy_of(object, "data");
+    *target = copy_of(object, StringEncoding::plain);
   }
 
-  [[nodiscard]] bool is_full() const {
+  [[nodiscard]] bool exceeds_limits() const {
     return values_ > form_.max_values || bytes_ > form_.max_bytes;
   }
 
-  // Charges the cost of reading the copy to `effort`, and returns whether it was enough. The cost
-  // is estimated from the size. A long string may hold YAML whose aliases expand to much more, so
-  // those strings are parsed to measure their cost.
+  // Charges the cost of parsing the manifest to `effort`, and returns false if the budget runs out.
+  // The cost is estimated from the size. But a long string may hold YAML whose aliases expand to
+  // much more, so pay_for_reading() parses the long strings to measure their cost.
   [[nodiscard]] bool pay(Effort& effort) const {
     constexpr std::uint64_t instructions_per_value = 3500;
     constexpr std::uint64_t instructions_per_byte = 60;
@@ -65,22 +73,30 @@ class Copier {
   }
 
  private:
-  // The parser of the request has bounded the depth of this recursion. `section` is "binaryData"
-  // where strings are in base64, and "data" elsewhere.
-  Json copy_of(JsonValue value, const char* section) {
+  // Keeps a long string for pay_for_reading(). The strings are grouped as in a ConfigMap, so that
+  // pay_for_reading() knows which of them to decode.
+  void remember_long_string(std::string_view text, StringEncoding encoding) {
+    const char* const group = encoding == StringEncoding::base64 ? "binaryData" : "data";
+    long_strings_[group].push_back(text);
+  }
+
+  // Returns a deep copy, which is incomplete once the limits are exceeded. The parser of the
+  // request has bounded the depth of this recursion.
+  Json copy_of(JsonValue value, StringEncoding encoding) {
     ++values_;
     bytes_ += value.string_or_empty().size();
-    if (is_full()) return {};
-    if (value.string_or_empty().size() >= least_costly_bytes)
-      long_strings_[section].push_back(value.string_or_empty());
+    if (exceeds_limits()) return {};
+    if (value.string_or_empty().size() >= long_string_bytes)
+      remember_long_string(value.string_or_empty(), encoding);
     const bool is_object = value.is(JsonType::object);
     if (!is_object && !value.is(JsonType::array)) return scalar_of(value);
     Json copy = is_object ? Json::object() : Json::array();
     for (const auto& [key, member] : value) {
       bytes_ += key.size();
-      if (is_full()) break;
-      (is_object ? copy[std::string(key)] : copy.emplace_back()) =
-          copy_of(member, key == "binaryData" ? "binaryData" : section);
+      if (exceeds_limits()) break;
+      const StringEncoding member_encoding =
+          key == "binaryData" ? StringEncoding::base64 : encoding;
+      (is_object ? copy[std::string(key)] : copy.emplace_back()) = copy_of(member, member_encoding);
     }
     return copy;
   }
@@ -88,15 +104,17 @@ class Copier {
   const ManifestForm& form_;
   std::size_t values_ = 0;
   std::size_t bytes_ = 0;
-  Json long_strings_;  // They are listed below "data" or "binaryData".
+  Json long_strings_;
 };
 
 }  // namespace
 
+// Returns a manifest with the object's labels and the fields at `paths`, or nullopt if the manifest
+// is too large or too costly to parse.
 std::optional<std::string> manifest_of(JsonValue object, const ManifestForm& form,
                                        std::initializer_list<std::string_view> paths,
                                        Effort& effort) {
-  constexpr std::size_t max_name_bytes = 253;
+  constexpr std::size_t max_name_bytes = 253;  // Kubernetes allows no longer name.
   Json manifest = {{"apiVersion", form.api_version},
                    {"kind", form.kind},
                    {"metadata",
@@ -105,7 +123,7 @@ std::optional<std::string> manifest_of(JsonValue object, const ManifestForm& for
   Copier copier(form);
   copier.copy(object, "metadata.labels", manifest);
   for (const std::string_view path : paths) copier.copy(object, path, manifest);
-  if (copier.is_full() || !copier.pay(effort)) return std::nullopt;
+  if (copier.exceeds_limits() || !copier.pay(effort)) return std::nullopt;
   return as_yaml(manifest);
 }
 

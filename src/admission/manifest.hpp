@@ -1,5 +1,6 @@
-// Turns a reviewed object into a manifest for the code behind the command `check`. That code reads
-// manifests without a budget, so their size and their cost are bounded here.
+// The webhook checks a Deployment or a TempoStack by reusing the offline command `check`. That
+// command takes the text of a manifest, and parses it with no limit on the work. A request is
+// untrusted, so manifest_of() makes such a text only if it is small and cheap enough to parse.
 #pragma once
 
 #include <cstddef>
@@ -19,13 +20,13 @@ struct ManifestForm {
   std::string_view kind;
   std::string_view name;
   std::string_view namespace_name;
-  std::size_t max_values = 0;
-  std::size_t max_bytes = 0;
+  std::size_t max_values = 0;  // Each JSON scalar, array and object counts as one value.
+  std::size_t max_bytes = 0;   // The bytes of all keys and strings count.
 };
 
 // Returns a manifest with the object's labels and the fields at `paths`, such as
-// "spec.template.spec". Returns nullopt if that is more than the form allows, or if reading it
-// takes more than is left of `effort`, the budget of work.
+// "spec.template.spec". The cost of parsing the manifest is charged in advance to `effort`, a
+// budget of work. Returns nullopt if the manifest exceeds that budget or the limits of `form`.
 [[nodiscard]] std::optional<std::string> manifest_of(kube::JsonValue object,
                                                      const ManifestForm& form,
                                                      std::initializer_list<std::string_view> paths,

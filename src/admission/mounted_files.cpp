@@ -3,8 +3,7 @@
 // three groups: faults that stop Tempo, breaches of the policy's limits (such as a minimum
 // retention), and the rest.
 //
-// An installation lists which ConfigMaps and keys one Tempo reads. A setup holds that Tempo's
-// version, flags and file contents. `rollout` is the review of the workload.
+// Throughout, `rollout` is the review of the workload.
 #include "admission/mounted_files.hpp"
 
 #include <algorithm>
@@ -55,7 +54,8 @@ using discovery::Installation;
 constexpr std::string_view secret_prefix = "Secret/";
 constexpr const char* too_costly = "it is too large or too complex for the webhook";
 
-// Returns which of Tempo's files is at this key of the ConfigMap, or "" if no container reads it.
+// Returns which of Tempo's files is at this key of the ConfigMap `name`, or "" if Tempo does not
+// read the key. Each installation lists the ConfigMaps and keys that one Tempo reads.
 std::string_view file_at(const std::vector<Installation>& installations, const std::string& name,
                          const std::string& key) {
   for (const Installation& installation : installations)
@@ -97,33 +97,39 @@ MountedFinding without_quotes(const policy::Finding& finding, const std::string&
           .mode = problem.from_policy ? finding.mode : policy::Mode::enforce};
 }
 
-// Describes a broken limit. Its `identity` recognizes the same breach in the old and the new
-// workload. It uses the wording of the limit (`demand`), because an upgrade may move the setting to
-// another path.
+// Describes a finding that breaks a limit of the policy.
 MountedBreach breach_of(const policy::Finding& finding, const policy::BrokenLimit& limit,
                         MountedFinding unquoted) {
   const Diagnostic& problem = finding.what;
+  // Evidence is the set of facts that later decides whether the breach refuses the workload. The
+  // evidence `advice` makes sure that a warning stays a warning.
   policy::EvidenceSet evidence = finding.evidence;
   evidence.add(evidence_if(problem.severity == Severity::warning, policy::Evidence::advice));
+  // The identity recognizes the same breach in the old and the new workload. It has the wording of
+  // the limit (`demand`) instead of the setting's path, which an upgrade of Tempo may change.
   return {.finding = std::move(unquoted),
           .limit = limit,
           .identity = limit.demand + '\0' + problem.tenant_name + '\0' + problem.offending_value,
           .evidence = evidence};
 }
 
-// Sorts the findings about one ConfigMap into the verdict. It skips those about keys that Tempo
-// does not read, and about the version label, which the ConfigMap's own review reports.
+// Sorts the findings about one ConfigMap into the verdict.
 void add_findings(const check::CheckResult& result, const std::vector<Installation>& installations,
                   MountedVerdict& verdict) {
   for (const check::ReportedFinding& reported : result.findings) {
     const Diagnostic& problem = reported.finding.what;
-    const FindingInfo* const info = find_finding(problem.code);
+    // Without its message, a finding needs a code that the catalog of findings explains.
+    const bool is_in_catalog = find_finding(problem.code) != nullptr;
     const auto file = file_at(installations, result.name, reported.finding.key);
-    if (info == nullptr || file.empty() || problem.code == code::manifest_version_differs.code)
-      continue;
+    const bool is_read_by_tempo = !file.empty();
+    if (!is_in_catalog || !is_read_by_tempo) continue;
+    // A wrong version label is left to the ConfigMap's own review.
+    if (problem.code == code::manifest_version_differs.code) continue;
+
     const bool stops_tempo = keeps_tempo_from_starting(problem);
     MountedFinding unquoted = without_quotes(reported.finding, result.name, file);
     if (!stops_tempo && is_about_size(problem)) {
+      // The file exceeds only the webhook's own bounds, so its ConfigMap counts as unread.
       if (verdict.unread.emplace(result.name, too_costly).second)
         verdict.too_large.insert(result.name);
     } else if (const auto& limit = reported.finding.broken_limit) {
@@ -134,9 +140,14 @@ void add_findings(const check::CheckResult& result, const std::vector<Installati
   }
 }
 
-// Sorts the gaps, which are the inputs of Tempo that the check could not see, by their cause: an
-// unread ConfigMap, a Secret, or a missing file. An unread ConfigMap without any of Tempo's files
-// causes no gap, and so is not reported.
+// Returns "a" for "Secret/a/KEY".
+std::string secret_name_in(const std::string& reference) {
+  return reference.substr(secret_prefix.size(), reference.rfind('/') - secret_prefix.size());
+}
+
+// A gap is an input of Tempo that the check could not see. This records the cause of each gap in
+// the verdict: an unread ConfigMap, a Secret, or a missing file. `unread` maps the name of each
+// unread ConfigMap to the reason.
 void add_gaps(const Installation& installation, const std::map<std::string, std::string>& unread,
               MountedVerdict& verdict) {
   for (const Gap& gap : installation.gaps) {
@@ -144,16 +155,15 @@ void add_gaps(const Installation& installation, const std::map<std::string, std:
     if (const auto unread_entry = unread.find(name); unread_entry != unread.end())
       verdict.unread.insert(*unread_entry);
     else if (gap.source.starts_with(secret_prefix))
-      verdict.secrets.insert(
-          gap.source.substr(secret_prefix.size(), gap.source.rfind('/') - secret_prefix.size()));
+      verdict.secrets.insert(secret_name_in(gap.source));
     else if (check::is_missing(installation, gap))
       verdict.stop_tempo.insert(
           {.config_map = name, .file = std::string_view(), .code = code::scan_missing_file.code});
   }
 }
 
-// Marks the unread ConfigMaps that are too large or do not exist. One that was never fetched counts
-// as too large, because the workload mounts more than the webhook fetches.
+// Marks the unread ConfigMaps that are too large or do not exist. The webhook fetches only a
+// limited number of ConfigMaps, and any further ConfigMap counts as too large.
 void classify_unread_config_maps(const policy::Fetched& fetched,
                                  const std::map<std::string, policy::FetchedObject>& decoded,
                                  MountedVerdict& verdict) {
@@ -167,13 +177,13 @@ void classify_unread_config_maps(const policy::Fetched& fetched,
   }
 }
 
-// Returns what is known of each Tempo in the pod without reading a ConfigMap.
+// Returns a setup for each Tempo in the pod. A setup holds a Tempo's version, flags and files, but
+// here the files are left out.
 std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Workload& workload) {
   std::vector<policy::Setup> setups;
   for (const discovery::Container& container : workload.containers()) {
-    const bool has_tempos_image_or_name = container.is_evident;
-    if (!has_tempos_image_or_name) continue;
-    const discovery::WorkloadContainer& spec = container.reader;
+    if (!certainly_runs_tempo(container)) continue;
+    const discovery::WorkloadContainer& spec = container_spec(container);
     policy::Setup& setup =
         setups.emplace_back(policy::Setup{.image_tag = spec.tag, .containers = {spec.process}});
     setup.version = policy::config_versions(rollout.policy, setup, rollout.question.terms).front();
@@ -210,6 +220,7 @@ void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
   for (policy::Finding& finding : decision.findings) {
     const auto& limit = finding.broken_limit;
     if (!limit || flags.flags_for(limit->field).empty()) continue;
+    // tempo.yaml was not seen, so the breach only warns unless the policy sets `strictUpdates`.
     finding.evidence.add(policy::Evidence::incomplete);
     verdict.breaches.push_back(
         breach_of(finding, *limit, without_quotes(finding, /*config_map=*/"", /*file=*/"")));
@@ -224,9 +235,9 @@ std::string MountedFinding::place() const {
          (file.empty() ? "" : " (" + std::string(file) + line_suffix + ")");
 }
 
-// An Effort is a budget of work. The caller first checks the new and the old workload, each on a
-// full budget, and then compares their files to find lost traces. That comparison reuses the parsed
-// files, so a third of a budget is enough for it.
+// `comparison_effort_` is the budget of work for comparing the files of the old and the new
+// workload, to find lost traces. The files are parsed by then, so a third of the usual budget is
+// enough.
 MountedFiles::MountedFiles(const Rollout& rollout)
     : rollout_(rollout), comparison_effort_(policy::budget_of(rollout.policy).steps / 3) {}
 
@@ -242,6 +253,7 @@ Result<kube::Object> MountedFiles::read(const std::string& name) {
   return object;
 }
 
+// Checks the workload, with its files if the webhook has the right to read ConfigMaps.
 MountedVerdict MountedFiles::judge(const Workload& workload) {
   const bool may_read_config_maps = rollout_.question.fetched.is_allowed;
   MountedVerdict verdict = may_read_config_maps
@@ -264,21 +276,24 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
       unread.emplace(name, object.error().message);
   }
 
-  auto [unpacking_bounds, steps] = policy::budget_of(rollout_.policy);
-  Effort checking_effort(steps);
   check::CheckOptions options = rollout_.options();
-  options.tempo.work = {.effort = &checking_effort, .cache = &cache_};
   // The ConfigMaps are already in the cluster, so the rules that cover only updates apply too.
   options.tempo.is_stored = true;
-  // Besides checking the files, check_mounted() unpacks them into the setups. That serves the later
-  // comparison of the two workloads, so the comparison's budget pays for it.
-  unpacking_bounds.effort = &comparison_effort_;
+  // check_mounted() does two jobs. First it checks the files, on a fresh budget for each workload.
+  const policy::Budget budget = policy::budget_of(rollout_.policy);
+  Effort checking_effort(budget.steps);
+  options.tempo.work = {.effort = &checking_effort, .cache = &cache_};
+  // Then it copies the files into `run.setups`, and decompresses them if needed. The copies serve
+  // the comparison of the old and the new workload, so the comparison's budget pays for them.
+  auto copying_limits = budget.limits;
+  copying_limits.effort = &comparison_effort_;
   check::MountedRun run =
-      check_mounted(rollout_.policy, options, workload.facts, config_maps, unpacking_bounds);
+      check_mounted(rollout_.policy, options, workload.facts, config_maps, copying_limits);
 
   MountedVerdict verdict{.setups = std::move(run.setups)};
   for (const Installation& installation : run.installations) {
     add_gaps(installation, unread, verdict);
+    // Record the name of the ConfigMap that holds tempo.yaml.
     const auto config =
         std::ranges::find(installation.files, Content::config, &discovery::TempoFile::kind);
     if (config != installation.files.end()) verdict.with_config = config_map_in(config->object);

@@ -91,8 +91,8 @@ struct MountedVerdict {
   }
 };
 
-// Reads the stored ConfigMaps of one review. Each is decoded once, and each of their files parsed
-// once. The class borrows `rollout`, the review of the workload.
+// Checks the old and the new workload of one review against the fetched ConfigMaps. Both checks
+// share the decoded ConfigMaps and the parsed files. The class borrows `rollout`, the review.
 class MountedFiles {
  public:
   explicit MountedFiles(const Rollout& rollout);
@@ -105,7 +105,8 @@ class MountedFiles {
     return {.effort = &comparison_effort_, .cache = &cache_};
   }
 
-  // Returns the ConfigMap, or an error that completes "was not checked, because ".
+  // Returns the fetched ConfigMap, or the reason why it cannot be checked, such as "it does not
+  // exist".
   [[nodiscard]] Result<kube::Object> read(const std::string& name);
 
  private:

@@ -46,8 +46,9 @@ constexpr std::size_t max_resource_values = 10'000;
 constexpr std::size_t max_resource_bytes = 256U << 10;
 constexpr std::uint64_t max_resource_steps = 1'000'000;
 
-// Checks one resource, or returns nullopt if it is too large. Beside the findings, the result has
-// `parts`, which describe the Tempo that the resource declares, for a later comparison.
+// Checks one resource, or returns nullopt if it is too large. The result has the findings in
+// `report`. Its `parts` hold the files and flags that the operator would give Tempo, so that two
+// resources can be compared.
 std::optional<check::CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
                                               const kube::Object& object) {
   Effort effort(max_resource_steps);
@@ -135,15 +136,16 @@ void tolerate_old_fault(const policy::FindingCollector& collector, policy::Findi
   collector.weigh(finding);
 }
 
-// Moves the report's findings into the review's decision, under the mode that the policy sets for
-// the operator's resources. `old_identities` has the keys of the stored resource's findings. Such
-// an old fault is tolerated if its rule has the option `ratchet`, which refuses only new errors.
+// Moves the report's findings into the review's decision. `old_identities` has the keys of the
+// stored resource's findings.
 void take_findings(check::CheckReport report, const std::set<std::string>& old_identities,
                    Rollout& rollout) {
   const policy::FindingCollector collector = rollout.collector();
   const auto adapt_to_review = [&](policy::Finding finding) {
+    // The policy has a separate mode, such as `warn`, for the operator's resources.
     finding.mode = collector.mode_in_rollout(finding);
     const bool is_old = old_identities.contains(policy::identity_across_states(finding.what));
+    // A rule with the option `ratchet` refuses only new errors.
     if (is_old && has_ratchet_for(rollout.policy, finding)) tolerate_old_fault(collector, finding);
     return rollout.attributed_to(resource_field, std::move(finding));
   };
@@ -182,8 +184,8 @@ void judge_resource_update(Rollout& rollout, const policy::Policy& policy) {
 
 }  // namespace
 
-// An update that keeps `spec` passes, because the operator writes finalizers and annotations, and
-// must never be held up.
+// Adds the findings about the resource to the review. An update that keeps `spec` always passes, so
+// that the operator can write its finalizers and annotations.
 void judge_operator_resource(Rollout& rollout) {
   const kube::Object& new_resource = rollout.request.object;
   const kube::Object& old_resource = rollout.request.old_object;

@@ -37,18 +37,6 @@ constexpr std::size_t max_pod_bytes = 64U << 10;
 constexpr std::uint64_t max_pod_steps = 400'000;
 constexpr std::size_t max_containers = 4;
 
-// Returns the container's image, process and mounts. The member is called `reader` because the
-// container reads Tempo's files.
-const discovery::WorkloadContainer& container_spec(const Container& container) {
-  return container.reader;
-}
-
-// Returns whether the container's image or name shows that it runs Tempo. For any other container,
-// only the mounted files could show that.
-bool certainly_runs_tempo(const Container& container) {
-  return container.is_evident;
-}
-
 // Returns whether Tempo would start in the same way in both containers.
 bool run_alike(const Container& a, const Container& b) {
   const auto process_fields = [](const discovery::WorkloadContainer& spec) {

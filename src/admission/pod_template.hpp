@@ -1,4 +1,6 @@
-// Reads the pod template of a workload, as far as it says how Tempo runs.
+// Finds out from the pod template of a workload, such as a Deployment, how Tempo will run: with
+// which image, arguments and mounted ConfigMaps. The webhook uses this to fetch those ConfigMaps,
+// and to tell whether an update concerns Tempo at all.
 #pragma once
 
 #include <optional>
@@ -8,6 +10,7 @@
 
 #include "admission/rollout.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_comparison.hpp"
 #include "tempo_admission/kube/json_value.hpp"
@@ -15,6 +18,7 @@
 
 namespace tempo_admission::admission {
 
+// A finding about the pods names this field of the workload.
 inline constexpr std::string_view pod_field = "spec.template";
 
 [[nodiscard]] inline kube::JsonValue pod_of(const kube::Object& workload) {
@@ -25,13 +29,27 @@ inline constexpr std::string_view pod_field = "spec.template";
   return !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
 }
 
-// Returns whether each container keeps its command line and its mounts, as with a new image.
+// Returns whether an update keeps the pod's volumes, and each container's command line and mounts.
 [[nodiscard]] bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request);
 
 // Returns "a" for "ConfigMap/a" and for "ConfigMap/a/KEY", and "" for any other reference.
 [[nodiscard]] std::string config_map_in(std::string_view reference);
 
+// Returns the container's image, command line and mounts.
+[[nodiscard]] inline const discovery::WorkloadContainer& container_spec(
+    const discovery::Container& container) {
+  return container.reader;  // The container is the "reader" of Tempo's files.
+}
+
+// Returns whether the container's image or name shows that it runs Tempo. For any other container,
+// only the mounted files could show that.
+[[nodiscard]] inline bool certainly_runs_tempo(const discovery::Container& container) {
+  return container.is_evident;
+}
+
+// Describes how one Deployment, StatefulSet or DaemonSet runs Tempo.
 struct Workload {
+  // These facts were extracted from the workload's manifest.
   discovery::FileFacts facts = {};
 
   // Returns the containers that may run Tempo.
@@ -40,14 +58,15 @@ struct Workload {
   }
   // Returns the names of the ConfigMaps that those containers mount.
   [[nodiscard]] std::vector<std::string> config_maps() const;
-  // Returns the tag of Tempo's image. It is empty unless an image is evidently Tempo's, and its tag
-  // is a version.
+  // Returns the version in the tag of Tempo's image. Returns "" for a tag such as "latest", or if
+  // no container certainly runs Tempo.
   [[nodiscard]] std::string tag() const;
-  // Returns whether Tempo has the same image, arguments, variables and mounts in both.
+  // Returns whether Tempo has the same image, arguments, variables and mounts in both workloads.
   [[nodiscard]] bool runs_like(const Workload& other) const;
 };
 
-// Returns nullopt if the object is too large. An object that is not present has no containers.
+// Reads the old or the new object of `rollout`, the review in progress. Returns nullopt if the
+// object is too large. The missing old object of a creation gives a Workload without containers.
 [[nodiscard]] std::optional<Workload> read_workload(const Rollout& rollout,
                                                     const kube::Object& object);
 

@@ -1,3 +1,9 @@
+// Protects the webhook from a YAML bomb: a small text whose aliases expand to a huge document.
+//
+// The webhook passes untrusted manifests to the code of the offline command `check`. That code has
+// no limit on its work, and may parse any string in a manifest as YAML too. So this file first does
+// the same parsing as a trial, which stops when its budget of work (an Effort) runs out. The parsed
+// values are discarded, because only their cost matters.
 #include "admission/reading_cost.hpp"
 
 #include <string_view>
@@ -15,37 +21,44 @@ namespace {
 
 using helm::Packing;
 
-// Parses a manifest and the YAML in its long strings only to charge the cost to an Effort, which is
-// a budget of work.
+// Returns whether the value is a string with room for enough YAML aliases to be costly.
+bool is_long_string(const yaml::Value& value) {
+  return value.kind == yaml::NodeKind::scalar && value.source &&
+         value.source.text().size() >= long_string_bytes;
+}
+
+// Parses a manifest, and recursively parses each of its long strings as YAML.
 class TrialReader {
  public:
-  explicit TrialReader(Effort& effort) : effort_(effort), texts_(effort) {}
+  explicit TrialReader(Effort& effort) : effort_(effort), parser_(effort) {}
 
-  void read(std::string_view manifest) { look_into(texts_.read(manifest, /*origin=*/{})); }
+  void read(std::string_view manifest) { visit_documents(parser_.read(manifest, /*origin=*/{})); }
 
  private:
-  // helm::Texts refuses strings that are nested too deeply, which ends the recursion.
-  void look_into(const Result<std::vector<yaml::Value>, Diagnostic>& documents) {
+  void visit_documents(const Result<std::vector<yaml::Value>, Diagnostic>& documents) {
+    // The parser fails for a text that is not YAML. It also fails for a string that is nested in
+    // too many other strings, which bounds the recursion.
     if (!documents) return;
-    for (const yaml::Value& document : *documents) look_into(document, Packing::none);
+    for (const yaml::Value& document : *documents) parse_long_strings(document, Packing::none);
   }
 
-  void look_into(const yaml::Value& value, Packing packing) {
+  // `packing` says whether the strings in `value` must be decoded from base64 first.
+  void parse_long_strings(const yaml::Value& value, Packing packing) {
     if (effort_.is_spent()) return;
-    for (const yaml::Value& item : value.items) look_into(item, packing);
+    for (const yaml::Value& item : value.items) parse_long_strings(item, packing);
     for (const yaml::Member& member : value.members)
-      look_into(member.value, member.key == "binaryData" ? Packing::base64 : packing);
-    if (value.kind == yaml::NodeKind::scalar && value.source &&
-        value.source.text().size() >= least_costly_bytes)
-      look_into(texts_.read_inside(value, packing));
+      parse_long_strings(member.value, member.key == "binaryData" ? Packing::base64 : packing);
+    if (is_long_string(value)) visit_documents(parser_.read_inside(value, packing));
   }
 
   const Effort& effort_;
-  helm::Texts texts_;
+  helm::Texts parser_;  // The parser charges all its work to the same Effort.
 };
 
 }  // namespace
 
+// Returns whether the trial stays within the budget, so that the manifest is safe to give to
+// `check`.
 bool pay_for_reading(std::string_view manifest, Effort& effort) {
   TrialReader(effort).read(manifest);
   return !effort.is_spent();

@@ -1,6 +1,8 @@
-// The code behind the command `check` reads manifests without a budget, and may read any string in
-// one as YAML. So a review first charges the most that this could cost to its Effort, which is its
-// budget of work.
+// Protects the webhook from a YAML bomb: a small text whose aliases expand to a huge document.
+//
+// The webhook passes untrusted manifests to the code of the offline command `check`. That code has
+// no limit on its work, and may parse any string in a manifest as YAML too. So the webhook first
+// does a trial parse under a budget of work, and calls `check` only if the budget suffices.
 #pragma once
 
 #include <cstddef>
@@ -10,11 +12,12 @@
 
 namespace tempo_admission::admission {
 
-// A shorter string cannot hold enough aliases to matter, and most strings are that short.
-inline constexpr std::size_t least_costly_bytes = 48;
+// A string of at least this size counts as long. Only a long string has room for enough aliases to
+// be costly.
+inline constexpr std::size_t long_string_bytes = 48;
 
-// Reads the manifest and the YAML in its strings once, with aliases expanded. Returns false if that
-// takes more than `effort` has left.
+// Does the trial parse of the manifest and of its long strings, with aliases expanded. Charges the
+// work to the budget `effort`, and returns false if the budget runs out.
 [[nodiscard]] bool pay_for_reading(std::string_view manifest, Effort& effort);
 
 }  // namespace tempo_admission::admission

@@ -38,8 +38,8 @@ bool treats_possible_loss_as_error(const policy::FindingCollector& collector,
 
 }  // namespace
 
-// If the request comes without a time, the latest possible time is used. Every suppression with an
-// end date then counts as expired.
+// Returns the options with which to run `check`. If the current time is not given, the latest
+// possible time is used, so that every temporary exception in the policy counts as expired.
 check::CheckOptions Rollout::options() const {
   return {.phase = question.phase,
           .now = question.now.value_or(std::chrono::sys_seconds::max()),
@@ -69,6 +69,8 @@ policy::Finding Rollout::attributed_to(std::string_view field, policy::Finding f
   return finding;
 }
 
+// Adds the finding to the decision. If the user has confirmed a loss of traces as intended,
+// `handling` says so, and the collector suppresses the finding.
 void Rollout::add(std::string_view field, policy::Finding finding,
                   const policy::Handling& handling) {
   collector().add(attributed_to(field, std::move(finding)), decision, handling);
@@ -80,9 +82,8 @@ void Rollout::add(std::string_view field, Diagnostic problem, policy::EvidenceSe
                  .mode = policy::Mode::enforce, .what = std::move(problem), .evidence = evidence});
 }
 
-// Reports that an update may lose traces, because the new object was checked but is too costly to
-// compare with the stored object. losses_if_too_large() makes that finding, unless the policy has
-// turned the check for losses off.
+// Reports that an update may lose traces, because comparing the old and the new object is too
+// costly. The loop is empty if the policy has turned the check for losses off.
 void Rollout::add_possible_loss(std::string_view field) {
   for (policy::Loss& loss : losses_if_too_large(policy, question))
     add(field, std::move(loss.finding), loss.handling);

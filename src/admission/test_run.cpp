@@ -49,6 +49,7 @@ std::vector<std::string> groups_of_writer(const policy::PolicyTest& test) {
   return groups;
 }
 
+// Returns the `request` of the AdmissionReview for the test's write.
 json request_of_test(const policy::PolicyTest& test) {
   const json subject = object_in("default", test.object.empty() ? test.old_object : test.object);
   const std::string namespace_name = subject.at("metadata").at("namespace");
@@ -70,6 +71,8 @@ json request_of_test(const policy::PolicyTest& test) {
       {"oldObject", object_in(namespace_name, test.old_object)}};
 }
 
+// Plays the fetch of a ConfigMap. `config_maps` has the JSON of each ConfigMap in the test's
+// pretended cluster.
 policy::FetchedConfigMap stored_in_test(const std::vector<std::string>& config_maps,
                                         const std::string& namespace_name,
                                         const std::string& name) {
@@ -94,8 +97,9 @@ json patched(const json& object, const policy::Decision& decision) {
   return object.patch(json::parse(kube::encode_patch(decision.patch)));
 }
 
-// Adds the managedFields that an API server would: the writer owns each annotation that the webhook
-// has not added. If the test supplies managedFields itself, they stay.
+// The webhook tells a user's annotations from its own by a Service's managedFields. This adds those
+// fields as an API server would: the user owns every annotation but `webhook_annotations`. If the
+// test supplies managedFields itself, they stay.
 void add_field_manager(const Annotations& webhook_annotations, json& service) {
   json owned_fields = json::object();
   for (const auto& annotation : annotations_of(service))
@@ -170,6 +174,8 @@ class TestRun {
       const Admission admission = send(request, phase);
       if (!admission.error.empty()) return failure(admission.error);
       for (const policy::RuleHit& hit : admission.decision.rules)
+        // An unlabelled hit means that the rule does not select the object, whose files merely look
+        // like Tempo's.
         if (!hit.is_unlabelled) outcome.rules.insert(policy_.rules().at(hit.rule).name);
       outcome.why_unselected =
           outcome.rules.empty() ? policy::why_unselected(policy_, admission.request) : "";

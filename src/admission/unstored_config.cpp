@@ -1,5 +1,10 @@
-// Notices a workload that was made for a tempo.yaml which is not stored, for example because its
-// ConfigMap was refused. The sign is a checksum on the pods that does not fit the stored file.
+// Helm writes a new tempo.yaml to its ConfigMap, and then puts the file's checksum on the
+// workload's pods to restart them. If the ConfigMap is refused, the new file stays "unstored", and
+// the pods would restart on the old file. This code notices that the checksum does not fit the
+// stored file.
+//
+// Throughout, `rollout` is the review of the workload, and `config_map` is the ConfigMap with
+// tempo.yaml as the cluster has it now.
 #include "admission/unstored_config.hpp"
 
 #include <algorithm>
@@ -22,6 +27,7 @@
 namespace tempo_admission::admission {
 namespace {
 
+// With this annotation on the workload or its pods, a user turns the check off for one checksum.
 constexpr std::string_view allowing_annotation = "tempo-admission.io/allow-checksum";
 
 // Returns the value of `allowing_annotation` that lets this checksum pass. The prefix makes it a
@@ -46,10 +52,9 @@ bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& ch
          !is_allowed_by(request.object, change.after);
 }
 
-// Returns whether a client that writes both objects, such as Helm, has left out the ConfigMap this
-// time. The sign is in managedFields: its last write of the data is no later than its previous
-// write of the checksum. Times are whole seconds, so they may be equal. A client that writes only
-// the workload, such as `kubectl rollout undo`, does not count.
+// Returns whether a client such as Helm usually writes both objects, but has not written the
+// ConfigMap since it set the old checksum. managedFields tell who wrote a field, and when. A client
+// that writes only the workload, such as `kubectl rollout undo`, does not count.
 bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_view annotation,
                             const kube::Object& config_map) {
   const auto checksum_managers_of = [&](const kube::Object& workload) {
@@ -63,6 +68,7 @@ bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_v
           return manager.is(data_manager);
         };
         const auto old_manager = std::ranges::find_if(old_managers, is_data_manager);
+        // Times are whole seconds, so the two writes of the previous upgrade may have equal times.
         return std::ranges::any_of(new_managers, is_data_manager) &&
                old_manager != old_managers.end() && data_manager.time <= old_manager->time;
       });
@@ -70,7 +76,9 @@ bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_v
 
 }  // namespace
 
-void check_for_outdated_config(Rollout& rollout, const kube::Object& config_map) {
+// Reports the update of a workload if its new tempo.yaml is provably unstored: the stored file fits
+// the old checksum, but not the new checksum.
+void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);
   if (!needs_check(request, change) ||
@@ -80,6 +88,9 @@ void check_for_outdated_config(Rollout& rollout, const kube::Object& config_map)
   if (is_one_of(change.after, stored_checksums)) return;
   // If the old checksum does not fit either, it may be computed in a way that we do not know.
   if (!is_one_of(change.before, stored_checksums)) return;
+  // The evidence decides how strictly a finding is treated. It is `incomplete` because the webhook
+  // has not seen the new file. Such a finding refuses the update if the policy sets
+  // `strictUpdates`, and otherwise only warns.
   const policy::EvidenceSet evidence{policy::Evidence::incomplete,
                                      policy::Evidence::awaits_config_map};
   const std::string name = "ConfigMap " + in_quotes(config_map.name());
@@ -91,7 +102,9 @@ void check_for_outdated_config(Rollout& rollout, const kube::Object& config_map)
               evidence);
 }
 
-void hint_at_outdated_config(Rollout& rollout, const kube::Object& config_map) {
+// If other checks have refused the creation of a workload, an unstored tempo.yaml may be the real
+// cause. A creation has no old checksum to prove that, so this only changes the first error's hint.
+void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);
   const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);
@@ -103,7 +116,9 @@ void hint_at_outdated_config(Rollout& rollout, const kube::Object& config_map) {
   if (fits_stored_file) return;
   error->what.hint =
       "the update of ConfigMap " + in_quotes(config_map.name()) + " may not be stored yet";
-  // These two texts offer to confirm the change, which would start the pods on the wrong file.
+  // An error may come with snippets that the user can paste to let the write pass: one for the
+  // policy, and one for the namespace's owners. Both are removed, because letting this write pass
+  // would start the pods on the wrong file.
   error->confirmation = error->owners_entry = {};
   error->evidence.add(policy::Evidence::awaits_config_map);
 }

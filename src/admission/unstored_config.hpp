@@ -1,6 +1,7 @@
-// Catches a workload that arrives without its new tempo.yaml, for example because the ConfigMap was
-// refused. Its pods would restart on the old file. Storing the new file later would not restart
-// them again, because they already carry its checksum.
+// Helm writes a new tempo.yaml to its ConfigMap, and then puts the file's checksum on the
+// workload's pods to restart them. If the ConfigMap is refused, the new file stays "unstored", and
+// the pods would restart on the old file. A second attempt would not restart them again, because
+// they already carry the new checksum. These functions catch such a workload.
 #pragma once
 
 #include "admission/rollout.hpp"
@@ -8,15 +9,16 @@
 
 namespace tempo_admission::admission {
 
-// In both functions, `rollout` is the review of the workload, and `config_map` has the tempo.yaml
-// that the new pods read.
+// In both functions, `rollout` is the review of the workload. `config_map` is the ConfigMap with
+// tempo.yaml, as the cluster has it now.
 
-// Refuses an update, or warns of it, if it is proven that its ConfigMap was not written.
-void check_for_outdated_config(Rollout& rollout, const kube::Object& config_map);
+// Reports the update of a workload if its new tempo.yaml is provably unstored. The policy decides
+// whether that finding refuses the update or only warns.
+void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map);
 
-// If a new workload is refused and its checksum does not fit the stored file, its ConfigMap may
-// have been refused too. This puts that hint into the first error. It also removes the offer to
-// confirm the change, since confirming would start the pods on the wrong file.
-void hint_at_outdated_config(Rollout& rollout, const kube::Object& config_map);
+// If other checks have refused the creation of a workload, an unstored tempo.yaml may be the real
+// cause. This says so in the hint of the first error, if the pods' checksum does not fit
+// `config_map`.
+void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map);
 
 }  // namespace tempo_admission::admission

@@ -54,7 +54,8 @@ constexpr std::size_t max_reasons = 5;
 
 // Holds the workload before and after the write, be it a creation, an edit or a restart.
 struct Change {
-  // The stored workload has no containers here if there is none, or if it is too large.
+  // A Workload lists the containers that may run Tempo. `before` is empty for a creation, or if the
+  // stored workload is too large to read.
   Workload before;
   // The new workload is nullopt if it is too large.
   std::optional<Workload> after;
@@ -80,8 +81,9 @@ bool deletes_volume_claims(const kube::AdmissionRequest& request) {
          replicas_of(request.object) < replicas_of(request.old_object);
 }
 
-// Returns whether a mere restart is checked too, since new pods read the files that are stored now.
-// This takes the policy's `strictUpdates`, and the right to fetch ConfigMaps.
+// Returns whether a mere restart is checked too. A restart can fail, because the new pods read the
+// files that are stored now. The check needs the policy's option `strictUpdates`, and the right to
+// fetch ConfigMaps.
 bool checks_restarts(const Rollout& rollout) {
   return policy::has_strict_updates(rollout.policy) && rollout.question.fetched.is_allowed;
 }
@@ -163,15 +165,17 @@ void check_label(Rollout& rollout, const Workload& before, const Workload& after
                          "check its files with: " + scan_command_for(rollout, after)));
 }
 
-// Returns warnings about flags that the image's Tempo does not know. They quote only the request.
+// Returns warnings about flags that the image's Tempo does not define. A container is skipped if
+// this program does not know its release of Tempo.
 Diagnostics unknown_flags_in(const Workload& workload) {
   Diagnostics warnings;
   for (const Container& container : workload.containers()) {
-    const auto& spec = container.reader;
+    const auto& spec = container_spec(container);
     const auto release = tempo::parse_version(spec.tag);
     if (!release || release->fit != tempo::ParsedVersion::Fit::known) continue;
     tempo::ConfigSettings settings;
     settings.version = release->version;
+    // `later` says whether the image may be a later patch than this program knows.
     settings.later = release->later;
     settings.containers = {spec.process};
     tempo::FileResult result = tempo::judge_flags(settings);
@@ -184,11 +188,12 @@ Diagnostics unknown_flags_in(const Workload& workload) {
   return warnings;
 }
 
-// An answer must not quote a mounted file, so this returns a hint with a command that shows the
-// cause of a finding. For a new release of Tempo the command is `scan`, which tries the stored
-// workload with that release. Any other change is only in the new manifest, so the user must give
-// the manifest to `check`.
-std::string command_for(const Rollout& rollout, const Workload& before, const Workload& after) {
+// The webhook must not quote a mounted file, which the sender may have no right to read. So this
+// returns a hint with a command that shows the cause of a finding. For a new release of Tempo the
+// command is `scan`, which tries the stored workload with that release. Any other change is only in
+// the new manifest, so the user must give the manifest to `check`.
+std::string hint_to_see_cause(const Rollout& rollout, const Workload& before,
+                              const Workload& after) {
   if (changes_release(before, after)) return "run: " + scan_command_for(rollout, after);
   ShellCommand get{"kubectl", "-n", rollout.request.namespace_name, "get", "configmap"};
   // The API server takes any text as a volume's ConfigMap, and kubectl could take that for a flag.
@@ -262,11 +267,11 @@ std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& reason
   return first;
 }
 
-// Reports the mounted ConfigMaps and Secrets that were not checked. A missing ConfigMap may have
-// been refused, or may simply be applied next. So it is an error only if the policy refuses on such
-// incomplete evidence, and there are pods to protect.
+// Reports the mounted ConfigMaps and Secrets that were not checked.
 void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
                       const MountedVerdict& new_verdict) {
+  // A missing ConfigMap may simply be applied next. So its absence is an error only under
+  // `strictUpdates`, and only if there are old pods to protect.
   policy::EvidenceSet absence_evidence =
       evidence_against(rollout, change, old_verdict, new_verdict);
   if (change.before.containers().empty()) absence_evidence.add(Evidence::protects_no_pod);
@@ -312,24 +317,28 @@ Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
       "store a file that it loads first; for the cause, " + command);
 }
 
-// Returns whether the old or the new pod reads a ConfigMap that is too large to check, and the
-// other does not mount it. Such a swap may lose traces unnoticed.
-bool swaps_large_file(const Change& change, const MountedVerdict& old_verdict,
-                      const MountedVerdict& new_verdict) {
-  const auto lacks_large_file = [](const Workload& workload, const MountedVerdict& other_verdict) {
-    return !std::ranges::all_of(other_verdict.too_large, [&](const std::string& name) {
-      return is_one_of(name, workload.config_maps());
-    });
-  };
-  return old_verdict.runs_tempo() && (lacks_large_file(change.before, new_verdict) ||
-                                      lacks_large_file(*change.after, old_verdict));
+bool mounts_all_of(const Workload& workload, const std::set<std::string>& config_map_names) {
+  return std::ranges::all_of(config_map_names, [&](const std::string& name) {
+    return is_one_of(name, workload.config_maps());
+  });
+}
+
+// Returns whether an update adds or removes a ConfigMap that is too large to check. Such an update
+// may lose traces unnoticed.
+bool adds_or_removes_large_file(const Change& change, const MountedVerdict& old_verdict,
+                                const MountedVerdict& new_verdict) {
+  if (!old_verdict.runs_tempo()) return false;
+  const bool adds_large_file = !mounts_all_of(change.before, new_verdict.too_large);
+  if (adds_large_file) return true;
+  const bool removes_large_file = !mounts_all_of(*change.after, old_verdict.too_large);
+  return removes_large_file;
 }
 
 // Reports why the new pods would not start with their files, if there is any reason.
 void add_start_failures(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
                         const MountedVerdict& new_verdict) {
   const Workload& after = *change.after;
-  const std::string command = command_for(rollout, change.before, after);
+  const std::string command = hint_to_see_cause(rollout, change.before, after);
   const policy::EvidenceSet evidence = evidence_against(rollout, change, old_verdict, new_verdict);
   for (const MountedFinding& reason : first_reasons(new_verdict.stop_tempo))
     rollout.add(pod_field, would_not_start(reason, after, command), evidence);
@@ -337,23 +346,24 @@ void add_start_failures(Rollout& rollout, const Change& change, const MountedVer
 
 // Runs the checks that need the mounted files, and adds their findings to the review. Returns true
 // if all files of the new workload were read, and Tempo would load them.
-//
-// Helm updates tempo.yaml and the workload together, and puts the file's checksum on the pods. If
-// the update of the ConfigMap was refused, the cluster still has an outdated tempo.yaml, which that
-// checksum does not fit. The workload is then refused too, until the new file is stored.
 bool check_with_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   MountedFiles files(rollout);
   MountedVerdict new_verdict = files.judge(after);
-  const auto tempo_config_map = files.read(new_verdict.with_config);
-  if (tempo_config_map) check_for_outdated_config(rollout, *tempo_config_map);
+  const std::string& tempo_config_map_name = new_verdict.with_config;
+  const auto tempo_config_map = files.read(tempo_config_map_name);
+
+  // The pods may expect a new tempo.yaml that is "unstored", for example because its ConfigMap was
+  // refused. For an update, Helm's checksum on the pods can prove that.
+  if (tempo_config_map) check_update_for_unstored_config(rollout, *tempo_config_map);
   if (rollout.is_refused()) return false;
 
   const MountedVerdict old_verdict =
       change.before.runs_like(after) ? new_verdict : files.judge(change.before);
   add_unread_files(rollout, change, old_verdict, new_verdict);
   add_start_failures(rollout, change, old_verdict, new_verdict);
-  if (swaps_large_file(change, old_verdict, new_verdict)) rollout.add_possible_loss(pod_field);
+  if (adds_or_removes_large_file(change, old_verdict, new_verdict))
+    rollout.add_possible_loss(pod_field);
   check_losses(rollout, old_verdict, new_verdict, after, files.for_comparing());
 
   // This call reports the policy's limits that the workload's own flags break. It hands back the
@@ -362,10 +372,10 @@ bool check_with_files(Rollout& rollout, const Change& change) {
       check_workload_limits(rollout, old_verdict, new_verdict);
   new_verdict.others.merge(limits_broken_by_files);
 
-  // If a check above has refused a new workload, an outdated tempo.yaml may be the real cause. That
-  // hint would mislead if a flag is unknown, because no new file can repair a flag.
+  // For a creation, an unstored tempo.yaml cannot be proven, and is only suggested as a cause. The
+  // suggestion would mislead if a flag is unknown, because no new file can repair a flag.
   if (tempo_config_map && unknown_flags_in(after).empty())
-    hint_at_outdated_config(rollout, *tempo_config_map);
+    hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
   add_new_warnings(rollout, files, after, old_verdict, new_verdict);
   const bool may_read_config_maps = rollout.question.fetched.is_allowed;
   return may_read_config_maps && new_verdict.loads_all_files();
@@ -402,7 +412,7 @@ void check_scaling_down(Rollout& rollout) {
     return;
   const Workload workload = read_workload(rollout, request.object).value_or(Workload());
   for (const Container& container : workload.containers()) {
-    const TempoContainer& after = container.reader.process;
+    const TempoContainer& after = container_spec(container).process;
     TempoContainer before = after;
     before.replicas = replicas_of(request.old_object);
     if (auto problem = tempo::check_fewer_live_stores({&before, 1}, {&after, 1}))
@@ -410,7 +420,7 @@ void check_scaling_down(Rollout& rollout) {
   }
 }
 
-bool is_refusal_for_outdated_config(const policy::Finding& finding) {
+bool is_refusal_for_unstored_config(const policy::Finding& finding) {
   return finding.evidence.has(Evidence::awaits_config_map) && denies(finding);
 }
 
@@ -433,19 +443,19 @@ void check_change(Rollout& rollout, const Change& change) {
   const bool loads_all_files = check_with_files(rollout, change);
   auto& findings = rollout.decision.findings;
 
-  // If the cluster's tempo.yaml is outdated, all other findings are about the wrong file.
-  if (const auto refusal = std::ranges::find_if(findings, is_refusal_for_outdated_config);
+  // If the new tempo.yaml is unstored, all other findings are about the wrong file.
+  if (const auto refusal = std::ranges::find_if(findings, is_refusal_for_unstored_config);
       refusal != findings.end()) {
     findings = {*refusal};
     return;
   }
-  // A dry run has not stored its new ConfigMaps, so its findings may be about files that are about
-  // to be replaced. Under `strictUpdates`, where every change of a pod template gets here, the user
-  // is shown only the most important finding.
-  const bool shows_one_finding = is_strict_dry_run(rollout) && !findings.empty();
-  if (shows_one_finding) findings = {std::ranges::max(findings, {}, importance_of)};
+  // A dry run has not stored its new ConfigMaps, so the findings so far may be about obsolete
+  // files. Under `strictUpdates`, only the most important of those findings is kept.
+  const bool shortens_report = is_strict_dry_run(rollout) && !findings.empty();
+  if (shortens_report) findings = {std::ranges::max(findings, {}, importance_of)};
   // A wrong version label is harmless once the image's Tempo is known to load the files.
-  if (!loads_all_files && !shows_one_finding) check_label(rollout, change.before, after);
+  if (!loads_all_files && !shortens_report) check_label(rollout, change.before, after);
+  // Unknown flags do not depend on any file, so even a shortened report gets them.
   for (Diagnostic& problem : unknown_flags_in(after)) rollout.add(pod_field, std::move(problem));
 }
 
@@ -454,8 +464,7 @@ void check_change(Rollout& rollout, const Change& change) {
 // Returns the names of the ConfigMaps that the webhook must fetch before judge_workload().
 std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
   if (!is_of_concern(rollout)) return {};
-  // With unchanged mounts, both workloads use the same ConfigMaps, so reading the new one is
-  // enough.
+  // This shortcut avoids parsing the old workload, which mounts the same ConfigMaps.
   if (checks_restarts(rollout) && keeps_arguments_and_mounts(rollout.request))
     return read_workload(rollout, rollout.request.object).value_or(Workload()).config_maps();
   const auto change = change_in(rollout);

@@ -2,8 +2,8 @@
 // although no file changes: a flag overrides tempo.yaml, and a new image may have a higher default.
 // This file reports those breaches.
 //
-// Throughout, `stored` is the result of checking the stored workload with the files that it mounts,
-// and `verdict` is the result for the new workload. `rollout` is the review in progress.
+// Throughout, `old_verdict` and `new_verdict` are the results of checking the stored and the new
+// workload with their mounted files. `rollout` is the review in progress.
 #include "admission/workload_limits.hpp"
 
 #include <algorithm>
@@ -67,10 +67,10 @@ bool is_refused_default(const MountedBreach& breach) {
 
 // Returns whether both workloads read the same tempo.yaml, and the stored workload can run with
 // that file. Then only the image or a variable can have changed one of the file's settings.
-bool keeps_working_config(const MountedVerdict& stored, const MountedVerdict& verdict) {
-  const std::string& old_config_map = stored.with_config;
-  const std::string& new_config_map = verdict.with_config;
-  const bool had_fatal_finding = !stored.stop_tempo.empty();
+bool keeps_working_config(const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
+  const std::string& old_config_map = old_verdict.with_config;
+  const std::string& new_config_map = new_verdict.with_config;
+  const bool had_fatal_finding = !old_verdict.stop_tempo.empty();
   return !new_config_map.empty() && old_config_map == new_config_map && !had_fatal_finding;
 }
 
@@ -91,16 +91,18 @@ bool was_reported(const policy::Finding& finding, const policy::Decision& decisi
   });
 }
 
-// Reports a breach, which can refuse an update but is only advice for a new workload. An upgrade to
-// Tempo 3 creates workloads, and refusing them would leave it half applied.
+// Reports a breach. The breach can refuse the update of a workload, but only warns at a creation.
+// An upgrade to Tempo 3 creates workloads, and refusing them would leave the upgrade half applied.
 void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic problem) {
   policy::Finding finding{
       .mode = breach.finding.mode, .what = std::move(problem), .evidence = breach.evidence};
   finding.evidence.add(rollout.request.old_object.present() ? policy::Evidence::workload
                                                             : policy::Evidence::advice);
-  // Weighing turns the evidence into the final mode and severity, which was_reported() compares.
+  // The evidence is the set of facts that decides between a refusal and a warning. weigh() makes
+  // that decision now, because was_reported() compares the resulting mode and severity.
   rollout.collector().weigh(finding);
-  // One flag may break a limit for many tenants, whose number the answer must not show.
+  // One flag may break a limit for many tenants. Repeating the finding would reveal their number to
+  // a sender who may have no right to read the files.
   if (!was_reported(finding, rollout.decision)) rollout.add(pod_field, std::move(finding));
 }
 
@@ -108,20 +110,20 @@ void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic pro
 
 // Reports each new breach that the workload causes. Returns the other new breaches: a mounted file
 // causes them, so the caller only warns of them.
-std::set<MountedFinding> check_workload_limits(Rollout& rollout, const MountedVerdict& stored,
-                                               const MountedVerdict& verdict) {
+std::set<MountedFinding> check_workload_limits(Rollout& rollout, const MountedVerdict& old_verdict,
+                                               const MountedVerdict& new_verdict) {
   // Two breaches have the same identity if their limit, tenant and value are equal.
   std::set<std::string_view> old_identities;
-  for (const MountedBreach& breach : stored.breaches) old_identities.insert(breach.identity);
+  for (const MountedBreach& breach : old_verdict.breaches) old_identities.insert(breach.identity);
   std::set<MountedFinding> caused_by_files;
-  for (const MountedBreach& breach : verdict.breaches) {
+  for (const MountedBreach& breach : new_verdict.breaches) {
     if (old_identities.contains(breach.identity)) continue;
-    const Flags before = flags_for(breach.limit.field, stored);
-    const Flags after = flags_for(breach.limit.field, verdict);
+    const Flags before = flags_for(breach.limit.field, old_verdict);
+    const Flags after = flags_for(breach.limit.field, new_verdict);
     // The cause of a new breach is a changed flag, else a new image or variable, else a file.
     if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
       report_breach(rollout, breach, describe_flag_breach(breach, before, after));
-    else if (is_refused_default(breach) && keeps_working_config(stored, verdict))
+    else if (is_refused_default(breach) && keeps_working_config(old_verdict, new_verdict))
       report_breach(rollout, breach, describe_raised_default(breach));
     else if (!breach.finding.config_map.empty())
       caused_by_files.insert(breach.finding);

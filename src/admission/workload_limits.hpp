@@ -1,5 +1,5 @@
-// Checks the policy's limits on Tempo's settings, as far as a workload decides whether they are
-// met. A breach is a setting that breaks such a limit.
+// A policy can limit Tempo's settings, such as the retention. A workload can break such a limit
+// although no file changes: a flag overrides tempo.yaml, and a new image may have a higher default.
 #pragma once
 
 #include <set>
@@ -9,13 +9,14 @@
 
 namespace tempo_admission::admission {
 
-// Adds a finding to `rollout` for each limit that the workload itself newly breaks, by a changed
-// flag or by an image with a higher default. New breaches in the mounted files are not the
-// workload's fault, so they are only returned, for the caller to warn of.
-// `stored` is the result of checking the stored workload, and `verdict` is the result for the new
-// workload.
+// Finds the limits that are newly broken. The two verdicts are the results of checking the old and
+// the new workload with their mounted files.
+//
+// If the workload's flags or image break a limit, the finding is added to `rollout`, the review in
+// progress. If a mounted file breaks a limit, the workload is not at fault. Such findings are only
+// returned, so that the caller can warn of them.
 [[nodiscard]] std::set<MountedFinding> check_workload_limits(Rollout& rollout,
-                                                             const MountedVerdict& stored,
-                                                             const MountedVerdict& verdict);
+                                                             const MountedVerdict& old_verdict,
+                                                             const MountedVerdict& new_verdict);
 
 }  // namespace tempo_admission::admission
