@@ -81,11 +81,14 @@ bool has_any_max(const LimitsOnField& limits) {
   return std::ranges::any_of(limits, [](const Limit* limit) { return limit->max.has_value(); });
 }
 
-// Every change from 0 exceeds the percentage, so the field's limits decide instead. This returns
-// the limits that can refuse a write, if they include a max. Otherwise it returns all limits that
-// are written in the policy, so that a tenant whose max is suppressed or only warns can leave 0.
+// Every change from 0 exceeds the percentage, so a max has to bound the new value instead. This
+// returns the limits in which to look for that max.
 const LimitsOnField& limits_for_leaving_zero(const FieldLimits& field_limits) {
-  return has_any_max(field_limits.refusing) ? field_limits.refusing : field_limits.written;
+  // `refusing` has only the bounds that can refuse a write.
+  if (has_any_max(field_limits.refusing)) return field_limits.refusing;
+  // `written` also has a max that only warns or is suppressed. Such a max still lets a tenant
+  // leave 0.
+  return field_limits.written;
 }
 
 // A max is required, or a writer could reach any value by going to 0 first.
@@ -129,6 +132,7 @@ std::string hint_for_smaller_steps(const MaximumChange& max_change, const tempo:
 
 }  // namespace
 
+// Returns whether the field changes by more than the percentage, without regard to any limit.
 bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                         const TenantFields& after) {
   const auto old_amount = amount_at(max_change.path, before);
@@ -146,9 +150,8 @@ bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& bef
                             allowed_change_times_100);
 }
 
-// Returns the step that the writer should take in place of a change that exceeds the percentage,
-// worded as a hint. Returns nullopt if the change passes all the same, which it does in three
-// cases.
+// Decides on a change that exceeds the percentage. In three cases the change passes all the same,
+// and the result is nullopt. Otherwise the result is a hint on what to write instead.
 std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
                                             const TenantFields& before, const TenantFields& after,
                                             const FieldLimits& field_limits) {

@@ -1,6 +1,9 @@
-// Checks `maxChange`, the percentage by which one write may change a tenant's field. A larger
-// change passes if a limit calls for it. For example, a stored 100 may drop to a new max of 10 at
-// once, because every smaller step would still break that max.
+// A policy can set `maxChange`, the percentage by which one write may change a field of a Tempo
+// tenant. With 50%, a rate of 100 may go to 150, but not to 400.
+//
+// The policy can also put "limits" on the field, such as a min or a max. A larger change passes if
+// a limit calls for it. For example, a stored 100 may drop to a new max of 10 at once, because
+// every smaller step would still break that max.
 #pragma once
 
 #include <optional>
@@ -12,19 +15,24 @@
 
 namespace tempo_admission::policy {
 
-// Holds the limits of one tenant that concern one field.
+// This struct has the policy's limits on one field of one tenant, in two forms.
 struct FieldLimits {
+  // These are the limits as the policy states them.
   std::vector<const Limit*> written;
-  // These can refuse a write. A bound cannot if its finding is suppressed, or only a warning.
+  // These are the same limits, reduced to what can refuse a write. For example, a max is left out
+  // if exceeding it only causes a warning.
   std::vector<const Limit*> refusing;
 };
 
 // Returns whether the field changes by more than the percentage, without regard to any limit.
+// `max_change` has the field's path and the percentage. `before` and `after` are the tenant's
+// stored fields and its new fields.
 [[nodiscard]] bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                                       const TenantFields& after);
 
-// Decides on a change for which exceeds_percentage() is true. Returns a hint on what to write
-// instead, or nullopt if the field's limits justify the change.
+// Call this only if exceeds_percentage() is true. Returns nullopt if the field's limits justify the
+// large change. Otherwise it returns a hint on what to write instead, such as "change it in several
+// steps, first to 150".
 [[nodiscard]] std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
                                                           const TenantFields& before,
                                                           const TenantFields& after,

@@ -29,8 +29,8 @@ namespace {
 
 using Objects = tempo::DeclaredObjects;
 
-// Comparing a YAML node costs as much as checking it. The cost is charged to the "effort", the
-// budget of work for a request.
+// This is the estimated cost of comparing one YAML node, in CPU instructions. The cost is charged
+// to the "effort", the budget of work for a request.
 constexpr std::uint64_t instructions_per_compared_node = 2000;
 
 // A time that is empty or invalid counts as "never".
@@ -131,9 +131,8 @@ std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
   const bool grants_less = grants_no_more(wanted, stored) && !grants_no_more(stored, wanted);
   if (!grants_less) return std::nullopt;
   Revocation revocation(before, after);
-  // A newly declared token was compared only with its own copy, so it may name any namespace for
-  // its Secret.
-  revocation.may_place_secret_anew_ = declares_new_tokens || moves_a_secret(stored, wanted);
+  // The comparison above does not restrict the namespace of a newly declared token's Secret.
+  revocation.may_add_secret_to_namespace_ = declares_new_tokens || moves_a_secret(stored, wanted);
   return revocation;
 }
 
@@ -153,14 +152,15 @@ Revocation::Revocation(const JudgedDeclaration& before, const JudgedDeclaration&
 // Findings with a code can be inherited only if their number has not grown. A finding about the
 // namespace of a Secret also counts as new if the update may have put another Secret there.
 bool Revocation::may_inherit_code(std::string_view finding_code) const {
-  if (may_place_secret_anew_ && finding_code == code::declared_secret_namespace.code) return false;
+  if (may_add_secret_to_namespace_ && finding_code == code::declared_secret_namespace.code)
+    return false;
   const auto growth = growth_by_code_.find(finding_code);
   return growth != growth_by_code_.end() && growth->second <= 0;
 }
 
 // Returns whether a finding about a credential in clear text is inherited. All such findings have
 // the same message, so this looks for the text of the finding's line in the stored declaration.
-bool Revocation::is_line_stored(const Diagnostic& finding) const {
+bool Revocation::is_credential_already_stored(const Diagnostic& finding) const {
   if (finding.part >= after_.parts.size() || !may_inherit_code(finding.code)) return false;
   std::string_view rest = after_.parts[finding.part].text;
   std::string_view line;
@@ -172,8 +172,11 @@ bool Revocation::is_line_stored(const Diagnostic& finding) const {
   });
 }
 
+// Returns whether the stored declaration had this finding too. The findings' paths are not
+// compared, because removing tokens[0] turns tokens[1] into tokens[0].
 bool Revocation::inherits(const Diagnostic& finding) const {
-  if (finding.code == code::declared_secret_in_clear.code) return is_line_stored(finding);
+  if (finding.code == code::declared_secret_in_clear.code)
+    return is_credential_already_stored(finding);
   // If some stored findings have no message to compare, the count for the code decides alone.
   return may_inherit_code(finding.code) &&
          (!before_.judgement.unlisted.empty() ||

@@ -1,5 +1,10 @@
-// Recognises an update that only takes access away from a declaration, which lists tenants, access
-// policies and tokens. Knows nothing of who may make the update.
+// A "declaration" is YAML in a ConfigMap that lists tenants, access policies and tokens. A
+// "revocation" is an update of the declaration that only takes access away, for example by setting
+// a leaked token to inactive.
+//
+// A revocation is urgent, so an old mistake elsewhere in the declaration should not block it. This
+// header recognises a revocation, and tells its old findings from its new findings. The caller lets
+// the old findings pass.
 #pragma once
 
 #include <map>
@@ -16,32 +21,38 @@
 
 namespace tempo_admission::policy {
 
-// Holds the texts of a declaration, and the result of checking them.
+// This is a declaration that has been checked.
 struct JudgedDeclaration {
+  // Each part is the text under one key of the ConfigMap.
   std::vector<tempo::DeclaredTenantsPart> parts;
+  // The judgement has the findings of the check. A finding has a code, which names the kind of
+  // mistake, and a message.
   const tempo::DeclaredTenantsJudgement& judgement;
 };
 
-// Tells which findings such an update inherits from the stored declaration. It borrows the texts
-// and judgements of both declarations.
+// A Revocation borrows the texts and judgements of the stored and the new declaration.
 class Revocation {
  public:
-  // Returns nullopt if `after` adds or extends anything, takes nothing away, or cannot be compared
-  // within `limits`, which must have an effort (a budget of work).
+  // Returns nullopt if the update from `before` to `after` grants any new access, or takes none
+  // away. Also returns nullopt if the comparison exceeds `limits.effort`, the request's budget of
+  // work, which must not be null.
   [[nodiscard]] static std::optional<Revocation> between(const JudgedDeclaration& before,
                                                          const JudgedDeclaration& after,
                                                          const yaml::Limits& limits);
 
-  // Returns whether the stored declaration already had this finding of the new one. Paths are not
-  // compared, because a removal shifts them.
+  // Takes a finding of the new declaration, and returns whether the stored declaration had it too.
   [[nodiscard]] bool inherits(const Diagnostic& finding) const;
-  // An unlisted finding has no message, so only the numbers of findings with its code are compared.
+  // If a declaration has very many mistakes, the later findings are "unlisted": they have a code
+  // but no message. Such a finding is inherited if the update adds no findings with its code.
   [[nodiscard]] bool inherits(const tempo::UnlistedFinding& finding) const;
 
  private:
   Revocation(const JudgedDeclaration& before, const JudgedDeclaration& after);
+  // Returns false if the update may have added a finding with this code.
   [[nodiscard]] bool may_inherit_code(std::string_view finding_code) const;
-  [[nodiscard]] bool is_line_stored(const Diagnostic& finding) const;
+  // Takes a finding about a credential in clear text, and returns whether the stored declaration
+  // has the same credential.
+  [[nodiscard]] bool is_credential_already_stored(const Diagnostic& finding) const;
 
   JudgedDeclaration before_;
   JudgedDeclaration after_;
@@ -49,8 +60,10 @@ class Revocation {
   std::map<std::string_view, int> growth_by_code_;
   // Each pair has the code and the message of a finding of the stored declaration.
   std::set<std::pair<std::string_view, std::string_view>> stored_findings_;
-  // If this is true, no finding about the namespace of a token's Secret is inherited.
-  bool may_place_secret_anew_ = false;
+  // Each token's value is kept in a Secret, and the policy can restrict the namespaces of the
+  // Secrets. This is true if the update changes a Secret's namespace, or declares a new, inactive
+  // token. A finding about a forbidden namespace then always counts as new.
+  bool may_add_secret_to_namespace_ = false;
 };
 
 }  // namespace tempo_admission::policy
