@@ -19,9 +19,9 @@ struct PolicyPart {
   std::string name;  // The report of untested parts prints this name.
   // Removes the part from a Model, which holds the rules and settings of a loaded policy.
   std::function<void(Model&)> remove;
-  // A test can expect a refusal or an annotation, but not a warning. This is false for a part whose
-  // removal need not fail any test, such as a limit that only warns. Such a part counts as covered
-  // if its removal changes the result of a test's write in any way.
+  // If this is true, the part is covered only if a test fails without it. Some parts cannot make a
+  // test fail: a limit may only warn, and a test cannot expect a warning. Such a part is covered if
+  // its removal changes the answer to a test's write in any way.
   bool can_fail_test = true;
   // An exception allows what another part refuses, as a higher max for one tenant does.
   bool is_exception = false;
@@ -30,8 +30,9 @@ struct PolicyPart {
   std::string summarized_by = {};
 };
 
-// Returns the parts that the policy adds to the built-in preset named `extends`, which may be
-// empty. Parts that have no effect at `now`, such as an expired exception, are left out.
+// Returns the policy's own parts. `extends` names the built-in policy that it builds on, or is
+// empty. The built-in parts are left out. So are parts without effect at `now`, such as an expired
+// exception.
 [[nodiscard]] std::vector<PolicyPart> parts_of(const Policy& policy, std::string_view extends,
                                                std::chrono::sys_seconds now);
 

@@ -131,9 +131,9 @@ std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
          (limit.namespaces.empty() ? "" : ", in " + first_few(limit.namespaces, shown_names));
 }
 
-// Removes the demand whose finding has the code `breach` from the limit at this position in the
-// policy. If the field's path differs between versions of Tempo, the list has a copy of that limit
-// for each path.
+// Removes one demand from one limit. `breach` is the code of the demand's finding, and `written_at`
+// is the limit's position in the policy file. Several items of `limits` can match: if the field's
+// path differs between versions of Tempo, the limit is copied for each path.
 void remove_demand(std::string_view breach, Position written_at, std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
     if (limit.written_at != written_at) continue;
@@ -147,9 +147,9 @@ void remove_item(auto& list, std::size_t index) {
   list.erase(list.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
-// Returns whether a Service can still lack an annotation after the rule's patch. That can happen if
-// the rule skips an operation, or builds a value from the Service's name or labels. Otherwise the
-// patch always satisfies `required`, so no test could make it refuse.
+// A rule for Services patches annotations in, and with `required` refuses a Service that still
+// lacks one. Returns whether a test could provoke that refusal. A test can if the rule skips an
+// operation, or builds a value from the Service's name or labels.
 bool can_lack_annotation(const ServiceRule& rule) {
   const auto reads_service = [](const AnnotationRule& annotation) {
     using enum ValueTemplate::Piece::Kind;
@@ -206,8 +206,9 @@ class PartList {
                       .can_fail_test = mode == Mode::enforce});
   }
 
-  // Adds a whole rule as a part that is covered as soon as the rule selects the object of a test.
-  // No test has to fail without the rule, because what the rule demands is in parts of their own.
+  // Adds a whole rule as a part. The part is covered as soon as the rule selects the object of a
+  // test. No test has to fail without the rule, because each of the rule's demands is a separate
+  // part.
   void add_covered_by_selection(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back(
@@ -226,8 +227,9 @@ class PartList {
     return under_ceiling(mode_of(rule), weakening_of(refusal, scope, model_, now_).ceiling);
   }
 
-  // Adds the rule's annotations, its `exact` and its `required`. A rule that the preset lacks is
-  // also a part itself.
+  // A rule for Services adds annotations. With `exact` it refuses other values for them, and with
+  // `required` it refuses their absence. Each annotation and each of the two keys is a part. A rule
+  // that the preset lacks is also a part itself.
   void add_service_rule(std::size_t rule_index) {
     const ServiceRule& rule = model_.services[rule_index];
     const std::string name = "services/" + rule.name;
@@ -320,7 +322,8 @@ class PartList {
       const RefusalScope scope{
           .namespaces = limit.namespaces, .tenants = limit.tenants, .path = limit.path};
       for (const Refusal& refusal : refusals_of(limit)) {
-        // A max implies a second refusal, of the value for "no limit". That is no part of its own.
+        // A max also refuses the value that means "no limit". The max's own part stands for that
+        // refusal too.
         if (refusal.is_implied) continue;
         const Mode mode = std::min({ceiling, limit.mode, highest_ceiling(policy_, limit.namespaces),
                                     weakening_of(refusal, scope, model_, now_).ceiling});

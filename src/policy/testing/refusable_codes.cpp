@@ -1,5 +1,6 @@
-// Decides whether the webhook could refuse a write if the policy raised a warning to an error. That
-// takes a rule in the mode enforce that can report the warning.
+// A policy can raise a warning to an error. This file decides whether the webhook could then refuse
+// a write, so that `policy test` does not ask a user for an impossible test. A refusal needs a rule
+// that can report the warning and has the mode enforce.
 #include "policy/testing/refusable_codes.hpp"
 
 #include <algorithm>
@@ -30,6 +31,8 @@ bool is_enforced(const Rule& rule) {
   return rule.mode == Mode::enforce;
 }
 
+// Returns whether the policy (`model`) enforces a rule for this kind of file. `texts` has its rules
+// for files in ConfigMaps, and TextFormat::config stands for tempo.yaml.
 bool enforces_format(const Model& model, TextFormat format) {
   return std::ranges::any_of(model.texts, [format](const TextRule& rule) {
     return rule.format == format && is_enforced(rule);
@@ -46,13 +49,15 @@ bool enforces_limit_on_defaults(const TextRule& rule) {
 
 }  // namespace
 
-// A code's "area", the part before its slash, tells which kind of rule reports it. An area that is
-// not named below gives false: only `check`, `scan` or the policy's loader report it.
+// A code such as overrides/no-rate-limit starts with its "area", which tells what kind of rule
+// reports it. Any area that is not named below gives false: such codes come only from the commands
+// `check` and `scan`, or from loading the policy.
 bool can_refuse_if_raised(const FindingInfo& warning, const Model& model) {
   if (is_one_of(warning.code, only_advised)) return false;
   if (warning.code == code::configmap_defaults_above_limit.code)
     return std::ranges::any_of(model.texts, enforces_limit_on_defaults);
   const std::string_view area = warning.code.substr(0, warning.code.find('/'));
+  // The area "change" is about updates that lose traces, for which the policy has a separate mode.
   if (area == "change") return model.loss_mode == Mode::enforce;
   if (area == "config" || warning.code == code::configmap_plaintext_credential.code)
     return enforces_format(model, TextFormat::config);

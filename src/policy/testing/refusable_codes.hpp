@@ -1,4 +1,7 @@
-// Says which findings a policy can turn into a refusal of the webhook.
+// A policy can raise a warning to an error. `policy test` then reports if none of the user's tests
+// is refused with that error. But some warnings can never refuse a write, for example because no
+// enforced rule reports them. This header tells the two kinds apart, so that the user is not asked
+// for an impossible test.
 #pragma once
 
 #include "tempo_admission/catalog/findings.hpp"
@@ -6,7 +9,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether some write would be refused for this warning, if its severity were an error.
+// Returns whether the webhook could refuse some write if this warning were an error. `warning`
+// describes a kind of finding, such as overrides/no-rate-limit. `model` is the loaded policy.
 [[nodiscard]] bool can_refuse_if_raised(const FindingInfo& warning, const Model& model);
 
 }  // namespace tempo_admission::policy

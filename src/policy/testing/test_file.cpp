@@ -1,5 +1,9 @@
-// Reads a file of tests for a policy. Each test has a write to the cluster and the expected answer.
-// This uses the readers of the policy itself, so that both files report mistakes alike.
+// Reads the YAML file in which a user tests a policy. Each test has a write to the cluster and the
+// expected answer.
+//
+// A Location is a YAML node with its path, and a Section is a mapping with a fixed set of keys.
+// Both record mistakes in a shared report and let the reading go on, so the user sees all mistakes
+// at once.
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -32,6 +36,7 @@ std::string read_expected_code(const Location& location) {
   return std::string();
 }
 
+// Each item is either the code of a finding, or a mapping with the code and the path of a field.
 std::vector<ExpectedError> read_expected_errors(const Location& location) {
   std::vector<ExpectedError> errors;
   for (const Location& item : read_list(location)) {
@@ -47,7 +52,8 @@ std::vector<ExpectedError> read_expected_errors(const Location& location) {
   return errors;
 }
 
-// A key without a value expects the annotation to be absent. read_map() would refuse such a key.
+// A key without a value expects the annotation to be absent. The usual reader of mappings refuses
+// such a key, so this function walks the mapping itself.
 std::map<std::string, std::optional<std::string>> read_expected_annotations(
     const Location& location) {
   std::map<std::string, std::optional<std::string>> annotations;
@@ -68,8 +74,9 @@ std::map<std::string, std::optional<std::string>> read_expected_annotations(
   return annotations;
 }
 
-// Reads a Kubernetes object, which must be of this `kind` if one is given. Returns an empty object
-// if `location` is null or the object cannot be read.
+// Reads a Kubernetes object, which must be of this `kind` if one is given. A test has the object
+// inline or names its file; the callback `read_object` handles both. Returns an empty object if
+// `location` is null or the object cannot be read.
 TestObject read_test_object(const Location* location, const ReadObject& read_object,
                             const std::string& kind = std::string()) {
   if (location == nullptr) return TestObject();
@@ -89,7 +96,7 @@ void read_tested_write(const Section& section, const ReadObject& read_object, Po
   test.old_object = read_test_object(section.find("oldObject"), read_object, object.kind).json;
   test.object = std::move(object.json);
   section.read("user", test.user, read_string);
-  // The user has a default, so it is empty only if the test has the key.
+  // `test.user` has a default. It is empty only if the key is present, so find() is not null.
   if (test.user.empty()) section.find("user")->bad_value("must not be empty");
   section.read("groups", test.groups, read_strings);
   section.read("date", test.date, read_date);

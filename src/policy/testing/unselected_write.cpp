@@ -13,6 +13,8 @@
 
 namespace tempo_admission::policy {
 
+// Returns the first reason that applies, or else general advice. The caller already knows that no
+// rule has selected the request.
 std::string why_unselected(const Policy& policy, const kube::AdmissionRequest& request) {
   const Exemptions& exempt = policy.model().exempt;
   if (matches_any(exempt.namespaces, request.namespace_name))
