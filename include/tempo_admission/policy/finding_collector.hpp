@@ -54,9 +54,9 @@ class FindingCollector {
   static constexpr std::size_t max_listed_suppressed = 100;
 
   // Borrows `model`, which is the loaded policy, and the name of the checked object's namespace. If
-  // `now` is nullopt, every suppression with an end date counts as expired. `write` is either
-  // `stored` or `dry_run`. In a dry run, some findings that depend on other objects only warn,
-  // because the new versions of those objects have not been stored.
+  // `now` is nullopt, every suppression with an end date counts as expired. `write` says whether
+  // the request is a dry run. A dry run has not stored the other objects of the same change, so
+  // some findings that depend on those objects only warn.
   FindingCollector(const Model& model, std::optional<std::chrono::sys_seconds> now,
                    std::string_view namespace_name = {}, Write write = Write::stored)
       : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}
@@ -75,13 +75,13 @@ class FindingCollector {
   // add() calls this. Call it again after you add evidence to a finding.
   void weigh(Finding& finding) const;
 
-  // Adds a Finding, or an entry with a member `finding`, to `result.findings`. Returns false
-  // instead if the finding is suppressed, or is a notice that only a policy with `strictUpdates`
-  // asks for. If the result has a `namespace_name`, suppressions are matched with that namespace.
+  // Adds the entry to `result.findings`, and returns true. An entry is a Finding, or a struct with
+  // a member `finding`. Returns false if the policy suppresses the finding or does not ask for it.
   template <class Result>
   bool add(typename decltype(Result::findings)::value_type entry, Result& result,
            const Handling& handling = {}) const {
     std::string_view namespace_name = namespace_name_;
+    // A result may be about an object in another namespace than the collector's.
     if constexpr (requires { result.namespace_name; }) namespace_name = result.namespace_name;
     Finding& finding = finding_in(entry);
     if (is_unwanted_notice(finding.evidence)) return false;
@@ -128,6 +128,8 @@ class FindingCollector {
  private:
   static Finding& finding_in(Finding& finding) { return finding; }
   static Finding& finding_in(auto& entry) { return entry.finding; }
+  // Some notices are only for a policy with `strictUpdates`. Returns true for such a notice under
+  // any other policy.
   [[nodiscard]] bool is_unwanted_notice(EvidenceSet evidence) const;
   [[nodiscard]] const Suppression* suppression_of(const Diagnostic& problem,
                                                   std::string_view namespace_name,

@@ -65,15 +65,16 @@ void drop_automatic_fix(Diagnostic& problem) {
   problem.edits.clear();
 }
 
-// Puts the condition in front of findings that only one reading has. They become warnings, because
-// Tempo may run the other way. An error stays an error only if the other reading has an error of
-// its own, whose mode (`other_error_mode`) is at least as strict.
+// Takes the findings that only one reading has, and starts their messages with a `condition` such
+// as "with -config.expand-env: ". The findings become warnings, because Tempo may run the other
+// way.
 void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
                       Mode other_error_mode, const FindingCollector& collector) {
   for (auto* finding : findings) {
     Diagnostic& problem = finding->what;
     problem.message.insert(0, condition);
     drop_automatic_fix(problem);
+    // An error stays an error if the other reading has its own error, in a mode at least as strict.
     const bool fails_both_ways =
         problem.severity == Severity::error && finding->mode <= other_error_mode;
     if (!fails_both_ways) lower_to_warning_of_one_reading(*finding, collector);

@@ -21,6 +21,8 @@ enum class Search : bool { complete, cut_short };
 //
 // A search that was cut short cannot show that the expanded file is valid. The errors of the
 // literal reading then stay errors.
+//
+// `collector` applies the policy to findings, and is used here to turn them into warnings.
 [[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded, Search search,
                                           const FindingCollector& collector);
 

@@ -27,12 +27,10 @@ namespace {
 // An outcome is what one piece of evidence does to a finding.
 enum class Outcome : std::uint8_t {
   unchanged,
-  // The risk is treated like a certain loss of traces: the finding becomes an error if the policy
-  // makes change/loses-traces an error.
-  as_loss,
-  // The finding is treated like a possible loss of traces: it only warns, unless the policy makes
-  // change/not-known an error.
-  as_unknown,
+  // The finding is raised to an error if the policy refuses writes that lose traces.
+  may_raise,
+  // The finding is lowered to a warning, unless the policy refuses even uncertain losses of traces.
+  may_lower,
   // The finding becomes a warning, and no longer claims that Tempo would stop.
   warns,
   // The finding becomes a warning that is marked as old. It still says whether Tempo would stop.
@@ -72,15 +70,15 @@ constexpr auto evidence_table = [] {
       {Evidence::stored_file,       unchanged,   warns,       unchanged,   warns},
       // Tempo's two files are in two ConfigMaps. Only the other ConfigMap, the "neighbour", reveals
       // the loss of traces, and the neighbour may be the next to change.
-      {Evidence::neighbour,         as_unknown,  as_unknown,  unchanged,   warns},
+      {Evidence::neighbour,         may_lower,   may_lower,   unchanged,   warns},
       // The write may lose traces, and the neighbour that would tell was not read.
-      {Evidence::unread_neighbour,  unchanged,   unchanged,   as_loss,     unchanged},
+      {Evidence::unread_neighbour,  unchanged,   unchanged,   may_raise,   unchanged},
       // The write may lose traces, and the webhook cannot tell, as with a new storage endpoint.
-      {Evidence::unverifiable,      unchanged,   unchanged,   as_loss,     as_loss},
+      {Evidence::unverifiable,      unchanged,   unchanged,   may_raise,   may_raise},
       // An object that the webhook has not seen may make the write harmless.
       {Evidence::incomplete,        warns,       warns,       unchanged,   unchanged},
       // The write makes Tempo refuse all spans of a tenant.
-      {Evidence::outage,            unchanged,   unchanged,   as_loss,     as_loss},
+      {Evidence::outage,            unchanged,   unchanged,   may_raise,   may_raise},
       // The finding is only a notice that no rule checks a file in a Secret.
       {Evidence::unchecked_secret,  dropped,     dropped,     warns,       warns},
 
@@ -142,6 +140,21 @@ Severity severity_in_policy(const Model& model, const auto& problem, Severity de
   return chosen == model.severities.end() ? default_severity : chosen->second;
 }
 
+// Returns whether the policy makes the problem an error, without regard to any evidence.
+bool is_error_in_policy(const Model& model, const Diagnostic& problem) {
+  return severity_in_policy(model, problem, problem.severity) == Severity::error;
+}
+
+// Marks a finding whose fault the stored object already had, so that the answer to the user can
+// tell old faults from new faults.
+void mark_as_old(const Model& model, Finding& finding) {
+  Diagnostic& problem = finding.what;
+  finding.evidence.add(Evidence::old);
+  problem.is_old = true;
+  // A "tolerated" problem is an error that passes only because it is old.
+  problem.is_tolerated |= is_error_in_policy(model, problem);
+}
+
 // Returns "ingestion.rate_limit_bytes" for the path "shop.ingestion.rate_limit_bytes".
 std::string_view path_without_tenant(const Diagnostic& problem) {
   const std::string_view path = problem.path;
@@ -161,32 +174,16 @@ FindingCollector FindingCollector::for_rollout(Mode mode) const {
   return collector;
 }
 
-// A finding that stops Tempo takes the rollout's mode, even if the file's own rule only warns. A
-// loss of traces keeps its own mode if rollouts at least warn. Any other finding takes the milder
-// of the two modes, which under_ceiling() returns.
+// A finding starts with the mode of its rule. This returns its mode if the write is a rollout.
 Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
   if (!rollout_mode_) return finding.mode;
+  // The new pods would not run, however mild the rule for the faulty file is.
   if (finding.what.stops_tempo()) return *rollout_mode_;
+  // A loss of traces gets the same verdict in a pod's flag as in a ConfigMap. The exceptions are
+  // rollouts in the modes audit and off, which must never be refused.
   if (is_about_loss(finding.what) && *rollout_mode_ >= Mode::warn) return finding.mode;
+  // The milder of the two modes applies, so that a rule in the mode audit refuses no rollout.
   return under_ceiling(finding.mode, *rollout_mode_);
-}
-
-bool FindingCollector::is_unwanted_notice(EvidenceSet evidence) const {
-  return Outcomes(evidence, model_, write_).has(Outcome::dropped);
-}
-
-// Sums up what the evidence does to a finding's severity. The first of these that applies wins:
-//  - `warn`: the finding is a warning;
-//  - `confirm`: the finding is an error until a user confirms the write, by adding a suppression;
-//  - `by_severity`: the finding has the severity of its code.
-Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
-  const Outcomes outcomes(evidence, model_, write_);
-  if (outcomes.has(Outcome::old) || outcomes.has(Outcome::warns) ||
-      (outcomes.has(Outcome::as_unknown) && !is_error(code::change_not_known)))
-    return Enforcement::warn;
-  const bool needs_confirmation =
-      outcomes.has(Outcome::as_loss) && is_error(code::change_loses_traces);
-  return needs_confirmation ? Enforcement::confirm : Enforcement::by_severity;
 }
 
 Mode FindingCollector::mode_of(Mode rule_mode, EvidenceSet evidence) const {
@@ -194,6 +191,31 @@ Mode FindingCollector::mode_of(Mode rule_mode, EvidenceSet evidence) const {
   return is_unenforced ? under_ceiling(rule_mode, Mode::warn) : rule_mode;
 }
 
+bool FindingCollector::is_unwanted_notice(EvidenceSet evidence) const {
+  return Outcomes(evidence, model_, write_).has(Outcome::dropped);
+}
+
+// Returns whether the code that `info` describes is an error under this policy.
+bool FindingCollector::is_error(const FindingInfo& info) const {
+  return is_error_in_policy(model_, diagnostic(info, Position(), /*message=*/""));
+}
+
+// A finding can have several outcomes. This reduces them to one answer: the finding is lowered to a
+// warning, is raised to an error, or keeps its severity. Lowering wins over raising.
+// `old_if_error` and `old_if_warning` depend on the resulting severity, and are applied afterwards.
+Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
+  const auto refuses_losses = [this] { return is_error(code::change_loses_traces); };
+  const auto refuses_uncertain_losses = [this] { return is_error(code::change_not_known); };
+  const Outcomes outcomes(evidence, model_, write_);
+  if (outcomes.has(Outcome::old) || outcomes.has(Outcome::warns)) return Enforcement::warn;
+  if (outcomes.has(Outcome::may_lower) && !refuses_uncertain_losses()) return Enforcement::warn;
+  // `confirm` makes the finding an error, until a user confirms the write by adding a suppression.
+  if (outcomes.has(Outcome::may_raise) && refuses_losses()) return Enforcement::confirm;
+  return Enforcement::by_severity;
+}
+
+// Returns the problem's severity once the evidence has lowered or raised it. Raising changes only
+// the default, so a severity that the policy sets for the code still wins.
 Severity FindingCollector::severity_of(const Diagnostic& problem, EvidenceSet evidence) const {
   const Enforcement enforcement = enforcement_of(evidence);
   if (enforcement == Enforcement::warn) return Severity::warning;
@@ -207,11 +229,6 @@ Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) co
   return severity_in_policy(model_, problem, problem.severity);
 }
 
-// Returns whether the code that `info` describes is an error under this policy.
-bool FindingCollector::is_error(const FindingInfo& info) const {
-  return severity_of(diagnostic(info, Position(), "")) == Severity::error;
-}
-
 // Gives the finding its final severity and mode, and marks it if its fault is old.
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
@@ -220,29 +237,23 @@ void FindingCollector::weigh(Finding& finding) const {
   const bool counts_as_old =
       outcomes.has(Outcome::old) ||
       outcomes.has(severity == Severity::error ? Outcome::old_if_error : Outcome::old_if_warning);
-  if (counts_as_old) {
-    // The code that words the answer reads these marks, to tell old faults from new faults.
-    finding.evidence.add(Evidence::old);
-    problem.is_old = true;
-    // A "tolerated" problem is an error that passes only because it is old.
-    const bool is_error_without_evidence = severity_of(problem) == Severity::error;
-    problem.is_tolerated |= is_error_without_evidence;
-  }
+  if (counts_as_old) mark_as_old(model_, finding);
   finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
   problem.severity = counts_as_old ? Severity::warning : severity;
   // Besides setting the severity, this call withdraws the claim that Tempo would stop.
   if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
 }
 
-// Returns the policy's suppression that turns the problem off, or null. The reporting rule can
-// steer the lookup through `handling`. Its `path` replaces the problem's path. For a loss of
-// traces, its `confirmation` is the suppression, if any, in which a user has declared this very
-// loss intended.
+// Returns the policy's suppression that turns the problem off, or null. `handling` comes from the
+// rule that reports the problem.
 const Suppression* FindingCollector::suppression_of(const Diagnostic& problem,
                                                     std::string_view namespace_name,
                                                     const Handling& handling) const {
   if (model_.suppressions.empty() || problem.stops_tempo()) return nullptr;
+  // A loss of traces needs a suppression that confirms this very loss. The rule has already looked
+  // for such a confirmation.
   if (is_about_loss(problem)) return handling.confirmation;
+  // A suppression can be limited to a tenant, a field or a namespace. The rule may name the field.
   const Concern concern{
       .tenant = problem.tenant_name,
       .path = handling.path.empty() ? path_without_tenant(problem) : handling.path,
@@ -261,6 +272,7 @@ bool FindingCollector::suppresses(const tempo::UnlistedFinding& problem,
          find_suppression(model_.suppressions, problem.code, concern, now_) != nullptr;
 }
 
+// Returns whether the code is an error, and is not suppressed for the tenant's field at `path`.
 bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view tenant,
                                     std::string_view path) const {
   const Concern concern{.tenant = tenant, .path = path, .namespace_name = namespace_name_};
@@ -272,7 +284,7 @@ bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view te
 // the problem is a warning about that tenant's spans, which merely follows from the mistake. If the
 // policy suppresses the finding about the name, the tenant is real and its warnings are needed.
 bool FindingCollector::follows_from_name(const Diagnostic& problem) const {
-  if (problem.tenant_name != "defaults" || severity_of(problem) == Severity::error) return false;
+  if (problem.tenant_name != "defaults" || is_error_in_policy(model_, problem)) return false;
   const bool concerns_spans = problem.code == code::overrides_no_rate_limit.code ||
                               problem.code == code::configmap_single_tenant.code;
   const Concern concern{.tenant = problem.tenant_name, .namespace_name = namespace_name_};
