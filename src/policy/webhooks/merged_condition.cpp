@@ -1,9 +1,10 @@
-// One mutating webhook serves all of the policy's rules for a resource. This file builds its match
-// condition in CEL, which "sends" an object to the webhook by being true for it. The condition must
-// send all that the rules select, and may send more so that it stays short.
+// The policy's rules for one resource may have several validating webhooks, but they share one
+// mutating webhook. This file builds the mutating webhook's match condition in CEL. The condition
+// "sends" an object to the webhook by being true for it. It must send every object that a rule
+// selects, and may send more so that it stays short.
 //
 // The policy can change after the webhook was registered in the cluster. So this file also tests
-// whether a registered condition sends all that a rule selects.
+// whether a registered condition still sends every object that a rule selects.
 #include "policy/webhooks/merged_condition.hpp"
 
 #include <algorithm>
@@ -28,21 +29,23 @@ namespace {
 // Selects the objects that match any of its globs for labels, names or namespaces.
 class CoarseSelection {
  public:
-  // Widens this to include what one rule selects. An object must meet all requirements of the rule,
-  // so testing one is enough. The branches try the most distinctive first. That is the label which
-  // names Tempo (`name_requirement`), for which coming from one of Tempo's charts can stand in.
+  // Adds the objects that one rule selects. Each such object meets all requirements of the rule, so
+  // testing one requirement is enough. The branches try the most distinctive requirement first.
   void add(const Selection& selection) {
-    const auto label = std::ranges::find_if(selection.labels, [](const auto& requirement) {
+    const auto required_label = std::ranges::find_if(selection.labels, [](const auto& requirement) {
       return requirement.op == kube::SelectorOperator::in ||
              requirement.op == kube::SelectorOperator::exists;
     });
     if (selection.name_requirement) {
+      // The rule is for Tempo's objects. Such an object either has the label
+      // app.kubernetes.io/name=tempo, or comes from one of Tempo's Helm charts.
       add_label(*selection.name_requirement);
-      for (const auto& range : selection.tempo_charts) add_chart(range.chart);
+      for (const auto& tempo_chart : selection.tempo_charts) add_chart(tempo_chart.chart);
     } else if (!selection.chart.empty()) {
+      // The rule is only for the objects of one Helm chart, which the policy names.
       add_chart(selection.chart);
-    } else if (label != selection.labels.end()) {
-      add_label(*label);
+    } else if (required_label != selection.labels.end()) {
+      add_label(*required_label);
     } else if (!selection.names.empty()) {
       names_.insert(selection.names.begin(), selection.names.end());
     } else if (!selection.namespaces.empty()) {
@@ -71,6 +74,7 @@ class CoarseSelection {
     labels_[requirement.key].insert(requirement.values.begin(), requirement.values.end());
     if (requirement.op == kube::SelectorOperator::exists) labels_[requirement.key].insert("*");
   }
+  // Helm labels an object with helm.sh/chart=NAME-VERSION. The glob accepts every version.
   void add_chart(const std::string& chart) {
     labels_[std::string(helm_chart_label)].insert(chart + "-*");
   }
@@ -98,8 +102,8 @@ std::vector<std::string_view> alternatives_in(std::string_view expression) {
   return alternatives;
 }
 
-// Returns a name such as "services". RuleNeeds describes the objects that one rule needs to be
-// sent: as a `selection`, and as a webhook (`exact`) that would send those objects and little else.
+// Returns a name such as "services". A RuleNeeds describes the objects that one rule selects, and
+// its member `exact` is a validating webhook for just those objects.
 std::string_view resource_selected_by(const RuleNeeds& rule) {
   return rule.exact.resource;
 }
@@ -122,12 +126,14 @@ MatchCondition merged_condition(const std::vector<RuleNeeds>& rules) {
   return {.name = merged_condition_name, .expression = expression};
 }
 
-// Returns whether the registered `expression` sends all that one rule selects. Only rules for
-// Services depend on the mutating webhook, so only the form "(a) || (b)" has to be understood.
-bool merged_condition_sends(std::string_view expression, const RuleNeeds& needs) {
-  const std::vector<std::string_view> registered = alternatives_in(expression);
-  // A registered alternative includes the needed one if it is the same test, perhaps for more
-  // globs.
+// Returns whether the condition in the cluster sends every object that the rule selects.
+//
+// The rule must be for Services, so the condition has the form "(a) || (b)". A Service gets its
+// annotations only from the mutating webhook. ConfigMaps need no such test, because a validating
+// webhook checks them as well.
+bool merged_condition_sends(std::string_view registered_expression, const RuleNeeds& rule) {
+  const std::vector<std::string_view> registered = alternatives_in(registered_expression);
+  // An alternative includes the needed test if it is the same test, with the same or more globs.
   const auto is_registered = [&](const std::string& needed) {
     return std::ranges::any_of(registered, [&](std::string_view alternative) {
       return includes_expression(alternative, needed);
@@ -136,17 +142,16 @@ bool merged_condition_sends(std::string_view expression, const RuleNeeds& needs)
   if (is_registered("(true)")) return true;
 
   CoarseSelection selected;
-  selected.add(needs.selection);
-  if (std::ranges::all_of(selected.alternatives(resource_selected_by(needs)), is_registered))
+  selected.add(rule.selection);
+  if (std::ranges::all_of(selected.alternatives(resource_selected_by(rule)), is_registered))
     return true;
 
-  // An earlier release of this program may have registered the condition. Each alternative is then
-  // a translation into CEL of all selectors and conditions of one validating webhook. That webhook
-  // may be for this rule alone, or be a wider one that the rule shares with others.
-  const Webhook& for_rule_alone = needs.exact;
-  const Webhook& possibly_shared = needs.sent_by;
-  return is_registered(as_expression(for_rule_alone)) ||
-         is_registered(as_expression(possibly_shared));
+  // The cluster may still have a condition from an earlier version of this program. That version
+  // translated each validating webhook into one alternative. The rule may have had a validating
+  // webhook of its own, or have shared a wider webhook with other rules.
+  const Webhook& own_webhook = rule.exact;
+  const Webhook& shared_webhook = rule.sent_by;
+  return is_registered(as_expression(own_webhook)) || is_registered(as_expression(shared_webhook));
 }
 
 }  // namespace tempo_admission::policy

@@ -1,6 +1,10 @@
-// Builds the match condition of the one mutating webhook that serves all rules for a resource. The
-// API server compiles it while a write waits, so it is kept short, and may match more than the
-// rules select. Extra matches block nothing: if a mutating webhook of ours is down, writes pass.
+// All of the policy's rules for one resource, such as Services, share one mutating webhook. The
+// "merged condition" is that webhook's match condition in CEL. The API server sends an object to
+// the webhook only if the condition is true.
+//
+// The API server compiles the condition while a write waits, so the condition is kept short. It may
+// therefore send more objects than the rules select. The extra objects are never blocked, because
+// the webhook has `failurePolicy: Ignore`.
 #pragma once
 
 #include <string_view>
@@ -11,13 +15,21 @@
 
 namespace tempo_admission::policy {
 
+// The condition has this name in the webhook's `matchConditions`.
 inline constexpr const char* merged_condition_name = "is-selected";
 
-// Returns a condition that holds for all that the rules select. They must be about one resource.
+// Returns a condition that is true for every object that any of the rules selects. Each RuleNeeds
+// describes the objects of one rule. There must be at least one rule, and all rules must be about
+// the same resource.
 [[nodiscard]] MatchCondition merged_condition(const std::vector<RuleNeeds>& rules);
 
-// Returns whether a registered condition for Services, of this release or an earlier one, lets
-// through all that the rule selects.
-[[nodiscard]] bool merged_condition_sends(std::string_view expression, const RuleNeeds& needs);
+// A user can edit the policy and forget to update the webhook in the cluster. A new rule may then
+// never see its objects. Returns whether the merged condition in the cluster,
+// `registered_expression`, sends every object that the rule selects.
+//
+// The rule must be for Services. Other rules need no such test, because a validating webhook is
+// enough to enforce them.
+[[nodiscard]] bool merged_condition_sends(std::string_view registered_expression,
+                                          const RuleNeeds& rule);
 
 }  // namespace tempo_admission::policy

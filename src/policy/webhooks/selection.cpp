@@ -1,5 +1,7 @@
-// Translates the filter of a rule into the selectors and match conditions of a webhook, so that the
-// API server sends what the rule selects and little else.
+// Each rule of the policy has a filter, which says what objects the rule applies to. This file
+// builds a webhook that makes the API server send those objects and little else. It takes two
+// steps: narrowed() copies what the API server can test from the filter into a Selection, and
+// webhook_for() turns the Selection into selectors and match conditions.
 #include "policy/webhooks/selection.hpp"
 
 #include <algorithm>
@@ -25,6 +27,7 @@ namespace {
 using kube::SelectorOperator;
 using kube::SelectorRequirement;
 
+// Returns whether the glob is the literal name of a namespace, unlike "team-*".
 bool is_plain_namespace(const std::string& glob) {
   return glob.size() <= 63 && has_dns_label_form(glob);
 }
@@ -39,8 +42,8 @@ Globs unless_all(const Globs& globs) {
   return is_one_of("*", globs) ? Globs() : globs;
 }
 
-// Returns the filter's label requirements, plus a NotIn for the values that it skips. A selector
-// cannot express globs, so only literal values are excluded here.
+// Returns the filter's label requirements, plus a NotIn for the label values that make the rule
+// skip an object. A selector cannot express globs, so only literal values are excluded here.
 std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
   std::vector<SelectorRequirement> requirements = filter.selector.requirements;
   for (const auto& [key, globs] : filter.skip_when_label) {
@@ -53,7 +56,7 @@ std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
 }
 
 // Restricts the webhook to these namespaces: by a selector if all are literal names, and by a match
-// condition otherwise.
+// condition otherwise. `model` is the loaded policy, which can exempt namespaces from all rules.
 void ask_for_namespaces(const Model& model, const Globs& namespace_globs, Webhook& webhook) {
   if (namespace_globs.empty()) return;
   if (!are_plain_namespaces(namespace_globs)) {
@@ -70,25 +73,16 @@ void ask_for_namespaces(const Model& model, const Globs& namespace_globs, Webhoo
 
 }  // namespace
 
-Selection narrowed(Selection selection, const ObjectFilter& filter) {
-  selection.labels = in_order(labels_of(filter));
-  selection.namespaces = unless_all(filter.namespaces);
-  selection.names = unless_all(filter.names);
-  if (filter.chart) selection.chart = filter.chart->chart;
-  // A filter that asks for Tempo's name label has that requirement last. in_order() sorts its
-  // values.
-  if (filter.asks_for_tempo)
-    selection.name_requirement = in_order({filter.selector.requirements.back()}).front();
-  selection.tempo_charts = filter.tempo_charts;
-  return selection;
-}
-
+// Returns a text such as "team In a,b".
 std::string requirement_text(const SelectorRequirement& requirement) {
   return requirement.key + ' ' + std::string(operator_name(requirement.op)) + ' ' +
          joined(requirement.values, ",");
 }
 
-std::vector<SelectorRequirement> in_order(std::vector<SelectorRequirement> requirements) {
+// Sorts the requirements and their values, and removes repeats, so that equal selectors are written
+// alike. This program's Helm chart must build the same webhooks, and also sorts by the text.
+std::vector<SelectorRequirement> sorted_requirements(
+    std::vector<SelectorRequirement> requirements) {
   std::map<std::string, SelectorRequirement> by_text;
   for (SelectorRequirement& requirement : requirements) {
     requirement.values = sorted_set(requirement.values);
@@ -99,10 +93,31 @@ std::vector<SelectorRequirement> in_order(std::vector<SelectorRequirement> requi
   return requirements;
 }
 
+// Returns the selection with the filter's labels, namespaces, names and charts filled in.
+Selection narrowed(Selection selection, const ObjectFilter& filter) {
+  selection.labels = sorted_requirements(labels_of(filter));
+  selection.namespaces = unless_all(filter.namespaces);
+  selection.names = unless_all(filter.names);
+  // A rule can be restricted to some versions of one Helm chart. A webhook tests only the name.
+  if (filter.chart) selection.chart = filter.chart->chart;
+
+  // A rule for Tempo's objects asks for the "name label", app.kubernetes.io/name=tempo. An object
+  // from one of Tempo's own charts is selected even without that label. Such objects need a second
+  // webhook, so the selection remembers the label's requirement and Tempo's charts.
+  if (filter.asks_for_tempo) {
+    // The filter keeps this requirement last. Its values are sorted to equal its copy in `labels`.
+    const SelectorRequirement& name_requirement = filter.selector.requirements.back();
+    selection.name_requirement = sorted_requirements({name_requirement}).front();
+  }
+  selection.tempo_charts = filter.tempo_charts;
+  return selection;
+}
+
 bool are_plain_namespaces(const Globs& globs) {
   return std::ranges::all_of(globs, is_plain_namespace);
 }
 
+// Returns a selector for all namespaces except those that the policy exempts by their literal name.
 kube::LabelSelector judged_namespaces(const Model& model) {
   std::vector<std::string> exempt = sorted_set(model.exempt.namespaces);
   std::erase_if(exempt, std::not_fn(is_plain_namespace));
@@ -112,9 +127,13 @@ kube::LabelSelector judged_namespaces(const Model& model) {
                             .values = std::move(exempt)}}};
 }
 
+// Returns the webhook that sends the selected objects.
 Webhook webhook_for(const Model& model, const Selection& selection) {
+  // The form has the constants for this kind of rule: the resource, such as "configmaps", and a
+  // name for the match condition on data keys.
+  const auto& form = *selection.form;
   Webhook webhook{.name = selection.webhook,
-                  .resource = selection.form->resource,
+                  .resource = form.resource,
                   .operations = selection.operations,
                   .namespaces = judged_namespaces(model),
                   .objects = {selection.labels},
@@ -124,20 +143,24 @@ Webhook webhook_for(const Model& model, const Selection& selection) {
     webhook.conditions.push_back(name_condition(webhook.resource, selection.names));
   ask_for_namespaces(model, selection.namespaces, webhook);
   if (!selection.chart.empty()) webhook.conditions.push_back(own_chart_condition(selection.chart));
+  // A rule for files needs only the objects that have one of its data keys, such as tempo.yaml.
   if (auto expression = key_condition(selection.keys))
-    webhook.conditions.push_back(
-        {.name = selection.form->condition, .expression = *std::move(expression)});
+    webhook.conditions.push_back({.name = form.condition, .expression = *std::move(expression)});
   return webhook;
 }
 
+// Turns a webhook for the objects with the name label into a webhook for the objects without it.
+// The webhook's object selector must contain `name_requirement`, whose In becomes NotIn.
 Webhook without_the_name_label(Webhook webhook, const SelectorRequirement& name_requirement) {
-  std::ranges::find(webhook.objects.requirements, name_requirement)->op = SelectorOperator::not_in;
-  webhook.objects.requirements = in_order(std::move(webhook.objects.requirements));
+  std::vector<SelectorRequirement>& requirements = webhook.objects.requirements;
+  std::ranges::find(requirements, name_requirement)->op = SelectorOperator::not_in;
+  requirements = sorted_requirements(std::move(requirements));
   return webhook;
 }
 
-// Returns a second webhook, for objects that lack Tempo's name label but come from one of its
-// charts. One selector cannot express both alternatives.
+// Returns a rule's second webhook, for objects that lack the name label but come from one of
+// Tempo's `charts`. The first webhook cannot send these objects too, because a selector has no
+// "or".
 Webhook by_chart(Webhook webhook, const SelectorRequirement& name_requirement,
                  const std::vector<kube::ChartRange>& charts) {
   webhook.name = by_chart_name(webhook.name);
@@ -147,6 +170,7 @@ Webhook by_chart(Webhook webhook, const SelectorRequirement& name_requirement,
   return without_the_name_label(std::move(webhook), name_requirement);
 }
 
+// Turns "config.tempo-admission.io" into "config-by-chart.tempo-admission.io".
 std::string by_chart_name(std::string name) {
   return name.insert(name.rfind(".tempo-admission.io"), "-by-chart");
 }

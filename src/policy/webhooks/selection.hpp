@@ -45,14 +45,15 @@ struct Selection {
   std::vector<kube::ChartRange> tempo_charts = {};
 };
 
-// Returns the selection with the labels, namespaces, names and charts of a rule's filter.
+// A filter is the part of a rule that says which objects the rule applies to. Returns the selection
+// with the filter's labels, namespaces, names and charts filled in.
 [[nodiscard]] Selection narrowed(Selection selection, const ObjectFilter& filter);
 
 // Returns "KEY OPERATOR VALUE,VALUE". This program's own Helm chart builds the same webhooks, and
 // its templates write a requirement in the same way.
 [[nodiscard]] std::string requirement_text(const kube::SelectorRequirement& requirement);
 // Sorts by requirement_text(), and removes repeats.
-[[nodiscard]] std::vector<kube::SelectorRequirement> in_order(
+[[nodiscard]] std::vector<kube::SelectorRequirement> sorted_requirements(
     std::vector<kube::SelectorRequirement> requirements);
 
 // Returns whether all globs are literal names, which a namespace selector can list. A glob such as
@@ -65,8 +66,8 @@ struct Selection {
 // nothing, as when all selected namespaces are exempt.
 [[nodiscard]] Webhook webhook_for(const Model& model, const Selection& selection);
 
-// Returns the same webhook for the objects that do not meet `name_requirement`, which must be one
-// of its requirements.
+// Returns the same webhook for the objects that lack the name label. The webhook's object selector
+// must contain `name_requirement`, which is negated.
 [[nodiscard]] Webhook without_the_name_label(Webhook webhook,
                                              const kube::SelectorRequirement& name_requirement);
 

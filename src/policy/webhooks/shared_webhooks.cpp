@@ -1,5 +1,7 @@
-// Lets rules share one webhook if their selections, which say what the API server must send them,
-// differ in one list alone: the namespaces, the names, or the values of one label.
+// A policy with a rule for each of many teams would need as many webhooks. This file lets similar
+// rules share one webhook. A "selection" describes the objects that one rule applies to. Rules can
+// share if their selections differ in one list alone: the namespaces, the names, or the values of
+// one label. The shared webhook gets the union of those lists.
 #include "policy/webhooks/shared_webhooks.hpp"
 
 #include <algorithm>
@@ -24,6 +26,7 @@ struct VaryingList {
   std::string group_key;
 };
 
+// Returns a text by which selections are compared. `form->name` identifies the kind of rule.
 std::string selection_text(const Selection& selection) {
   std::set<std::string> labels;
   for (const auto& requirement : selection.labels) labels.insert(requirement_text(requirement));
@@ -35,7 +38,8 @@ std::string selection_text(const Selection& selection) {
       "\n");
 }
 
-// Returns the lists in the order in which they are tried. They point into the selection.
+// Returns the lists in which this selection may differ from others in its group, with the preferred
+// list first. The results point into the selection.
 std::vector<VaryingList> varying_lists(Selection& selection) {
   std::vector<VaryingList> lists;
   const auto add = [&](std::vector<std::string>& items, const std::string& kind) {
@@ -45,26 +49,27 @@ std::vector<VaryingList> varying_lists(Selection& selection) {
     lists.push_back({.items = &items, .group_key = kind + '\n' + selection_text(selection)});
     items = std::move(saved_items);
   };
-  // Globs are grouped apart, because one would turn a group's selector into a costlier condition.
+  // Namespaces with globs are grouped apart. A single "team-*" would force the whole group from a
+  // namespace selector to a costlier match condition.
   add(selection.namespaces, are_plain_namespaces(selection.namespaces) ? "namespaces" : "globs");
   add(selection.names, "names");
+  // `name_requirement` is the label that identifies Tempo. It must be the same in a whole group.
   for (kube::SelectorRequirement& label : selection.labels)
     if (label.op == kube::SelectorOperator::in && label != selection.name_requirement)
       add(label.values, "label");
   return lists;
 }
 
-// Gathers the selections that share a webhook. `items` is the union of the lists in which they
-// differ.
+// A group gathers the selections that share a webhook.
 struct Group {
-  Selection* first;
-  std::vector<std::string>* list_of_first;
-  std::set<std::string> items = {};
-  std::vector<std::string> webhooks = {};
+  Selection* first;  // The first member is later widened to select for the whole group.
+  std::vector<std::string>* list_of_first;  // This is the varying list inside `first`.
+  std::set<std::string> items = {};         // This is the union of the members' varying lists.
+  std::vector<std::string> webhooks = {};   // These are the names of the members' own webhooks.
 };
 
-// Groups the selections. Each joins the group of its first list whose key occurs at least
-// `min_sharing_rules` times. A selection without such a list joins none.
+// Groups the selections. A selection has one group key for each of its lists, and takes the first
+// key that occurs at least `min_sharing_rules` times. Without such a key, it joins no group.
 std::vector<Group> groups_of(std::vector<Selection>& selections) {
   std::map<std::string, std::size_t> count_by_key;
   for (Selection& selection : selections)
@@ -87,8 +92,7 @@ std::vector<Group> groups_of(std::vector<Selection>& selections) {
 
 }  // namespace
 
-// A shared webhook is named by a number, so that its name stays when a rule joins or leaves. A
-// renamed webhook would lose the CA bundle that the cluster has stored for it.
+// Returns a map from the name of a rule's own webhook to the shared selection that replaces it.
 std::map<std::string, Selection> shared_selections(std::vector<Selection> selections) {
   std::ranges::sort(selections, {}, &Selection::webhook);
   std::map<std::string, Selection> shared;
@@ -96,8 +100,10 @@ std::map<std::string, Selection> shared_selections(std::vector<Selection> select
   for (const Group& group : groups_of(selections)) {
     group.list_of_first->assign(group.items.begin(), group.items.end());
     Selection& united = *group.first;
+    // The name has only a number, so that it stays when a rule joins or leaves. A renamed webhook
+    // would lose the CA bundle that the cluster has stored for it.
     united.webhook = "rules-" + std::to_string(++number) + ".shared.tempo-admission.io";
-    united.labels = in_order(std::move(united.labels));
+    united.labels = sorted_requirements(std::move(united.labels));
     for (const std::string& webhook : group.webhooks) shared.emplace(webhook, united);
   }
   return shared;

@@ -11,13 +11,17 @@
 
 namespace tempo_admission::policy {
 
-// Sharing starts at this many similar rules. Below it, each rule keeps its own webhook, whose name
-// shows in a refusal.
+// Sharing starts at this many similar rules. With fewer, each rule keeps its own webhook, because a
+// refusal shows the webhook's name to the user.
 inline constexpr std::size_t min_sharing_rules = 5;
 
-// Unites the selections (the objects that each rule applies to) that differ in one list alone:
-// their namespaces, their names, or the values of one label. A union selects exactly what its
-// members do. Returns a map from each member's own webhook name to its union.
+// A Selection describes the objects that one rule applies to, and names the rule's own webhook.
+// Selections are similar if they differ in one list alone: the namespaces, the names, or the values
+// of one label. This function unites similar selections by joining those lists, so a union selects
+// no extra object.
+//
+// The result maps the name of a rule's own webhook to the union that replaces it. A rule that keeps
+// its own webhook has no entry.
 [[nodiscard]] std::map<std::string, Selection> shared_selections(std::vector<Selection> selections);
 
 }  // namespace tempo_admission::policy
