@@ -2,8 +2,8 @@
 // in only at deployment. This file estimates from the value's path which of Tempo's settings are
 // then in doubt. An unknown storage.trace.s3.bucket may move the storage; gateway.port cannot.
 //
-// The functions answer that for the settings that can lose traces: retention, storage and
-// multitenancy. The class UnknownValue answers it for the tenants' limits.
+// The free functions deal with the settings that can lose traces: retention, storage and
+// multitenancy. The class UnknownValue deals with Tempo's per-tenant limits.
 #include "tempo_admission/policy/unknown_values.hpp"
 
 #include <algorithm>
@@ -44,8 +44,8 @@ constexpr std::array keys_without_limits = {
     "podAnnotations", "receivers",      "replicas",  "resources", "remoteWriteUrl",
     "server",         "serviceAccount", "storage",   "traces"};
 
-// A line of a template that has one of these words may set retention, storage or multitenancy.
-constexpr auto deciding_words = std::to_array<std::string_view>(
+// A line of text with one of these words may set retention, storage or multitenancy.
+constexpr auto words_about_stored_traces = std::to_array<std::string_view>(
     {"retention", "compaction_disabled", "backend:", "bucket:", "bucket_name", "container_name",
      " prefix:", "multitenancy", "persistence"});
 
@@ -84,11 +84,13 @@ std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field) {
   return {};
 }
 
-// Returns whether a line of a template may be about a setting that can lose traces.
+// Some files cannot be evaluated at all, such as the templates of a user's own Helm chart. Returns
+// whether a line of such a file may be about a setting that can lose traces.
 bool may_decide_loss(std::string_view line) {
+  // The added space lets " prefix:" match at the start of the line too.
   const std::string words = ' ' + lower_case(line);
   const auto is_in_line = [&](std::string_view word) { return words.find(word) != words.npos; };
-  return !line.starts_with('#') && std::ranges::any_of(deciding_words, is_in_line);
+  return !line.starts_with('#') && std::ranges::any_of(words_about_stored_traces, is_in_line);
 }
 
 // An UnknownValue is the one Helm value that a gap leaves unknown. `keys_` has the keys of its

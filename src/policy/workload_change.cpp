@@ -1,12 +1,12 @@
-// Creating or updating one of Tempo's workloads can lose traces although no ConfigMap is edited: a
-// new flag may shorten the retention, or the pods may mount a tempo.yaml with another bucket. This
-// file finds such losses by comparing the old and the new "setup", which is the pod's flags and
-// volumes together with the stored files that it mounts.
+// Updating one of Tempo's workloads can lose traces although no ConfigMap is edited: a new flag may
+// shorten the retention, or the pods may mount a tempo.yaml with another bucket. This file finds
+// such losses by comparing the old and the new "setup", which is the pod's flags and volumes
+// together with the stored files that it mounts. A new workload has no old setup, and is checked
+// only for a retention that its pods would not read.
 //
-// A LossCause is one setting whose change loses traces, or may. Its "evidence" is a set of marks
-// from which the policy (`Model`) later decides whether to refuse or to warn. A Loss is the finding
-// that the user sees. A setup is "too large" if it cannot be read within a request's budget of
-// work.
+// A LossCause is one setting whose change may lose traces. Its "evidence" is a set of marks from
+// which the policy (`Model`) later decides whether to refuse or to warn. A Loss is the finding that
+// the user sees. A setup is "too large" if reading it exceeds a request's budget of work.
 #include "tempo_admission/policy/workload_change.hpp"
 
 #include <algorithm>
@@ -57,9 +57,9 @@ RetentionAndStorage as_meant(RetentionAndStorage state) {
   return state;
 }
 
-// A loss that is possible but not certain usually only warns. With this evidence, a policy that
-// sets strictUpdates treats it like a certain loss.
-constexpr Evidence counts_even_if_uncertain = Evidence::unverifiable;
+// An uncertain loss is only a warning by default, even under a "strict" policy, which is a policy
+// with strictUpdates. With this evidence, a strict policy treats the loss like a certain loss.
+constexpr Evidence as_certain_if_strict = Evidence::unverifiable;
 
 // This class detects a retention that the running module does not read, by comparing the state that
 // the author meant with the state that Tempo applies. It borrows the files.
@@ -83,7 +83,7 @@ class UnreadRetention {
     return LossCause{.before = &meant_.of_process,
                      .after = &applied_.of_process,
                      .missing = why_uncertain,
-                     .evidence = {counts_even_if_uncertain},
+                     .evidence = {as_certain_if_strict},
                      .hidden = {.before = true}};
   }
 
@@ -133,13 +133,14 @@ bool is_edit_of_pod_flag(const LossCause& cause) {
          is_set_by_pod_flag(*cause.after);
 }
 
-// Turns the causes into findings. With the evidence `workload`, a dry run only warns, because it
-// has not stored the new ConfigMaps. With `incomplete`, a policy without strictUpdates only warns,
-// because an object that was not seen may make the change harmless.
+// Turns the causes into findings, after adding the evidence that can lower them to warnings.
 std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& context,
                                      std::vector<LossCause> causes) {
   for (LossCause& cause : causes) {
+    // A dry run only warns, because it has not stored the new ConfigMaps.
     cause.evidence.add(Evidence::workload);
+    // An object that was not seen may make an uncertain loss harmless. So a policy that is not
+    // strict only warns, whatever severity it sets. This evidence has no effect on a strict policy.
     if (!cause.is_certain()) cause.evidence.add(Evidence::incomplete);
   }
   return losses_of(model, context, std::move(causes));
@@ -156,7 +157,7 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   drop_causes_without_effect(after, causes);
   for (LossCause& cause : causes) {
     hide_contents_of_stored_files(cause);
-    if (is_edit_of_pod_flag(cause)) cause.evidence.add(counts_even_if_uncertain);
+    if (is_edit_of_pod_flag(cause)) cause.evidence.add(as_certain_if_strict);
   }
   return losses_in_workload(model, context, std::move(causes));
 }
@@ -201,19 +202,21 @@ void add_unread_retention(const Model& model, const ChangeContext& context,
   problem.hint = "store the tempo.yaml for this version of Tempo first";
 }
 
-// These say how to parse a tempo.yaml that the setup's version of Tempo refuses. A stored file may
-// be meant for pods of an older version that are still running, and can be read as they read it.
-constexpr auto try_older_versions = ParsedSetup::Is::running;
-constexpr auto try_no_older_version = ParsedSetup::Is::planned;
+// Parses the files that a workload mounts. Both the old and the new workload mount files that are
+// already in the cluster, where pods of an older Tempo may still run with them. With Is::running, a
+// tempo.yaml that the workload's version refuses is read as an older version reads it.
+ParsedSetup parse_mounted_setup(const Model& model, const Setup& setup, SharedWork work) {
+  return ParsedSetup(model, setup, ParsedSetup::Is::running, work);
+}
 
 // Returns the losses, or nullopt if the files are too large.
 std::optional<std::vector<Loss>> compare_workloads(const Model& model, const ChangeContext& context,
                                                    const WorkloadChange& change, SharedWork work) {
-  const ParsedSetup after(model, change.after, try_older_versions, work);
+  const ParsedSetup after = parse_mounted_setup(model, change.after, work);
   if (after.is_too_large()) return std::nullopt;
   std::vector<Loss> losses;
   if (change.before != nullptr) {
-    const ParsedSetup before(model, *change.before, try_older_versions, work);
+    const ParsedSetup before = parse_mounted_setup(model, *change.before, work);
     if (before.is_too_large()) return std::nullopt;
     losses = losses_by_update(model, context, before, after);
     add_lost_rate(model, context, before, after, losses);
@@ -241,6 +244,7 @@ std::optional<std::vector<Loss>> compare_without_overrides(const Model& model,
                                                            const ChangeContext& context,
                                                            const WorkloadChange& change) {
   constexpr std::uint64_t steps_for_config = 200'000;
+  // A new workload is compared with itself, which leaves only the check for an unread retention.
   Setup before = change.before != nullptr ? *change.before : change.after;
   Setup after = change.after;
   if (take_overrides_files(before) != take_overrides_files(after)) return std::nullopt;
@@ -249,16 +253,15 @@ std::optional<std::vector<Loss>> compare_without_overrides(const Model& model,
                            {.effort = &effort});
 }
 
-// Returns true if nothing that the comparison would read differs, however large the files are.
-bool keeps_all_settings(const WorkloadChange& change) {
-  if (change.before == nullptr) return true;
+// Returns whether the setups agree in everything that can cause a loss. This parses no file, and
+// so works for files of any size.
+bool have_same_settings(const Setup& before, const Setup& after) {
   const auto settings = [](const TempoContainer& container) {
     return std::tie(container.arguments, container.environment, container.file_systems);
   };
-  return change.before->texts == change.after.texts &&
-         minor_of(change.before->version->version) == minor_of(change.after.version->version) &&
-         std::ranges::equal(change.before->containers, change.after.containers, {}, settings,
-                            settings);
+  return before.texts == after.texts &&
+         minor_of(before.version->version) == minor_of(after.version->version) &&
+         std::ranges::equal(before.containers, after.containers, {}, settings, settings);
 }
 
 // Appends the keys and values of the JSON to `text`, as input for a digest. The recursion is safe,
@@ -281,6 +284,8 @@ ChangeContext context_of_write(const Question& question) {
 
 }  // namespace
 
+// Returns a finding for each loss that the write of a workload causes. `question` has the admission
+// request, and `work` has the request's budget of work.
 std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
                                      const WorkloadChange& change, SharedWork work) {
   const Model& model = policy.model();
@@ -292,7 +297,11 @@ std::vector<Loss> losses_of_workload(const Policy& policy, const Question& quest
   auto losses = compare_workloads(model, context, change, work);
   if (!losses) losses = compare_without_overrides(model, context, change);
   if (losses) return *std::move(losses);
-  return keeps_all_settings(change) ? std::vector<Loss>() : losses_if_too_large(policy, question);
+
+  // The files are too large to compare. That is reported only for an update that changes a setting.
+  const bool is_new_workload = change.before == nullptr;
+  if (is_new_workload || have_same_settings(*change.before, change.after)) return {};
+  return losses_if_too_large(policy, question);
 }
 
 // Returns one finding, which says that the files are too large to compare. A user can confirm the
@@ -309,7 +318,8 @@ std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& ques
 // Checks a single setup for a retention that is not read. The finding gets the code of `info`.
 std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,
                                                  const FindingInfo& info, SharedWork work) {
-  const ParsedSetup files(policy.model(), setup, try_no_older_version, work);
+  // With Is::planned, tempo.yaml is not retried with older versions of Tempo.
+  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned, work);
   const UnreadRetention unread(files);
   if (!unread.cause()) return std::nullopt;
   return diagnostic(info, Position(), unread.message(),

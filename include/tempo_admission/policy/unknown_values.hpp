@@ -1,5 +1,7 @@
-// These functions tell which of Tempo's settings may depend on a gap, which is a Helm value or
-// another part of the input that could not be read.
+// When a user's deployment files are checked, some of the input may be unreadable. For example, a
+// Helm value may be filled in only at deployment. Such a part of the input is a "gap". This header
+// estimates which of Tempo's settings a gap puts in doubt: an unknown storage.trace.s3.bucket may
+// move the storage, but an unknown gateway.port cannot.
 #pragma once
 
 #include <span>
@@ -9,29 +11,35 @@
 
 namespace tempo_admission::policy {
 
-// Returns the reason of the first gap that may set this field of tempo.yaml, or "" if none can. It
-// knows the fields about retention, storage and multitenancy.
+// Finds the first gap that may set this field of tempo.yaml, and returns why that part of the input
+// could not be read. Returns "" if no gap can set the field. The field must be about retention,
+// storage or multitenancy.
 [[nodiscard]] std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field);
 
-// Returns whether a line of a template may be about retention, storage or multitenancy.
+// Some files cannot be evaluated at all, such as the templates of a user's own Helm chart. Returns
+// whether a line of such a file mentions retention, storage or multitenancy. An edit of that line
+// may then lose stored traces.
 [[nodiscard]] bool may_decide_loss(std::string_view line);
 
-// This class stands for the one Helm value that a gap leaves unknown. It borrows the value's path.
+// An UnknownValue is a Helm value whose path is known, but whose content is not. The class tells
+// from the path which of Tempo's per-tenant limits is in doubt.
 class UnknownValue {
  public:
+  // Borrows the path, for example "overrides.shop.ingestion.rate_limit_bytes".
   explicit UnknownValue(std::string_view path);
 
-  // Returns whether the value has the name of this limit, such as ingestion.rate_limit_bytes. Only
+  // Returns whether the value sets this limit of Tempo, such as "ingestion.rate_limit_bytes". Only
   // the last keys of the two paths are compared.
   [[nodiscard]] bool sets(std::string_view limit) const;
-  // Returns whether the value's effect on limits is known: it names a limit, or it is in a section
-  // that has none.
+  // Returns true if the path names a single limit, or clearly has nothing to do with limits, like
+  // "gateway.port". Returns false for a path like "overrides", which may hide any limit.
   [[nodiscard]] bool is_understood() const;
-  // Returns whether the value is inside this tenant's overrides.
+  // Returns whether the value belongs to this tenant, as "overrides.shop.ingestion" belongs to the
+  // tenant shop.
   [[nodiscard]] bool is_in_block_of(std::string_view tenant) const;
 
  private:
-  std::vector<std::string_view> keys_;
+  std::vector<std::string_view> keys_;  // This is the path, split into its keys.
 };
 
 }  // namespace tempo_admission::policy

@@ -32,12 +32,14 @@ struct WorkloadChange {
 [[nodiscard]] std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
                                                    const WorkloadChange& change, SharedWork work);
 
-// Returns that single finding, for a caller that already knows that the files are too large.
+// Returns only the finding that the files are too large to compare. This is for a caller that
+// already knows so.
 [[nodiscard]] std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question);
 
-// Either of two modules of Tempo deletes old traces, the compactor or the backend worker, and each
-// reads its own retention from tempo.yaml. Returns a finding with the code of `info` if a retention
-// is set only for the module that does not run, so that Tempo's shorter default applies.
+// Old traces are deleted by one of two modules of Tempo: the compactor or the backend worker. Each
+// module reads its own retention from tempo.yaml. If the file sets only the retention of the module
+// that does not run, Tempo's default applies instead. Returns a finding if that default is shorter.
+// `info` gives the finding its code.
 [[nodiscard]] std::optional<Diagnostic> check_unread_retention(const Policy& policy,
                                                                const Setup& setup,
                                                                const FindingInfo& info,
