@@ -1,6 +1,8 @@
-// Reports the traces that a write of a workload would lose. It compares the setups (the version,
-// flags and files of each Tempo) of the stored workload, in `stored`, with the new ones, in
-// `verdict`.
+// Reports the traces that a write of a workload would lose, for example by a flag that shortens the
+// retention. The findings go into `rollout`, the admission review in progress.
+//
+// `old_verdict` and `new_verdict` are the results of checking the workload before and after the
+// write. A verdict has one setup for each Tempo in the pod: its version, flags and files.
 #include "admission/workload_losses.hpp"
 
 #include <algorithm>
@@ -28,8 +30,9 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Returns the text that identifies the pod when a user confirms a loss. The flag -target is left
-// out, so that one confirmation serves all components of a Helm release.
+// Returns the pod's ConfigMap names, flags and variables as one text. A user can confirm an
+// intended loss with a digest of this text. The flag -target is left out, so that one confirmation
+// serves all components of a Helm release.
 std::string settings_of_pod(const Workload& workload) {
   std::string text = joined(workload.config_maps());
   for (const discovery::Container& container : workload.containers()) {
@@ -41,15 +44,17 @@ std::string settings_of_pod(const Workload& workload) {
   return text;
 }
 
-// A refused upgrade may leave the new tempo.yaml stored while the old compactor, another workload,
-// keeps running. This warns if that compactor would miss the retention in the new file, and so
-// delete traces early. The review cannot see the compactor, so it assumes one.
-void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& stored,
-                           const MountedVerdict& verdict, policy::SharedWork work) {
-  policy::Setup compactor_setup = (stored.setups.empty() ? verdict : stored).setups.front();
+// Tempo 2 deletes old traces in its compactor, and Tempo 3 reads the retention from another field.
+// A refused upgrade may leave the new tempo.yaml stored while the old compactor keeps running. This
+// warns if the compactor would miss the retention in the new file, and so delete traces early. The
+// compactor may be another workload, which this review cannot see, so its setup is made up here.
+void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
+                           const MountedVerdict& new_verdict, policy::SharedWork work) {
+  const bool ran_tempo_before = old_verdict.runs_tempo();
+  policy::Setup compactor_setup = (ran_tempo_before ? old_verdict : new_verdict).setups.front();
   // A new workload does not show which version ran before. If it runs Tempo 3, it may be part of an
   // upgrade, so 2.10 is assumed.
-  if (stored.setups.empty()) {
+  if (!ran_tempo_before) {
     if (compactor_setup.version->version < tempo::Version::v3_0) return;
     compactor_setup.version =
         policy::ChosenVersion{.version = tempo::Version::v2_10, .doubt = {}, .others = {}};
@@ -62,18 +67,20 @@ void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& stored,
     return finding.what.detail == Detail::unread_retention;
   };
   if (std::ranges::any_of(rollout.decision.findings, is_same_warning)) return;
+  // The hint is about the compactor, which may not exist.
   warning->hint.insert(0, "if one runs, ");
   rollout.add(pod_field, *std::move(warning), {policy::Evidence::advice});
 }
 
 }  // namespace
 
-void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedVerdict& verdict,
-                  const Workload& workload, policy::SharedWork work) {
-  const std::vector<policy::Setup>& before = stored.setups;
-  const std::vector<policy::Setup>& after = verdict.setups;
-  // Each new Tempo is compared with the stored one at the same index, or else with the last. The
-  // loop ends at a refusal, because a refused workload never starts.
+void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
+                  const MountedVerdict& new_verdict, const Workload& workload,
+                  policy::SharedWork work) {
+  const std::vector<policy::Setup>& before = old_verdict.setups;
+  const std::vector<policy::Setup>& after = new_verdict.setups;
+  // Old and new setups are paired by index. Any extra new setup is compared with the last old
+  // setup. The loop ends at a refusal, because a refused workload never starts.
   for (std::size_t i = 0; i < after.size() && !rollout.is_refused(); ++i) {
     const policy::WorkloadChange change{
         .before = before.empty() ? nullptr : &before[std::min(i, before.size() - 1)],
@@ -82,7 +89,8 @@ void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedV
     for (policy::Loss& loss : losses_of_workload(rollout.policy, rollout.question, change, work))
       rollout.add(pod_field, std::move(loss.finding), loss.handling);
   }
-  if (rollout.is_refused() && !after.empty()) warn_of_old_compactor(rollout, stored, verdict, work);
+  if (rollout.is_refused() && !after.empty())
+    warn_of_old_compactor(rollout, old_verdict, new_verdict, work);
 }
 
 }  // namespace tempo_admission::admission

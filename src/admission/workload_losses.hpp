@@ -1,4 +1,6 @@
-// Reports the traces that a workload would lose by its flags, variables, volumes or mounted files.
+// An edit of Tempo's Deployment or StatefulSet can lose stored traces, even if no ConfigMap
+// changes. For example, a new flag may shorten the retention, or the volume with the traces may be
+// dropped.
 #pragma once
 
 #include "admission/mounted_files.hpp"
@@ -8,10 +10,17 @@
 
 namespace tempo_admission::admission {
 
-// Compares the version, flags and files of each Tempo in the new pod (`verdict`) with those of the
-// one in its place in the stored pod (`stored`). If the workload is refused, it also warns of a
-// loss that the stored one faces at its next restart.
-void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedVerdict& verdict,
-                  const Workload& workload, policy::SharedWork work);
+// Adds a finding to `rollout` for each loss of traces that writing `workload` may cause.
+//   - `rollout` is the admission review in progress, and collects the findings.
+//   - `old_verdict` and `new_verdict` are the results of checking the workload before and after the
+//     write. They hold what is compared: Tempo's version, flags, volumes and mounted files.
+//   - `work` has the CPU budget for the comparison, and a cache of parsed files.
+//
+// A refusal can cost traces too. Helm may have stored a new tempo.yaml already, while the old
+// version of Tempo keeps running. So a refused write also gets a warning if the old version would
+// ignore the retention in the new file.
+void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
+                  const MountedVerdict& new_verdict, const Workload& workload,
+                  policy::SharedWork work);
 
 }  // namespace tempo_admission::admission

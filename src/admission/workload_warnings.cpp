@@ -1,14 +1,14 @@
-// Warns whoever writes a workload of the mistakes in its mounted files that do not stop Tempo, such
-// as a receiver that no other pod can reach. One `helm upgrade` writes the ConfigMaps and then many
-// workloads that share them, yet the user should read each warning only once. So a workload reports
-// a finding only if:
-//   1. the finding is news,
+// Warns whoever writes a workload of non-fatal mistakes in its mounted files, such as a receiver
+// that no other pod can reach. One `helm upgrade` writes the ConfigMaps and then many workloads
+// that share them, yet the user should read each warning only once. So a workload reports a finding
+// only if:
+//   1. the finding may be new with this write,
 //   2. the workload speaks for its whole Helm release, or its own pod is the cause, and
 //   3. the review of the ConfigMap has not reported the finding.
 // The webhook remembers no earlier review, so it must infer all three.
 //
-// `verdict` is the result of checking the new workload with its files, and `stored` is the result
-// for the stored workload. Both checks read the ConfigMaps as they are stored now.
+// A Rollout is the review of one workload. `old_verdict` and `new_verdict` hold the findings of the
+// workload before and after the write.
 #include "admission/workload_warnings.hpp"
 
 #include <algorithm>
@@ -82,6 +82,12 @@ bool is_outage(const MountedFinding& finding) {
                     code::config_kafka_partitions.code, code::config_metrics_window.code});
 }
 
+// The webhook's policy can limit a setting of the tenants, such as their ingestion rate. Returns
+// whether the finding says that Tempo's default for the setting breaks such a limit.
+bool is_default_above_limit(const MountedFinding& finding) {
+  return finding.code == code::configmap_defaults_above_limit.code;
+}
+
 // Findings are compared by their kind: the code, and the case within that code. Their places would
 // not do, because any edit may shift a line or change the hash in a ConfigMap's name.
 using FindingKind = std::pair<std::string_view, Detail>;
@@ -130,11 +136,16 @@ std::set<std::string, std::less<>> replay_config_map_review(const Rollout& rollo
 class ReleaseWarnings {
  public:
   ReleaseWarnings(const Rollout& rollout, MountedFiles& files, const Workload& workload,
-                  const MountedVerdict& stored, const MountedVerdict& verdict)
-      : rollout_(rollout), files_(files), workload_(workload), stored_(stored), verdict_(verdict) {}
+                  const MountedVerdict& old_verdict, const MountedVerdict& new_verdict)
+      : rollout_(rollout),
+        files_(files),
+        workload_(workload),
+        old_verdict_(old_verdict),
+        new_verdict_(new_verdict) {}
 
   [[nodiscard]] bool should_report(const MountedFinding& finding) {
-    return is_news(finding) && (speaks_for_release(workload_) || is_caused_by_own_pod(finding)) &&
+    return may_be_new(finding) &&
+           (speaks_for_release(workload_) || is_caused_by_own_pod(finding)) &&
            !was_reported_for_config_map(finding);
   }
 
@@ -142,7 +153,7 @@ class ReleaseWarnings {
   [[nodiscard]] bool is_new_workload() const { return !rollout_.request.old_object.present(); }
 
   [[nodiscard]] bool is_first_install() {
-    const std::string& config_map_name = verdict_.with_config;
+    const std::string& config_map_name = new_verdict_.with_config;
     const auto config_map = files_.read(config_map_name);
     return config_map && is_just_created(*config_map, rollout_.question);
   }
@@ -155,27 +166,32 @@ class ReleaseWarnings {
   }
 
   [[nodiscard]] bool keeps_tempo_yaml() const {
-    const bool mounts_same_config_map = stored_.with_config == verdict_.with_config;
+    const bool mounts_same_config_map = old_verdict_.with_config == new_verdict_.with_config;
     return !rolls_for_new_file() && mounts_same_config_map;
   }
 
   [[nodiscard]] bool occurs_more_often_now(const MountedFinding& finding) const {
-    return count_of_same_kind(finding, verdict_) > count_of_same_kind(finding, stored_);
+    return count_of_same_kind(finding, new_verdict_) > count_of_same_kind(finding, old_verdict_);
   }
 
-  [[nodiscard]] bool is_news(const MountedFinding& finding) const {
-    // The stored workload was checked with the new file too, so whatever that file causes looks
-    // old. An outage is worth the risk of repeating a warning.
+  // Returns whether the finding may come from this write. Comparing the two verdicts does not
+  // always tell: the previous tempo.yaml is gone, so the old workload was checked with the current
+  // file too. A mistake that came with the current file is therefore in both verdicts.
+  [[nodiscard]] bool may_be_new(const MountedFinding& finding) const {
+    // The new file may have caused the outage, which is worth the risk of repeating a warning.
     if (rolls_for_new_file() && is_outage(finding)) return true;
 
-    // If the old Tempo cannot load the files, as in a major upgrade, its findings are no basis for
-    // a comparison. Only defaults above a limit then count, because the new Tempo may raise them.
-    const bool had_fatal_finding = !stored_.stop_tempo.empty();
-    if (had_fatal_finding)
-      return rolls_for_new_file() && finding.code == code::configmap_defaults_above_limit.code;
+    const bool old_tempo_cannot_start = !old_verdict_.stop_tempo.empty();
+    if (old_tempo_cannot_start) {
+      // The old verdict is then no basis for a comparison, so findings count as old. The exception
+      // is an upgrade that brings a new file, because the new Tempo may have higher defaults.
+      return rolls_for_new_file() && is_default_above_limit(finding);
+    }
 
-    // The running pods may have started with another port, so a failing probe is news anyway.
-    return finding.detail == Detail::probes_closed_port || occurs_more_often_now(finding);
+    // The running pods may still listen on the port of an earlier tempo.yaml. So a probe can work
+    // today and fail in the new pods, even if both verdicts have the finding.
+    if (finding.detail == Detail::probes_closed_port) return true;
+    return occurs_more_often_now(finding);
   }
 
   // Returns whether the finding is particular to this workload, so that the review of the
@@ -197,31 +213,35 @@ class ReleaseWarnings {
     return finding.code == code::config_unexpanded_env.code && !is_first_install();
   }
 
+  // Returns whether the finding comes from an edit that only this workload gets.
   [[nodiscard]] bool is_caused_by_pod_edit(const MountedFinding& finding) const {
     const bool changes_arguments =
-        !std::ranges::equal(stored_.setups, verdict_.setups, have_same_arguments);
+        !std::ranges::equal(old_verdict_.setups, new_verdict_.setups, have_same_arguments);
     if (changes_arguments) return occurs_more_often_now(finding);
 
-    // If tempo.yaml stays too, the cause is another edit of the pod, such as a new image. Within a
-    // release, such an edit usually reaches the distributor as well.
-    const bool is_outside_release = std::ranges::all_of(workload_.containers(), &std::string::empty,
-                                                        &discovery::Container::release);
-    return is_outside_release && keeps_tempo_yaml();
+    // In a Helm release, any other edit, such as a new image, usually reaches the distributor too.
+    const auto has_release = [](const discovery::Container& container) {
+      return !container.release.empty();
+    };
+    if (std::ranges::any_of(workload_.containers(), has_release)) return false;
+
+    // The workload stands alone. If its tempo.yaml is unchanged, the edit of the pod is to blame.
+    return keeps_tempo_yaml();
   }
 
   // Returns whether the review of the finding's ConfigMap has reported the same code. For most
   // codes, one cached replay of that ConfigMap by itself gives the answer.
   [[nodiscard]] bool was_reported_for_config_map(const MountedFinding& finding) {
-    if (finding.code == code::configmap_defaults_above_limit.code)
-      return was_default_above_limit_reported(finding);
+    if (is_default_above_limit(finding)) return was_default_above_limit_reported(finding);
     const auto [codes, is_first] = codes_by_config_map_.try_emplace(finding.config_map);
     if (const auto object = files_.read(finding.config_map); object && is_first)
       codes->second = replay_config_map_review(rollout_, *object, policy::nothing_fetched);
     return codes->second.contains(finding.code);
   }
 
-  // The defaults are in tempo.yaml, but the rule that limits them may select only the ConfigMap
-  // with the tenants. The review of tempo.yaml fetches that ConfigMap, so this replay needs it too.
+  // The defaults are in tempo.yaml, but the policy may attach the limit to a second ConfigMap,
+  // which has the tenants' overrides. The review of tempo.yaml fetched that second ConfigMap, so
+  // this replay needs it too.
   [[nodiscard]] bool was_default_above_limit_reported(const MountedFinding& finding) {
     policy::Fetched seen_by_review = rollout_.question.fetched;
     // An install may store tempo.yaml first, and its review then found no other ConfigMap.
@@ -236,8 +256,8 @@ class ReleaseWarnings {
   const Rollout& rollout_;
   MountedFiles& files_;
   const Workload& workload_;
-  const MountedVerdict& stored_;
-  const MountedVerdict& verdict_;
+  const MountedVerdict& old_verdict_;
+  const MountedVerdict& new_verdict_;
   std::map<std::string, std::set<std::string, std::less<>>> codes_by_config_map_;
 };
 
@@ -260,11 +280,12 @@ policy::Finding warning_of(const Rollout& rollout, const MountedFinding& finding
 }  // namespace
 
 void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
-                      const MountedVerdict& stored, const MountedVerdict& verdict) {
+                      const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
   if (rollout.is_refused()) return;
-  ReleaseWarnings warnings(rollout, files, workload, stored, verdict);
+  ReleaseWarnings warnings(rollout, files, workload, old_verdict, new_verdict);
   std::set<std::pair<FindingKind, policy::Mode>> seen_kinds;
-  for (const MountedFinding& finding : verdict.others)
+  const auto& nonfatal_findings = new_verdict.others;
+  for (const MountedFinding& finding : nonfatal_findings)
     if (seen_kinds.emplace(kind_of(finding), finding.mode).second &&
         warnings.should_report(finding))
       rollout.add(pod_field, warning_of(rollout, finding));

@@ -1,4 +1,5 @@
-// Warns of the findings in a workload's files that leave Tempo running, if this write causes them.
+// Some mistakes in Tempo's configuration are not fatal. For example, Tempo starts although no other
+// pod can reach its receiver. The webhook warns of such mistakes when a workload mounts the files.
 #pragma once
 
 #include "admission/mounted_files.hpp"
@@ -7,8 +8,13 @@
 
 namespace tempo_admission::admission {
 
-// `stored` is the verdict on the stored workload, and `verdict` that on `workload`.
+// Adds a warning to `rollout` for each non-fatal mistake that the user has not been told of yet.
+// Adds nothing if the write of `workload` is refused.
+//   - `rollout` is the admission review in progress, and collects the warnings.
+//   - `files` reads and caches the mounted ConfigMaps. They are checked again to learn which
+//     warnings the user already got when writing them.
+//   - `old_verdict` and `new_verdict` list the workload's mistakes before and after the write.
 void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
-                      const MountedVerdict& stored, const MountedVerdict& verdict);
+                      const MountedVerdict& old_verdict, const MountedVerdict& new_verdict);
 
 }  // namespace tempo_admission::admission
