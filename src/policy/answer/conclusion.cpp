@@ -1,4 +1,6 @@
-// This file merges the findings of several rules into one decision, and prepares them for readers.
+// Several rules of the policy may check the same object. This file merges their findings into one
+// decision, and prepares the findings for printing. Each finding has the mode of its rule. From the
+// mildest to the strictest, the modes are off, audit, warn and enforce.
 #include "policy/answer/conclusion.hpp"
 
 #include <algorithm>
@@ -24,7 +26,7 @@ namespace {
 // Several rules may select one file, and each then reports the same errors of Tempo. This keeps
 // only the report of the rule with the strictest mode.
 void drop_repeats_of_other_rules(std::vector<Finding>& findings) {
-  // The severity counts, because a rule that tolerates old errors may only warn of what another
+  // A warning is no repeat of an error. One rule may only warn of a fault that another rule
   // refuses.
   const auto identity = [](const Finding& finding) {
     return std::pair(identity_across_rules(finding), finding.what.severity);
@@ -47,6 +49,7 @@ void order_findings(const Policy& policy, Decision& decision) {
   });
 }
 
+// Records which rules would refuse the request if their mode were `enforce`.
 void mark_rules_that_would_deny(const Policy& policy, Decision& decision) {
   for (auto& hit : decision.rules)
     hit.would_deny = std::ranges::any_of(decision.findings, [&](const Finding& finding) {
@@ -55,8 +58,9 @@ void mark_rules_that_would_deny(const Policy& policy, Decision& decision) {
     });
 }
 
-// Appends the rule's `reason`, which often says whom to ask, to the hint of one finding. Among the
-// violations of the rule's own demands, it picks the first with the strictest mode.
+// The policy's author can give a rule a `reason`, which often says whom to ask. This appends the
+// reason to the hint of one finding: the first with the strictest mode. Only a broken demand of the
+// policy, such as a limit, gets the reason. An error that Tempo itself would raise does not.
 void give_reason_once(const TextRule& rule, std::vector<Finding>& findings) {
   Finding* first = nullptr;
   for (Finding& finding : findings) {
@@ -96,12 +100,13 @@ void redact(Finding& finding) {
 
 }  // namespace
 
+// Moves `part`, the result of a single rule, into the decision.
 void append_part(Decision& part, Decision& decision) {
   if (std::ranges::count(decision.rules, part.rules.front().rule, &RuleHit::rule) == 0)
     decision.rules.push_back(part.rules.front());
   for (Finding& finding : part.findings) say_if_old(finding);
   for (SuppressedFinding& suppressed : part.suppressed) say_if_old(suppressed.finding);
-  // A newer Tempo is reported once for the object, whatever the number of its files.
+  // Each file may report that its Tempo is newer than this program knows. One report is enough.
   std::erase_if(part.findings, [&](const Finding& added) {
     return added.what.code == code::tempo_version_newer.code &&
            std::ranges::any_of(decision.findings, [&](const Finding& earlier) {

@@ -1,5 +1,6 @@
-// These functions merge the findings of several rules into one decision. They never change whether
-// a finding refuses or warns.
+// Several rules of the policy may check the same object, but the request gets only one answer.
+// These functions merge the rules' findings into one Decision. They never change whether a finding
+// refuses or warns.
 #pragma once
 
 #include "tempo_admission/policy/decision.hpp"
@@ -7,10 +8,12 @@
 
 namespace tempo_admission::policy {
 
-// Moves what one rule has found to the decision.
+// Moves the findings of `part` into `decision`. `part` is the result of a single rule, and
+// `decision` collects the results of all rules.
 void append_part(Decision& part, Decision& decision);
 
-// Redacts and orders the findings, drops repeats, and sums up whether the request is allowed.
+// Finishes the decision after the last rule has run. It removes credentials from the findings'
+// texts, sorts the findings by rule, drops duplicates, and sets whether the request is allowed.
 void conclude(const Policy& policy, Decision& decision);
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,5 @@
-// Findings quote the files that they are about. These functions remove from a decision the quotes
-// that its reader may have no right to see.
+// The findings in a Decision quote the checked files. Whoever reads the webhook's answer or log may
+// have no right to see those files. These functions remove the quotes.
 #pragma once
 
 #include <string_view>
@@ -8,17 +8,20 @@
 
 namespace tempo_admission::policy {
 
-// Removes the values of a Secret from the decision on that Secret. Each message is replaced by the
-// general meaning of its code.
+// Call this if the reviewed object is a Secret. It removes the Secret's values from the decision,
+// and replaces each finding's message with a fixed sentence about that kind of problem.
 void forget_secret(Decision& decision);
 
 // Before an upgrade, a Helm hook can try out the new contents of a ConfigMap by creating a copy,
 // such as "tempo-config-preflight" for "tempo-config". The webhook fetches the stored original to
-// compare the two, but must not quote it, because any pod can ask the webhook.
+// compare the two. The answer must not quote the original, or any pod could read that ConfigMap by
+// sending the webhook a request.
 //
-// So the copy is judged twice: `update` is the decision on it as an update of the original, and
-// `creation` is the decision on it as a new object. A finding that only `update` has may quote the
-// original, and this function removes its values. `original_name` is the stored ConfigMap's name.
+// So the caller checks the copy twice:
+//   - as a new object, without the original, which gives `creation`;
+//   - as an update of the original, which gives `update`.
+// If a finding is only in `update`, it may quote the original. This function removes the values
+// from each such finding. `original_name` is the name of the original ConfigMap.
 void forget_original(std::string_view original_name, const Decision& creation, Decision& update);
 
 }  // namespace tempo_admission::policy

@@ -5,8 +5,9 @@
 // namespace confirm, by an entry in a ConfigMap there.
 //
 // The user must revoke a token, which is a tenant's credential for Tempo. Tokens are listed in a
-// ConfigMap, the "declaration", and a CronJob issues and revokes them to match that list. While an
-// update is refused, a leaked token may stay valid. The advice names a smaller edit that passes.
+// ConfigMap, the "declaration", each with a name and a status. A CronJob issues the listed tokens,
+// and revokes the inactive ones. While an update of the list is refused, a leaked token may stay
+// valid. The advice names a smaller edit that passes.
 #include "policy/answer/refusal_note.hpp"
 
 #include <algorithm>
@@ -57,13 +58,19 @@ std::string note_on_ignored_entries(const Model& model, const Decision& decision
          joined(counts);
 }
 
-// Returns whether the write changes tempo.yaml, which Tempo reads only at its start. A preflight
-// copy, which only tries out a change, does not count: no Tempo reads it.
+// Before an upgrade, a Helm hook may try out the new contents of a ConfigMap by creating a copy
+// under another name. Returns whether the reviewed object is such a copy.
+bool is_trial_before_upgrade(const Decision& decision) {
+  return decision.is_of_copy;
+}
+
+// Returns whether the write changes the tempo.yaml that Tempo will read at its next start.
 bool changes_config(const Model& model, const Question& question, const Decision& decision) {
+  if (is_trial_before_upgrade(decision)) return false;
   const auto is_changed = [&](const std::string& key) {
     return changes_key(question.request, key);
   };
-  return !decision.is_of_copy && std::ranges::any_of(model.texts, [&](const TextRule& rule) {
+  return std::ranges::any_of(model.texts, [&](const TextRule& rule) {
     return rule.format == TextFormat::config && std::ranges::any_of(rule.keys, is_changed);
   });
 }
@@ -81,29 +88,39 @@ bool is_of_tenants_chart(const kube::AdmissionRequest& request) {
   return request.object.annotations().contains("tempo-admission.io/limits");
 }
 
-// A refusal of either ConfigMap fails the chart's upgrade. Returns the advice to revoke a token
-// without Helm, by editing the stored declaration, or "" for any other write. Until an upgrade
-// succeeds, a token that is merely absent from the list can keep working. So the user must list
-// such a token again, as inactive.
+// If the refusal fails an upgrade of the chart tempo-tenants, Helm cannot deliver a revocation.
+// Returns the advice to edit the stored declaration with kubectl instead. Returns "" for any other
+// refusal.
 std::string note_on_revoking_without_helm(const kube::AdmissionRequest& request,
                                           const Decision& decision) {
-  const bool is_update = request.operation == kube::Operation::update || decision.is_of_copy;
+  const bool fails_upgrade =
+      request.operation == kube::Operation::update || is_trial_before_upgrade(decision);
   const std::string selector = selector_of_release(request);
-  if (!is_update || selector.empty() || !is_of_tenants_chart(request)) return {};
+  if (!fails_upgrade || selector.empty() || !is_of_tenants_chart(request)) return {};
   const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
   const ShellCommand find_declaration = kubectl.with(
       {"get", "configmap", "-o", "name", "-l", selector + ",tempo-admission.io/tenants=true"});
+  // The failed upgrade may have removed the token from the list. That does not revoke the token,
+  // because the CronJob ignores removals while an upgrade is half applied. The user must then add
+  // an inactive list item with the token's name, most easily by copying another item.
   return "\n  to revoke a token meanwhile, set only its status to inactive (if it is not listed, "
          "give its name to a copy of another token); the CronJob then ends it:\n    " +
          kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
 }
 
-// An update of a declaration may be refused for errors that the stored declaration has too. A rule
-// with `ratchet` tolerates such old errors in an update that only takes access away. Returns the
-// advice to make that update instead of a rotation, which gives the token a new password. Returns
-// "" if the refused write changes nobody's access, or if the revocation would be refused too.
+// Returns whether the write updates a declaration, and changes who has access to Tempo.
+bool updates_declared_access(const Question& question, const Decision& decision) {
+  return question.request.operation == kube::Operation::update &&
+         std::ranges::count(decision.changes, TenantChange::What::access, &TenantChange::what) > 0;
+}
+
+// A user may answer a leak with a rotation, which gives the token a new password. Old errors
+// elsewhere in the declaration block a rotation. They do not block a mere revocation, if the
+// policy's rule has the option `ratchet`. Returns the advice to revoke, or "" if that would fail
+// too. Any refused change of access gets this advice, in case it is such a rotation.
 std::string note_on_revoking_despite_errors(const Policy& policy, const Question& question,
                                             const Decision& decision) {
+  if (!updates_declared_access(question, decision)) return {};
   const auto& rules = policy.model().texts;
   const auto stops_revocation = [&](const Finding& finding) {
     const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
@@ -111,10 +128,7 @@ std::string note_on_revoking_despite_errors(const Policy& policy, const Question
     const bool tolerates_old_errors = rule != rules.end() && rule->ratchet;
     return denies(finding) && (is_user_forbidden || !tolerates_old_errors);
   };
-  if (question.request.operation != kube::Operation::update ||
-      std::ranges::count(decision.changes, TenantChange::What::access, &TenantChange::what) == 0 ||
-      std::ranges::any_of(decision.findings, stops_revocation))
-    return {};
+  if (std::ranges::any_of(decision.findings, stops_revocation)) return {};
   return "\n  to revoke a token meanwhile, set only its status to inactive: that passes despite "
          "old errors, and a rotation does not";
 }
@@ -153,7 +167,9 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   if (!owners_command.empty())
     note += "\n  if you intend this, confirm it and try again:\n    " + owners_command +
             "\n  with GitOps, first commit what it prints up to the pipe";
-  // Helm may have put the refused file's checksum on the pods, and a retry then does not roll them.
+  // Charts restart pods by putting the checksum of tempo.yaml on the pod template. Helm goes on
+  // after a refused ConfigMap, so the pods may restart now, with the new checksum and the old file.
+  // The user's second attempt stores the new file, but changes no checksum and restarts no pod.
   if (refuses_a_loss(decision) && changes_config(model, question, decision))
     note += "\n  then restart the pods that do not roll";
   const std::string chart_note = note_on_revoking_without_helm(question.request, decision);

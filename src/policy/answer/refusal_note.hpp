@@ -1,8 +1,12 @@
 // These functions tell a user how to go on after the webhook has refused a write.
 //
 // A write that loses stored traces, as by a shorter retention, passes once the user confirms the
-// loss. A confirmation is an entry in the policy's suppressions. If the policy allows it, the
-// owners of a namespace can instead put the entry into a ConfigMap there.
+// loss as intended. There are two ways to confirm:
+//   - The administrator adds a suppression to the policy. The finding suggests its text.
+//   - If the policy allows it, the owners of the namespace run a kubectl command, which records the
+//     confirmation in a ConfigMap there.
+//
+// Below, `question` holds the admission request, and `decision` holds its findings.
 #pragma once
 
 #include <optional>
@@ -14,9 +18,9 @@
 
 namespace tempo_admission::policy {
 
-// Returns the kubectl command with which the namespace's owners confirm all refused losses, or ""
-// if there is nothing that they may confirm. The command replaces the entries for the policy that
-// the findings offer, so those entries are removed from `decision`.
+// Returns the owners' kubectl command for all refused losses, or "" if the owners cannot confirm
+// any. A denial should show only one way to confirm. So if the command covers a finding, this
+// function erases the suggested suppression from that finding.
 [[nodiscard]] std::string take_owners_command(const Policy& policy, const Question& question,
                                               Decision& decision);
 

@@ -31,12 +31,13 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the finding is worth a warning only when its file changes. Usually a rule notices
-// that the stored object has the same finding, and the warning is not repeated. That is not assured
-// for findings in an object that no rule selects, findings that hold only for some versions of
-// Tempo, and credentials in plain text.
+// Returns whether the finding is worth a warning only when its file changes. For most findings, the
+// policy's rules already leave out what the stored object has too. These three kinds could
+// otherwise come back on every write.
 bool warns_once_per_file(const Finding& finding) {
-  return finding.evidence.has(Evidence::unlabelled) || finding.what.is_of_some_versions ||
+  const bool is_selected_by_no_rule = finding.evidence.has(Evidence::unlabelled);
+  const bool depends_on_tempo_version = finding.what.is_of_some_versions;
+  return is_selected_by_no_rule || depends_on_tempo_version ||
          finding.what.code == code::configmap_plaintext_credential.code;
 }
 
@@ -60,7 +61,8 @@ bool is_left_to_workload(const Model& model, const Question& question, const Fin
          question.request.is_core("ConfigMap") && reviews_mounted_files(model, question);
 }
 
-// Returns the numbers of the lines that have a variable, and that the stored file has too.
+// Returns the numbers of the unchanged lines that contain a ${VARIABLE}. `key` names the file in
+// the object's data. A line is unchanged if the stored file has the same text anywhere.
 std::set<std::uint32_t> unchanged_variables(const kube::AdmissionRequest& request,
                                             const std::string& key) {
   const auto has_variable = [](std::string_view line) { return line.find("${") != line.npos; };
@@ -77,8 +79,9 @@ std::set<std::uint32_t> unchanged_variables(const kube::AdmissionRequest& reques
   return line_numbers;
 }
 
-// Drops the findings that depend on -config.expand-env, if they are on an unchanged line with a
-// variable. The writer was warned when that line was first stored.
+// Tempo expands variables only with the flag -config.expand-env, so some findings depend on that
+// flag. This drops such a finding if its line has a variable and is unchanged. The writer was
+// warned when the line was first stored.
 void drop_unchanged_variables(const kube::AdmissionRequest& request,
                               std::vector<Finding>& findings) {
   std::map<std::string, std::set<std::uint32_t>> lines_by_key;
@@ -91,6 +94,7 @@ void drop_unchanged_variables(const kube::AdmissionRequest& request,
   });
 }
 
+// Returns the findings to warn of. A finding that refuses the write is in the denial instead.
 std::vector<Finding> worth_a_warning(const Model& model, const Question& question,
                                      const Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
@@ -119,9 +123,9 @@ std::vector<std::string> warnings_of_confirmed_losses(const Policy& policy,
 
 }  // namespace
 
-// Returns the warnings about the outcome of the write, and then the warnings about its findings,
-// which caller_warnings() words. `owners_command` is the kubectl command with which the namespace's
-// owners can confirm a refused loss of traces, or "".
+// Returns the warnings about the outcome of the write, and then the warnings about its findings. If
+// the write is refused for losing traces, `owners_command` may have a kubectl command. The
+// namespace's owners run that command to confirm the loss as intended.
 std::vector<std::string> warnings_for_writer(const Policy& policy, const Question& question,
                                              const Decision& decision,
                                              const std::string& owners_command) {
@@ -135,8 +139,9 @@ std::vector<std::string> warnings_for_writer(const Policy& policy, const Questio
     if (!decision.is_of_copy)
       warnings = warnings_of_confirmed_losses(policy, question, decision, name);
   } else if (policy.model().has_strict_updates) {
-    // Under the policy's `strictUpdates`, the workloads of a refused ConfigMap may be refused too.
-    // Helm may print only the last denial, but it prints every warning.
+    // Under the policy's `strictUpdates`, a refused ConfigMap may get its workloads refused too.
+    // Helm may print only the last denial, but prints every warning. So the denial is repeated as a
+    // warning.
     warnings = denial_as_warnings(decision.findings, request.name, owners_command);
   }
   std::ranges::move(caller_warnings(worth_a_warning(policy.model(), question, decision), name),

@@ -1,5 +1,6 @@
-// This header chooses what the writer of an object is warned of: what this write causes. Reports,
-// the log and the metrics keep every finding.
+// kubectl and Helm print the webhook's warnings to the user who writes an object. That user should
+// not get the same warnings on every write, so only some findings become warnings. Reports, the log
+// and the metrics still have every finding.
 #pragma once
 
 #include <string>
@@ -11,7 +12,12 @@
 
 namespace tempo_admission::policy {
 
-// `owners_command` is the command that confirms the refused losses of traces. It may be empty.
+// Returns the texts for the field `warnings` of the admission response. `question` holds the
+// request, and `decision` holds its findings.
+//
+// A write may be refused because it would delete stored traces. If the namespace's owners intend
+// the deletion, they can permit it with a kubectl command. Pass that command as `owners_command`,
+// so that a warning can show it. Pass "" if there is no such command.
 [[nodiscard]] std::vector<std::string> warnings_for_writer(const Policy& policy,
                                                            const Question& question,
                                                            const Decision& decision,
