@@ -46,6 +46,7 @@ std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& se
   return choices;
 }
 
+// Returns whether Tempo runs with -config.expand-env, or nullopt if that is not known.
 std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const Terms& terms) {
   return expands_env(policy.model(), setup, terms);
 }
@@ -68,6 +69,7 @@ std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format) 
   return keys;
 }
 
+// Returns whether some rule applies only in certain namespaces.
 bool tells_namespaces_apart(const Policy& policy) {
   return std::ranges::any_of(policy.model().texts,
                              [](const TextRule& rule) { return !rule.filter.namespaces.empty(); });

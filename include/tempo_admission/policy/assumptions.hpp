@@ -1,5 +1,6 @@
-// These functions tell what a policy assumes about a Tempo and its files, such as the version for
-// which tempo.yaml is checked. Two other sources can have a say:
+// To check tempo.yaml, the program needs facts that are not in the file, such as Tempo's version.
+// These functions tell what the policy assumes about such facts. Some also consult two other
+// sources:
 //   - a Setup has what the manifests show of one Tempo: its image, flags and files;
 //   - Terms have what the user states on the command line, such as Tempo's version.
 #pragma once
@@ -21,9 +22,8 @@ namespace tempo_admission::policy {
 // Returns the versions of Tempo for which tempo.yaml is checked: one for each rule that may apply,
 // because each rule can name its own version. If no rule applies, returns a single version.
 //
-// Rules select ConfigMaps by name, labels and namespace. `config_map` has the name and labels that
-// a chart will give to the ConfigMap with tempo.yaml. Whatever is left empty in the last two
-// arguments is not known, and excludes no rule.
+// The last two arguments describe the ConfigMap that will hold tempo.yaml: its name and labels, and
+// its namespace. They decide which rules apply. An empty part is unknown, and excludes no rule.
 [[nodiscard]] std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
                                                          const Terms& terms,
                                                          const kube::PlannedObject& config_map = {},
@@ -33,9 +33,9 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::optional<bool> expands_env(const Policy& policy, const Setup& setup,
                                               const Terms& terms);
 
-// Returns the keys of a ConfigMap's data under which the policy expects this kind of file, such as
-// "overrides.yaml". Each active rule gives its main key, which is the first that it lists. The keys
-// are in the order of the rules.
+// Returns the ConfigMap keys under which the policy expects a kind of file, such as
+// "overrides.yaml" for the per-tenant overrides. The result has one key for each active rule of
+// that `format`, in the policy's order. If a rule lists several keys, the first is its main key.
 [[nodiscard]] std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format);
 
 // Returns whether some rule requires the tenant "*" in Tempo's file of per-tenant overrides. Even
