@@ -37,8 +37,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// This bounds the tenants' names in one printed entry, because redact() cuts a text at 4 KiB.
+// This bounds the tenants' names in one offered entry, because a finding's texts are cut at 4 KiB.
 constexpr std::size_t max_confirmed_bytes = 3000;
+// An offered entry expires after this time.
 constexpr std::chrono::days time_to_confirm{7};
 
 // Returns whether the retention shrinks within the range that the entry confirms. An entry for 30d
@@ -50,16 +51,27 @@ bool is_within_cut(const Suppression& entry, const LossCause& cause) {
          retention_in(entry.old_value) >= cause.before->number;
 }
 
-// Returns whether the entry's values match the change. A retention matches as a Go duration ("48h")
-// or as findings print it ("2d"). An entry without values matches every change.
+bool has_known_new_retention(const LossCause& cause) {
+  return cause.kind == LossCause::Kind::retention && cause.after->is_known();
+}
+
+// Returns whether `text` is one of the accepted ways to write the value after the change.
+bool spells_new_value(const std::string& text, const LossCause& cause) {
+  // A retention may be a Go duration, such as "48h".
+  if (has_known_new_retention(cause) && parse_go_duration(text) == cause.after->number) return true;
+  // Any value may be written as the refusal offers it, such as "2d".
+  if (text == new_value_of(cause)) return true;
+  // For a move of the storage, the refusal offers a digest of the whole new place. A digest of only
+  // the cause's setting, such as the bucket, is accepted too.
+  return text == new_value_of_setting(cause);
+}
+
+// Returns whether the entry's `oldValue` and `newValue` match the change.
 bool has_value_of(const Suppression& entry, const LossCause& cause) {
-  const bool is_cut = cause.kind == LossCause::Kind::retention && cause.after->is_known();
-  if (!entry.old_value.empty()) return is_cut && is_within_cut(entry, cause);
-  if (is_cut && parse_go_duration(entry.new_value) == cause.after->number) return true;
-  if (entry.new_value.empty()) return true;
-  // The two texts differ only if the storage moves. The first is then a digest of the whole new
-  // place, and the second a digest of one setting, such as the bucket. An entry may have either.
-  return entry.new_value == new_value_of(cause) || entry.new_value == new_value_of_setting(cause);
+  const bool confirms_range = !entry.old_value.empty();
+  if (confirms_range) return has_known_new_retention(cause) && is_within_cut(entry, cause);
+  const bool confirms_any_value = entry.new_value.empty();
+  return confirms_any_value || spells_new_value(entry.new_value, cause);
 }
 
 // Returns whether the entry's list of tenants covers the cause.
@@ -78,8 +90,8 @@ bool is_for_tenant(const Suppression& entry, const LossCause& cause) {
 // review of the ConfigMap cannot see the variable's value, and offers an entry with the new value
 // "unknown". The later review of the workload sees the value, and must accept the same entry.
 bool confirms_variable(const Suppression& entry, const LossCause& cause) {
-  const bool is_variable_set_by_pod = cause.after->is_from_literal;
-  return is_variable_set_by_pod && entry.code == code::change_not_known.code &&
+  const bool is_literal_in_pod_env = cause.after->is_from_literal;
+  return is_literal_in_pod_env && entry.code == code::change_not_known.code &&
          entry.new_value == "unknown";
 }
 
@@ -92,21 +104,22 @@ bool confirms_values(const Suppression& entry, const LossCause& cause) {
          confirms_variable(entry, cause);
 }
 
-// Returns a word such as "write-0123456789ab", from a digest of what the request writes. An entry
-// has this word as its new value if it cannot spell out the change, as when the values are hidden.
+// An entry cannot always spell out the change, as when the values are hidden. Its new value is then
+// a digest of what the request writes: "write-0123456789ab", or "rollout-0123456789ab" for a
+// workload. Returns such a word.
 std::string digest_word(const char* prefix, const ChangeContext& context) {
   constexpr std::size_t digits = 12;
   return prefix + context.digest_of_write.substr(0, digits);
 }
 
-// Returns whether the entry names this very write by its digest. The digest of a workload
-// ("rollout-") leaves out the volumes, so that one entry serves all of Tempo's components. It
-// therefore cannot confirm a change of volumes.
+// Returns whether the entry names this very write by its digest.
 bool confirms_write(const Suppression& entry, const LossCause& cause,
                     const ChangeContext& context) {
-  if (context.digest_of_write.empty() || entry.code != code_of(cause) ||
-      entry.new_value.find('-') == std::string::npos)
-    return false;
+  if (context.digest_of_write.empty() || entry.code != code_of(cause)) return false;
+  // This shortcut only saves building the two words, which both have a hyphen.
+  if (entry.new_value.find('-') == std::string::npos) return false;
+  // A workload's digest leaves out the volumes, so that one entry serves all of Tempo's components.
+  // That digest therefore cannot confirm a change of volumes.
   const bool has_word =
       entry.new_value == digest_word("write-", context) ||
       (entry.new_value == digest_word("rollout-", context) && !cause.is_about_volume());
@@ -147,7 +160,8 @@ std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& e
   return left_out;
 }
 
-// Adds the new value to the entry and, for a certain cut of a retention, the old value too.
+// Adds the new value to the entry. A retention also gets its old value, unless that value is hidden
+// or the loss is only a possibility.
 void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry) {
   const LossCause& first = causes.front();
   const auto hides_old_value = [](const LossCause& cause) { return cause.hidden.before; };

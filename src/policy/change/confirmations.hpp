@@ -21,7 +21,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns the code of the finding that reports the cause. An entry names that code too.
+// Returns the `code` that an entry needs in order to confirm the cause. A definite loss and a
+// merely possible loss have different codes.
 [[nodiscard]] inline std::string_view code_of(const LossCause& cause) {
   return cause.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
 }
@@ -41,8 +42,9 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::size_t expired_confirmations_of(const LossCause& cause, const Model& model,
                                                    const ChangeContext& context);
 
-// An entry identifies a change by its old and new values. If the values cannot be printed, the
-// entry has a digest of what the request writes instead.
+// This says how an entry identifies the change. `by_values` uses the old and new values, as in the
+// example above. `by_write` uses a digest of what the request writes, for values that cannot be
+// printed.
 enum class Naming : bool { by_values, by_write };
 
 // Builds the narrowest entry that confirms these causes, for the user to copy. Stores it in the

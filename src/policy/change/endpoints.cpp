@@ -32,30 +32,34 @@ bool has_unusable_endpoint(const RetentionAndStorage& state) {
          (text.empty() || text.find('/') < text.size() - 1);
 }
 
-// A Service has several names: in the namespace "ns", both "minio" and "minio.ns.svc" become
-// "minio.ns". Source: "DNS for Services and Pods" in the documentation of Kubernetes.
+// Returns the endpoint as HOST or HOST:PORT, without a default port. A Service has several names:
+// in the namespace "ns", both "minio" and "minio.ns.svc" become "minio.ns". If the namespace is not
+// known, "minio" becomes "minio.". Source: "DNS for Services and Pods" in the documentation of
+// Kubernetes.
 std::string host_of_store(const RetentionAndStorage& state, std::string_view namespace_name) {
   if (state.backend.text != "s3" || !state.endpoint.is_known()) return state.endpoint.text;
-  std::string address = lower_case(state.endpoint.text);
-  cut_ending(address, "/");
-  cut_ending(address, state.is_plain_http ? ":80" : ":443");
-  const auto colon = std::min(address.rfind(':'), address.size());
-  std::string host = address.substr(0, colon);
+  std::string endpoint = lower_case(state.endpoint.text);
+  cut_ending(endpoint, "/");
+  cut_ending(endpoint, state.is_plain_http ? ":80" : ":443");
+  const auto colon = std::min(endpoint.rfind(':'), endpoint.size());
+  std::string host = endpoint.substr(0, colon);
   for (const char* ending : {".", ".svc.cluster.local", ".svc"}) cut_ending(host, ending);
   if (!host.empty() && host.find('.') == host.npos) host.append(".").append(namespace_name);
-  return (is_amazon_s3(host) ? "s3.amazonaws.com" : host) + address.substr(colon);
+  return (is_amazon_s3(host) ? "s3.amazonaws.com" : host) + endpoint.substr(colon);
 }
 
-// An empty address means the cloud provider's default endpoint. A host such as "minio." is a
-// Service whose namespace is not known. SERVICE.NAMESPACE, an IP address and a private domain
-// identify a server only within one cluster.
-HostScope scope_of_host(std::string_view address) {
-  if (address.empty()) return HostScope::global;
-  const std::string_view host = address.substr(0, address.rfind(':'));
+// Returns whether a result of host_of_store() means the same server everywhere, or only within one
+// cluster.
+HostScope scope_of_host(std::string_view endpoint) {
+  // Without an endpoint, Tempo uses the cloud provider's public store.
+  if (endpoint.empty()) return HostScope::global;
+  const std::string_view host = endpoint.substr(0, endpoint.rfind(':'));
+  // A final dot marks a Service in an unknown namespace. A loopback address differs for each pod.
   if (host.empty() || host.ends_with('.') || host.starts_with("localhost") ||
       host.starts_with("127."))
     return HostScope::unknown;
   const std::string_view domain = host.substr(host.rfind('.') + 1);
+  // The three private forms are SERVICE.NAMESPACE, an IP address and a private domain.
   const bool is_private = std::ranges::count(host, '.') < 2 || is_digit(domain.front()) ||
                           is_one_of(domain, {"internal", "lan", "local"});
   return is_private ? HostScope::cluster : HostScope::global;

@@ -1,4 +1,8 @@
-// These functions tell which object store an endpoint names.
+// tempo.yaml names its object store by an endpoint, such as "minio:9000". One store can have
+// several spellings, and one spelling can mean different stores in different clusters. These
+// functions help to tell whether two endpoints mean the same store.
+//
+// `state` holds the storage settings of one Tempo, including its endpoint.
 #pragma once
 
 #include <cstdint>
@@ -9,16 +13,24 @@
 
 namespace tempo_admission::policy {
 
-// Tempo does not start with an S3 endpoint that is empty or a URL, so such a value names no store.
+// Returns whether the S3 endpoint is empty or a URL. Tempo needs HOST or HOST:PORT, and does not
+// start otherwise.
 [[nodiscard]] bool has_unusable_endpoint(const RetentionAndStorage& state);
 
-// Returns a text that is equal for all spellings of one host and port. `namespace_name` is Tempo's,
-// and may be empty.
+// Returns the endpoint in a form that can be compared. If Tempo runs in the namespace "ns", both
+// "minio:9000" and "minio.ns.svc:9000" become "minio.ns:9000". `namespace_name` is empty if Tempo's
+// namespace is not known. Only S3 endpoints are rewritten.
 [[nodiscard]] std::string host_of_store(const RetentionAndStorage& state,
                                         std::string_view namespace_name);
 
-// The scope says where a result of host_of_store() names one and the same server.
-enum class HostScope : std::uint8_t { unknown, cluster, global };
-[[nodiscard]] HostScope scope_of_host(std::string_view address);
+// Suppose that two Tempos have equal endpoints. The scope says whether they reach the same store.
+enum class HostScope : std::uint8_t {
+  unknown,  // There is no telling, as for "localhost" or a Service in an unknown namespace.
+  cluster,  // They do if they run in the same cluster, as for "minio.ns:9000".
+  global    // They do wherever they run, as for "s3.amazonaws.com".
+};
+
+// Returns the scope of `endpoint`, which must be a result of host_of_store().
+[[nodiscard]] HostScope scope_of_host(std::string_view endpoint);
 
 }  // namespace tempo_admission::policy

@@ -1,6 +1,12 @@
-// This file compares Tempo's retention and storage before and after a change, and lists each way in
-// which traces may be lost. A "block" here is one tenant's part of the overrides file, and a
-// "claim" is a PersistentVolumeClaim.
+// This file compares Tempo's retention and storage before and after a change. It lists each way in
+// which traces may be lost, such as a shorter retention or another bucket, as a LossCause.
+//
+// Each compared value is a Setting, with a `text` or a `number`. A value can be unknown, as for
+// ${BUCKET}, and the loss is then uncertain. In both a Setting and a LossCause, the member
+// `missing` gives the reason for such a doubt.
+//
+// A "block" is one tenant's part of the overrides file. The block "*" applies to every tenant
+// without a block of its own.
 #include "policy/change/loss_causes.hpp"
 
 #include <algorithm>
@@ -20,16 +26,16 @@ namespace {
 
 using Kind = LossCause::Kind;
 
-std::string_view what_is_missing(const Setting& before, const Setting& after) {
+// Returns why one of the two values is unknown, or "" if both are known.
+std::string_view reason_for_doubt(const Setting& before, const Setting& after) {
   return after.is_known() ? before.missing : after.missing;
 }
 
-// Returns the cause for a changed setting. The loss is certain only if both values are known;
-// otherwise `missing` says why not. No review can see what is behind a variable, an endpoint or a
-// volume, so such a change is marked as unverifiable.
+// Returns the cause for a changed setting. No review can see what is behind a variable, an endpoint
+// or a volume, so such a change is marked as unverifiable.
 LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
   LossCause cause{
-      .kind = kind, .before = &before, .after = &after, .missing = what_is_missing(before, after)};
+      .kind = kind, .before = &before, .after = &after, .missing = reason_for_doubt(before, after)};
   if (before.has_variable || after.has_variable || kind == Kind::endpoint || kind == Kind::volume)
     cause.evidence.add(Evidence::unverifiable);
   return cause;
@@ -101,18 +107,21 @@ class Comparison {
     return true;
   }
 
-  // Compares the backend, then the address within it, and stops at the first difference.
+  // Compares the backend, such as S3, and then the address within the backend. If both stay, the
+  // store or volume behind that address may still change.
   void compare_storage() {
-    // There is nothing to lose without a backend, or if the traces vanished with their pod anyway.
-    if (is_known_to_be_unset(before_.backend) || before_.is_on_no_volume) return;
+    if (is_known_to_be_unset(before_.backend)) return;
+    // Traces in the container's own file system vanish with their pod anyway.
+    if (before_.is_on_no_volume) return;
     if (add_if_backend_changed() || before_.address.empty() || add_if_address_changed()) return;
-    compare_store_and_volumes();
+    compare_object_store();
+    compare_volumes();
   }
 
   bool add_if_backend_changed() {
     if (!add_if_changed(Kind::storage, before_.backend, after_.backend)) return false;
-    // Removing the backend is a possible loss, because the next write could set any backend, and
-    // would pass as the first to set one.
+    // Setting a first backend is no loss. So removing the backend must count as a possible loss, or
+    // two writes could move the storage unnoticed.
     if (is_known_to_be_unset(after_.backend)) {
       mark_uncertain(causes_.back(), "no backend is set");
       causes_.back().evidence.add(Evidence::unverifiable);
@@ -132,20 +141,22 @@ class Comparison {
     return false;
   }
 
-  // Returns a text that identifies the new place of storage. A user confirms an intended move with
-  // a digest of this text, so every check must arrive at the same text. The review of a ConfigMap
-  // sees neither the pod's flags nor its variables. So the text omits unchanged settings, which a
-  // flag may set, and has "$" for a variable even where its value is known.
+  // Returns a text that identifies the new place of storage, with FIELD=VALUE for each changed
+  // setting. A user confirms an intended move with a digest of this text. The text must be the same
+  // whether or not a check sees the pod's flags and variables, so that one confirmation serves all
+  // checks.
   [[nodiscard]] std::string new_place() const {
+    // The text is only hashed, so this word means nothing. Changing it would void confirmations.
     constexpr const char* same_backend_marker = "in";
     const bool keeps_backend = before_.backend.is_same(after_.backend);
     std::string place = keeps_backend ? same_backend_marker : after_.backend.text;
     const auto add_to_place = [&](const Setting* old_setting, const Setting& new_setting) {
       if (keeps_backend && old_setting != nullptr && old_setting->is_same(new_setting)) return;
-      const bool is_variable_set_by_pod = new_setting.is_from_literal;
+      // A variable is always written as "$", even if a literal in the pod's `env` gives its value.
+      const bool is_plain_value = new_setting.is_known() && !new_setting.is_from_literal;
       place.append(new_setting.field)
           .append("=")
-          .append(new_setting.is_known() && !is_variable_set_by_pod ? new_setting.text : "$")
+          .append(is_plain_value ? new_setting.text : "$")
           .append("\n");
     };
     for (std::size_t i = 0; i < after_.address.size(); ++i)
@@ -162,7 +173,7 @@ class Comparison {
   }
 
   // A bundled store is an object store that is installed and removed with Tempo, such as MinIO.
-  void compare_store_and_volumes() {
+  void compare_object_store() {
     if (!before_.bundled_store.empty() && after_.bundled_store.empty()) {
       causes_.push_back(
           {.kind = Kind::bundled_store, .before = &before_.backend, .after = &after_.backend});
@@ -172,16 +183,24 @@ class Comparison {
       if (knows_both_endpoints)
         mark_uncertain(causes_.back(), "the new endpoint may or may not lead to the same store");
     }
-    compare_volumes();
   }
 
-  // Traces that were on no volume never outlived their pod.
+  // A StatefulSet has one PersistentVolumeClaim for each replica. With `whenScaled: Delete`, a
+  // scale-down deletes the claims of the removed pods, and the traces on them.
+  [[nodiscard]] bool scale_down_deletes_claims() const {
+    return after_.deletes_spare_claims && after_.claims.number < before_.claims.number;
+  }
+
+  // Compares the volume that holds the traces of the backend "local". Other backends have no
+  // volume.
   void compare_volumes() {
-    if (before_.volume.text.empty()) return;
-    if (after_.deletes_spare_claims && after_.claims.number < before_.claims.number)
+    const bool had_volume = !before_.volume.text.empty();
+    if (!had_volume) return;
+    if (scale_down_deletes_claims())
       causes_.push_back(cause_in(Kind::claims, before_.claims, after_.claims));
     if (add_if_changed(Kind::volume, before_.volume, after_.volume)) {
-      if (!after_.volume.text.empty())
+      const bool has_new_volume = !after_.volume.text.empty();
+      if (has_new_volume)
         mark_uncertain(causes_.back(), "the new volume may or may not have the same files");
     } else if (before_.storage_class && after_.storage_class &&
                add_if_changed(Kind::volume, *before_.storage_class, *after_.storage_class)) {
@@ -197,10 +216,11 @@ class Comparison {
   void compare_tenant_ids() {
     std::set<std::string_view> reachable_ids;
     for (const auto& [name, id] : after_.tenant_ids) reachable_ids.insert(id.text);
-    for (const auto& [name, id] : before_.tenant_ids)
-      if (after_.tenant_ids.contains(name) && !reachable_ids.contains(id.text))
-        causes_.emplace_back(cause_in(Kind::tenant_id, id, after_.tenant_ids.at(name))).tenant =
-            name;
+    for (const auto& [name, id] : before_.tenant_ids) {
+      if (!after_.tenant_ids.contains(name) || reachable_ids.contains(id.text)) continue;
+      causes_.push_back(cause_in(Kind::tenant_id, id, after_.tenant_ids.at(name)));
+      causes_.back().tenant = name;
+    }
   }
 
   // Without multitenancy, all traces belong to one tenant. Source: pkg/util/auth.go of Tempo.
@@ -222,20 +242,23 @@ class Comparison {
     return std::ranges::find(causes_, &after, &LossCause::after) != causes_.end();
   }
 
-  // The compactor and the backend worker each have a retention. `of_process` is the retention of
-  // the module that is assumed to run, and `of_idle_module` is the other one's. If that other
-  // module may run after all, a cut of its retention is a possible loss.
+  // Either the compactor or the backend worker deletes old traces, and each of these modules has
+  // its own retention in tempo.yaml. Without the pod's flags, one module is assumed to run, and the
+  // other is called idle. If the idle module ran after all, its retention was the real one. So a
+  // cut from that retention is a possible loss.
   void compare_idle_module() {
     if (!before_.may_idle_module_run) return;
     const Setting& before = *before_.of_idle_module;
-    const Setting& after = after_.may_idle_module_run ? *after_.of_idle_module : after_.of_process;
+    // If the change settles which module runs, that module's retention takes over.
+    const Setting& of_running_module = after_.of_process;
+    const Setting& after = after_.may_idle_module_run ? *after_.of_idle_module : of_running_module;
     if (!may_get_shorter(before, after) || is_reported(after)) return;
     causes_.push_back(cause_in(Kind::retention, before, after));
     mark_uncertain(causes_.back(), "it is not known whether backend workers run");
   }
 
-  // Both lists are sorted, so one pass pairs them: the name that comes first is next, and each
-  // side that has it moves on.
+  // Compares each tenant that has a block before or after the change. Both lists are sorted by
+  // name, so they are walked together as in a merge.
   void compare_named_tenants() {
     std::span<const TenantBlock> old_blocks = before_.blocks;
     std::span<const TenantBlock> new_blocks = after_.blocks;
@@ -296,6 +319,18 @@ class Comparison {
   std::vector<LossCause> causes_;
 };
 
+// A cause's subject is its kind and the tenants that it affects, such as "the retention of shop".
+std::set<LossCause::Subject> subjects_of(const std::vector<LossCause>& causes) {
+  std::set<LossCause::Subject> subjects;
+  for (const LossCause& cause : causes) subjects.insert(cause.subject());
+  return subjects;
+}
+
+// Returns whether the cause affects the tenants without a block, and comes from tempo.yaml.
+bool is_about_tenants_default(const LossCause& cause) {
+  return cause.affects == LossCause::Affects::others && cause.edited_tenant.empty();
+}
+
 }  // namespace
 
 std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
@@ -304,26 +339,27 @@ std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
   return Comparison(before, after, namespace_name).causes();
 }
 
-// tempo.yaml and the overrides file may be in two ConfigMaps, each the other's neighbour. This
-// merges the causes found in the reviewed ConfigMap `alone` with the causes found in both
-// `together`.
+// tempo.yaml and the overrides file may be in two ConfigMaps, each the other's neighbour. The
+// caller then compares twice: the reviewed ConfigMap `alone`, and both ConfigMaps `together`. This
+// merges the two results.
 std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
                                              const std::vector<LossCause>& together,
                                              NeighbourIs trust) {
-  std::set<LossCause::Subject> subjects_alone;
-  std::set<LossCause::Subject> subjects_together;
-  for (const LossCause& cause : together) subjects_together.insert(cause.subject());
+  // First drop the causes about which the neighbour knows better.
+  const auto subjects_together = subjects_of(together);
   std::erase_if(alone, [&](const LossCause& cause) {
-    // A shorter default retention harms nobody if the neighbour shows that no tenant uses it. That
-    // holds only if the neighbour is guarded, which means that a harmful edit of it is refused.
-    const bool is_about_default =
-        cause.affects == LossCause::Affects::others && cause.edited_tenant.empty();
-    const bool is_refuted = trust == NeighbourIs::guarded && is_about_default &&
-                            !subjects_together.contains(cause.subject());
-    // Uncertain causes about retention go too, because `together` knows more about them.
-    return cause.is_about_retention() && (!cause.is_certain() || is_refuted);
+    if (!cause.is_about_retention()) return false;
+    // A doubt about a retention is left to the comparison that saw both files.
+    if (!cause.is_certain()) return true;
+    // The webhook does not refuse harmful edits of an unguarded neighbour, so such a neighbour
+    // cannot prove a change harmless.
+    if (trust == NeighbourIs::unguarded) return false;
+    // If both files together show no loss from a shorter default, no tenant uses that default.
+    return is_about_tenants_default(cause) && !subjects_together.contains(cause.subject());
   });
-  for (const LossCause& cause : alone) subjects_alone.insert(cause.subject());
+
+  // Then add the causes that only the neighbour reveals.
+  const auto subjects_alone = subjects_of(alone);
   for (const LossCause& cause : together)
     if (!subjects_alone.contains(cause.subject()))
       alone.emplace_back(cause).evidence.add(Evidence::neighbour);

@@ -17,30 +17,36 @@
 
 namespace tempo_admission::policy {
 
-// A cause is one way in which a change loses traces, or may. It borrows the settings.
+// A cause is one way in which a change loses traces, or may lose them.
 struct LossCause {
   enum class Kind : std::uint8_t {
-    retention,
-    unseen_overrides,  // Tenants' blocks come or go where they cannot be read.
-    storage,
-    endpoint,
-    volume,
-    claims,       // There are fewer replicas, and Kubernetes deletes the spare volume claims.
-    config_file,  // The ConfigMap loses its tempo.yaml.
-    bundled_store,
-    multitenancy,
-    tenant_id,
-    overrides_path
+    retention,         // Traces are kept for a shorter time.
+    unseen_overrides,  // Tenants' blocks may change in a file that was not read.
+    storage,           // The backend, bucket, prefix or local path changes.
+    endpoint,          // The object store has another host.
+    volume,            // The volume with the traces is dropped or replaced.
+    claims,            // A scale-down deletes the volume claims of the removed pods.
+    config_file,       // The ConfigMap loses its tempo.yaml.
+    bundled_store,     // The MinIO that came with Tempo's chart is removed.
+    multitenancy,      // Multitenancy is switched on or off.
+    tenant_id,         // A tenant's traces are looked up under another ID.
+    overrides_path     // tempo.yaml names another overrides file.
   };
-  // This says whose retention changes. `others` are all tenants without a block.
-  enum class Affects : std::uint8_t { tenant, others, overrides_without_retention };
+  // This says whose retention changes.
+  enum class Affects : std::uint8_t {
+    tenant,                      // The member `tenant` names the one affected tenant.
+    others,                      // All tenants without a block are affected.
+    overrides_without_retention  // A tenant is affected if its block sets no retention.
+  };
 
   Kind kind = Kind::retention;
+  // These point to the old and the new value of the setting, which must outlive the cause.
   const Setting* before = nullptr;
   const Setting* after = nullptr;
-  // This says which knowledge is missing to be certain of the loss. It is empty for a certain loss.
+  // If the loss is only possible, this gives the reason for the doubt. Otherwise it is empty.
   std::string_view missing = {};
-  // These circumstances, such as that only the neighbour shows the loss, decide whether to refuse.
+  // These facts decide whether to refuse or to warn. An example is "only the neighbour shows the
+  // loss".
   EvidenceSet evidence = {};
   // If the storage certainly moves, this lists its new settings. Only a digest of the text is
   // printed, with which the user can confirm a move to exactly this place.
@@ -52,7 +58,7 @@ struct LossCause {
   // empty if the cause is in tempo.yaml.
   std::string_view edited_tenant = {};
   bool removes_overrides = false;    // The edit removes that whole block.
-  Position block_position = {};      // The block that applies afterwards, if any, is here.
+  Position block_position = {};      // This locates the block that applies after the change.
   bool lasts_until_restart = false;  // The loss ends once the pods read the new tempo.yaml.
   bool is_of_new_tenant = false;     // The change adds the tenant, so it should have no traces yet.
   // These flags mark what the webhook knows only from a ConfigMap that it fetched. Any pod can ask
@@ -92,15 +98,14 @@ enum class NeighbourIs : bool { unguarded, guarded };
 // Merges the results of two comparisons: of the reviewed ConfigMap `alone`, and of both ConfigMaps
 // `together`. The second knows more, so its causes replace the uncertain causes about retention.
 //
-// A shorter default retention is dropped too if the neighbour shows that no tenant uses the
-// default. That takes a guarded neighbour, or its next edit could put a tenant on the default
-// unchecked.
+// If the neighbour is guarded and shows that no tenant uses the default retention, a cut of that
+// default is dropped as harmless.
 [[nodiscard]] std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
                                                            const std::vector<LossCause>& together,
                                                            NeighbourIs trust);
 
-// Returns the cause for a change of which nothing is known. It borrows `unknown`, which says what
-// is missing.
+// Returns a possible loss for a setting whose old and new values are both unknown. `unknown` stands
+// for both values, gives the reason for the doubt, and must outlive the cause.
 [[nodiscard]] inline LossCause unknown_cause(LossCause::Kind kind, const Setting& unknown) {
   return {.kind = kind, .before = &unknown, .after = &unknown, .missing = unknown.missing};
 }

@@ -1,10 +1,10 @@
 // This file words the findings about a change that loses stored traces: the message says who loses
-// what, and the hint says how to keep the traces. A cause is one setting whose change loses traces.
-// Its `edited_tenant` names the tenant whose overrides are edited, and is empty for other edits.
+// what, and the hint says how to keep the traces.
 //
-// A hint should name the key that the user edits. So `chart_or_kind` names the Helm chart, or the
-// kind of tempo-operator's resource, that generates tempo.yaml. A name or a value is "hidden" if it
-// comes from a ConfigMap that the webhook fetched, which no answer may quote.
+// A cause is one way to lose traces, with the values of a setting `before` and `after` the change.
+// Its `edited_tenant` names the tenant whose overrides are edited, and is empty for other edits.
+// One finding covers a group of similar causes, such as the same cut for ten tenants. So the first
+// cause usually speaks for the group.
 #include "policy/change/loss_messages.hpp"
 
 #include <algorithm>
@@ -34,15 +34,17 @@ namespace {
 
 constexpr std::string_view arrow = " \u2192 ";
 
-// A row says from which `key` a chart or a resource fills a retention `field` of tempo.yaml.
+// A hint should name the key that the user edits, but tempo.yaml is often generated. Throughout
+// this file, `chart_or_kind` names the generator: a Helm chart, or a kind of tempo-operator's
+// resources. A row says from which `key` the generator fills a retention `field` of tempo.yaml.
 // Sources: the values.yaml of Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
 struct RetentionKey {
   std::string_view chart_or_kind;
   std::string_view field;
   std::string_view key;
   std::string_view location = "the chart's values";
-  // A chart may have a more usual key for the same field, which works only while `key` is not set.
-  std::string_view usual_key = {};
+  // If `key` is not set, the chart fills the field from this key.
+  std::string_view fallback_key = {};
 };
 constexpr auto retention_keys = std::to_array<RetentionKey>({
     {.chart_or_kind = "tempo",
@@ -58,7 +60,7 @@ constexpr auto retention_keys = std::to_array<RetentionKey>({
      .field = "backend_worker.compaction.block_retention",
      .key = "backendWorker.config.compaction.block_retention",
      .location = "the chart's values",
-     .usual_key = "backendScheduler.config.provider.compaction.compaction.block_retention"},
+     .fallback_key = "backendScheduler.config.provider.compaction.compaction.block_retention"},
     {.chart_or_kind = "TempoStack",
      .field = "compactor.compaction.block_retention",
      .key = "spec.retention.global.traces",
@@ -173,16 +175,24 @@ std::string other_loss_message(const LossCause& cause) {
   }
 }
 
-// Returns whether the user wrote the setting, and not a chart. `layer` is the text that sets it.
+// Returns whether the user wrote the setting, and not a chart. tempo.yaml may be merged from
+// several texts, and `layer` is the text with this setting.
 bool has_place_in_users_file(const Setting& setting) {
   return setting.layer != nullptr && setting.layer->in_users_file(setting.position).known();
 }
 
-// Returns the key to recommend for a retention that the user is not known to have set. Without the
-// Helm values, `key` may be set unseen, and advice to set `usual_key` would then have no effect.
+// Returns whether this program rendered the setting from Helm values, and so has seen the values.
+// Only such a text records in `made_for` which version of Tempo its chart installs.
+bool is_rendered_from_helm_values(const Setting& setting) {
+  return setting.layer != nullptr && setting.layer->made_for.has_value();
+}
+
+// Returns the key to recommend for a retention that was not found in the user's files.
 std::string_view key_to_recommend(const RetentionKey& row, const Setting& retention) {
-  const bool knows_helm_values = retention.layer != nullptr && retention.layer->made_for;
-  return knows_helm_values && !row.usual_key.empty() ? row.usual_key : row.key;
+  if (row.fallback_key.empty()) return row.key;
+  // The fallback is the more usual place for a retention, but works only while `key` is unset. Only
+  // the Helm values can show that `key` is unset.
+  return is_rendered_from_helm_values(retention) ? row.fallback_key : row.key;
 }
 
 // Returns the hint for a retention that is set outside the tenants' overrides.
@@ -242,6 +252,8 @@ std::string how_to_keep(const LossCause& cause, std::string_view chart_or_kind) 
       return "keep the tenantId, or give the old one to another tenantName until its traces have "
              "expired";
     default:
+      // A TempoStack has its bucket and credentials in one Secret. Pods read the credentials from
+      // that Secret, but the bucket from a ConfigMap that the operator writes.
       if (chart_or_kind == "TempoStack")
         return "keep the old bucket, or copy the blocks first; if the operator's ConfigMap is then "
                "refused, a new pod may get the new credentials and the old bucket";
@@ -249,7 +261,10 @@ std::string how_to_keep(const LossCause& cause, std::string_view chart_or_kind) 
   }
 }
 
-// Returns a hint that shows neither the retention nor which field of a stored tempo.yaml applies.
+// A value or a tenant's name is "hidden" if it comes from a ConfigMap that the webhook fetched. The
+// sender of the request may have no right to read that ConfigMap, so no finding may quote it.
+//
+// Returns a hint that shows neither a hidden retention nor the field that sets it.
 std::string how_to_keep_hidden(const LossCause& cause, std::string_view chart_or_kind,
                                std::string_view namespace_name) {
   const ShellCommand tenants_command{"tempo-admission", "tenants", "--cluster", "-n",
@@ -264,6 +279,7 @@ std::string how_to_keep_hidden(const LossCause& cause, std::string_view chart_or
          where_to_look;
 }
 
+// Lists the affected tenants without the hidden names.
 std::string visible_tenants_text(std::span<const LossCause> causes) {
   std::vector<LossCause> visible_causes;
   std::ranges::copy_if(causes, std::back_inserter(visible_causes),
@@ -304,8 +320,9 @@ std::optional<std::int64_t> retention_in(std::string_view text) {
   return *hours * hours_of_day;
 }
 
-// Returns the `newValue` with which a suppression confirms the change of the cause's one setting. A
-// string such as a bucket's name may come from a credential, so only its digest is used.
+// Returns the new value of the cause's setting as one word, such as "14d". A suppression with this
+// word as its `newValue` confirms the loss. A string such as a bucket's name may come from a
+// credential, so only its digest is used.
 std::string new_value_of_setting(const LossCause& cause) {
   const Setting& after = *cause.after;
   if (const FixedWords* words = fixed_words_for(cause); words && words->new_value)
@@ -320,13 +337,16 @@ std::string new_value_of_setting(const LossCause& cause) {
          short_digest(std::string(after.field) + after.text);
 }
 
-// Returns the `newValue` that a finding offers. A move of the storage can change several settings
-// at once, such as the bucket and the prefix, so it gets one digest of them all (`new_place`).
+// Returns the `newValue` that the finding suggests to the user.
 std::string new_value_of(const LossCause& cause) {
-  return cause.new_place.empty() ? new_value_of_setting(cause)
-                                 : "place-" + short_digest(cause.new_place);
+  const bool storage_moves = !cause.new_place.empty();
+  if (!storage_moves) return new_value_of_setting(cause);
+  // A digest of the bucket alone would confirm the move too, but with any prefix or endpoint. A
+  // digest of the whole new place is narrower.
+  return "place-" + short_digest(cause.new_place);
 }
 
+// Returns the finding for a group of causes in the usual case, where names and values may be shown.
 Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view chart_or_kind) {
   const LossCause& cause = causes.front();
   const bool is_certain = cause.is_certain();
@@ -340,8 +360,8 @@ Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view cha
   return description;
 }
 
-// The message leaves out why a loss is uncertain, because that may name a variable of a stored
-// file.
+// Returns the finding for a group with a hidden name or value. The message also leaves out why a
+// loss is uncertain, because the reason may name a variable of the fetched ConfigMap.
 Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_view chart_or_kind,
                                 std::string_view namespace_name) {
   const LossCause& cause = causes.front();
@@ -349,8 +369,7 @@ Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_v
   std::string message =
       is_retention ? hidden_retention_loss_message(causes) : other_loss_message(cause);
   if (!cause.is_certain()) message += "; traces may be lost";
-  // Only hints about a retention quote values. The other hints need `chart_or_kind` only for a
-  // TempoStack, whose values are in the request and so are never hidden.
+  // Only a hint about a retention quotes values, so any other cause gets its general hint.
   Diagnostic description =
       diagnostic(cause.is_certain() ? code::change_loses_traces : code::change_not_known,
                  Position(), std::move(message),
@@ -360,6 +379,8 @@ Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_v
   return description;
 }
 
+// Returns the finding for a retention if one of Tempo's files is in a Kubernetes Secret. The
+// finding shows no tenant and no duration at all.
 Diagnostic describe_secret_retention(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   Diagnostic description = diagnostic(

@@ -1,6 +1,6 @@
 // These functions word the findings about a change that loses stored traces, such as "shop:
-// retention 30d -> 14d; traces older than 14d are deleted". A LossCause is one setting whose change
-// loses traces.
+// retention 30d -> 14d; traces older than 14d are deleted". A LossCause is one way in which the
+// change loses traces, and points to the old and the new value of a setting.
 #pragma once
 
 #include <cstdint>
@@ -14,16 +14,18 @@
 
 namespace tempo_admission::policy {
 
-// A user confirms an intended loss with a suppression whose `newValue` names the result of the
-// change. Returns the `newValue` that a finding offers, such as "14d". A move of the storage gets a
-// digest of the whole new place, such as "place-123456": a file's strings may hold credentials, and
-// must never be printed.
-[[nodiscard]] std::string new_value_of(const LossCause& cause);
+// A user confirms an intended loss with a suppression in the policy. Its field `newValue` names the
+// result of the change. The results of both functions below are accepted there.
 
-// Returns the `newValue` for the cause's one setting, which a suppression may have instead. It
-// differs from new_value_of() only for a move of the storage, which can change several settings at
-// once: "storage-123456" covers just the first of them, such as the bucket.
+// Returns the new value of the cause's setting, such as "14d". A string such as a bucket's name may
+// come from a credential, so it becomes a digest such as "storage-123456".
 [[nodiscard]] std::string new_value_of_setting(const LossCause& cause);
+
+// Returns the `newValue` that the finding suggests to the user. This is new_value_of_setting(),
+// unless the storage moves. A move may change the bucket, prefix and endpoint at once, and a digest
+// of the bucket alone would permit any prefix. So a move gets one digest of the whole new place,
+// such as "place-123456".
+[[nodiscard]] std::string new_value_of(const LossCause& cause);
 
 // Returns a text such as "14d", "unlimited" or "unknown".
 [[nodiscard]] std::string retention_text(const Setting& retention);
