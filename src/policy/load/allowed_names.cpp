@@ -26,7 +26,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Reads one glob of the list. The only variable that it may use is {{ namespace }}.
+// Reads one glob of the list. `item` is its YAML node, at which mistakes are reported. The only
+// variable that a glob may use is {{ namespace }}.
 ValueTemplate read_name_template(const Location& item) {
   using enum ValueTemplate::Piece::Kind;
   const auto written = read_string(item);
@@ -43,7 +44,8 @@ ValueTemplate read_name_template(const Location& item) {
   const std::string fault =
       written->empty() ? "must not be empty" : glob_fault(with_namespace(*parsed, "*"));
   if (!fault.empty()) item.bad_value(fault);
-  if (parsed->literal()) warn_if_unmatchable(item, NameOf::tenant);
+  const bool is_plain_glob = parsed->literal().has_value();
+  if (is_plain_glob) warn_if_unmatchable(item, NameOf::tenant);
   return *std::move(parsed);
 }
 
@@ -55,8 +57,8 @@ std::string example_tenant(const ValueTemplate& name_template, const std::string
   return name.substr(0, max_tenant_bytes);
 }
 
-// Returns a namespace other than `owner` in which the template allows the tenant. Its name must be
-// a part of the tenant's name, so only those parts are tried.
+// Returns a namespace other than `owner` in which the template allows the tenant. A template puts
+// the namespace into the tenant's name, so the candidates are the substrings of that name.
 std::optional<std::string> other_owner(const std::string& tenant, const std::string& owner,
                                        const ValueTemplate& name_template) {
   for (std::size_t size = tenant.size(); size > 0; --size)
@@ -75,12 +77,16 @@ struct SharedTenant {
   std::string other_owner;
 };
 
-// Looks for a tenant that `name_template` gives to one namespace, and `rival` to another. It tries
-// a plain namespace, and one whose own name fits the rival. For example, "team-web-dev" goes to
-// "web-dev" by "team-{{ namespace }}", and to "team-web" by "{{ namespace }}-dev".
+// Looks for a tenant that `name_template` gives to one namespace, and `rival` to another. For
+// example, two namespaces own the tenant "team-web-dev":
+//
+//   "web-dev"   by the template "team-{{ namespace }}"
+//   "team-web"  by the rival    "{{ namespace }}-dev"
 std::optional<SharedTenant> tenant_shared_by(const ValueTemplate& name_template,
                                              const ValueTemplate& rival) {
+  // A glob without {{ namespace }} gives its tenants to no particular namespace.
   if (rival.literal()) return std::nullopt;
+  // Two sample namespaces are tried: "web", and a name in the form of the rival, such as "web-dev".
   for (const std::string& owner : {std::string("web"), example_tenant(rival, "web")}) {
     if (!has_dns_label_form(owner)) continue;
     const std::string tenant = example_tenant(name_template, owner);
@@ -90,7 +96,8 @@ std::optional<SharedTenant> tenant_shared_by(const ValueTemplate& name_template,
   return std::nullopt;
 }
 
-// The work grows with the pairs of templates, so only the first ones are compared.
+// Warns of the first tenant that two namespaces share. Every pair of templates is compared, so the
+// number of templates is capped.
 void warn_of_shared_tenants(const Location& allow, std::span<const ValueTemplate> templates) {
   constexpr std::size_t max_compared_templates = 10;
   templates = templates.first(std::min(templates.size(), max_compared_templates));
@@ -117,6 +124,8 @@ void read_allowed_names(const Section& tenant_ids, TenantNameRules& names) {
   if (!is_sequence || std::ranges::none_of(read_list(*allow), has_template))
     return tenant_ids.read_restriction("allow", "allows every name", names.allow, read_name_globs,
                                        NameOf::tenant);
+  // `allow_by_namespace` keeps the templates. `allow` gets the same globs with "*" for the
+  // namespace.
   for (const Location& item : read_list(*allow)) {
     names.allow_by_namespace.push_back(read_name_template(item));
     names.allow.push_back(with_namespace(names.allow_by_namespace.back(), "*"));

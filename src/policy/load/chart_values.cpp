@@ -33,8 +33,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A PolicyTree is an editable YAML node. Its member `from` decides where an error in the node is
-// reported: at the node's own position, or, for a node without positions, at that of its parent.
+// A PolicyTree is an editable YAML node. Its member `from` says whether the node has a position in
+// the user's file. An error in a node without a position is reported at the node's parent.
 constexpr PolicyTree::From with_positions = PolicyTree::From::file;
 constexpr PolicyTree::From without_positions = PolicyTree::From::preset;
 
@@ -157,8 +157,8 @@ tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::s
                                    "policy." + std::string(value.name()) + ' ' + why));
 }
 
-// Merges the settings into the policy. Returns false if the policy has another value for one of
-// them.
+// Merges the settings into the policy, at every depth. Returns false if the policy already has a
+// different value for some setting.
 bool add_settings(const PolicyTree& settings, PolicyTree& policy) {
   for (const PolicyTree& setting : settings.children) {
     PolicyTree* existing = policy.find(setting.name());
@@ -188,15 +188,15 @@ Result<void, Diagnostic> add_value(const PolicyTree& value, PolicyTree& policy) 
   return {};
 }
 
-// Copies the policy values into the policy, except for the four that only instruct the chart. One
-// of the four, `refuseLosses`, is short for `lossMode: enforce` with lost traces as an error.
+// Copies the policy values into the policy, and fails if they contradict it.
 Result<void, Diagnostic> add_values(const PolicyTree& policy_values, PolicyTree& policy) {
   for (const PolicyTree& value : policy_values.children) {
-    if (!has_content(&value) ||
-        is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"}))
-      continue;
+    if (!has_content(&value)) continue;
+    // These values instruct the chart, and are not keys of a policy file.
+    if (is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"})) continue;
     if (auto added = add_value(value, policy); !added) return added;
   }
+  // `refuseLosses` is short for two settings: `lossMode: enforce`, and lost traces as an error.
   if (const PolicyTree* value = policy_values.find("refuseLosses");
       has_content(value) && !add_settings(chart_constant("refuseLosses"), policy))
     return bad_chart_value(

@@ -1,6 +1,5 @@
-// Tells a user what a policy will really do: which Helm charts it recognizes as Tempo's, and all
-// that it can refuse or patch. The latter is a list of rows, each with a name, a mode, namespaces
-// and an action:
+// Builds the summary that tells a user all that a policy can refuse or patch. Each row of the
+// summary has a name, a mode, namespaces and an action:
 //
 //   tenants/overrides: enforce in all: refuses a bad overrides.yaml
 //
@@ -8,9 +7,7 @@
 // a file in a ConfigMap, and may set limits on the file's fields.
 //
 // The modes, from the weakest, are off, audit, warn and enforce. A "ceiling" caps a mode, and
-// under_ceiling() returns the weaker of the two. A policy can weaken its own rule, for example by
-// suppressing its findings. A Weakening has the resulting ceiling, and words for the end of the
-// row, such as ", only on CREATE".
+// under_ceiling() returns the weaker of the two.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -54,26 +51,19 @@ constexpr Verbs refusing{"ignores", "records", "warns of", "refuses"};
 constexpr Verbs adding{"does not add", "records that it would add", "warns that it would add",
                        "adds"};
 constexpr Verbs only_checking{"ignores", "checks", "checks", "checks"};
-// A limit with an end date is a temporary exception to another limit. After that date its mode is
-// always off, so it needs only the first verb.
+// A temporary limit is always off after its end date, so it needs only the verb for off.
 constexpr Verbs having_ended{"has ended: the exception for"};
 
 const std::vector<kube::Operation> writes{kube::Operation::create, kube::Operation::update};
 
 // Returns a text such as "ingestion.rate_limit_bytes max 50MB, for shop". A limit with
 // `allowed_fields` has no path or bounds; it forbids every field that it does not list.
-std::string bounds_of(const Limit& limit) {
+std::string short_form_of(const Limit& limit) {
   if (!limit.allowed_fields.empty())
     return "allowedFields " + first_few(limit.allowed_fields, shown_names);
   return limit.path + (limit.min ? " min " + limit.min->text : "") +
          (limit.max ? " max " + limit.max->text : "") + scope_of(limit);
 }
-
-// Refusals that the policy weakens alike share a row.
-struct RefusalGroup {
-  Weakening weakening;
-  std::vector<std::string> descriptions;
-};
 
 // Says where the rules check one kind of file: tempo.yaml, or the file of per-tenant overrides.
 struct FileCoverage {
@@ -108,8 +98,8 @@ std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
       .words = partly_checked.empty() ? "" : ", only where a rule selects the file"};
 }
 
-// Returns where the overrides file and tempo.yaml are checked, as one entry if that is the same for
-// both. Retentions and losses of traces are looked for only there.
+// Returns one coverage for the overrides file and one for tempo.yaml. Equal coverages are merged,
+// and a file that no rule checks is left out.
 std::vector<FileCoverage> coverages_of_files(const Model& model) {
   const auto tenants = coverage_of(TextFormat::overrides, model);
   const auto config = coverage_of(TextFormat::config, model);
@@ -181,6 +171,15 @@ void split_by_mode(const std::string& glob, Mode mode, const std::vector<Namespa
   }
 }
 
+// A Refusal is one kind of write that a rule would refuse, such as a value "above 50MB". The policy
+// can weaken a refusal, for example by suppressing its finding. A Weakening has the resulting
+// ceiling, and words for the end of the row, such as ", only on CREATE". The refusals of a limit
+// share a row if they are weakened alike.
+struct RefusalGroup {
+  Weakening weakening;
+  std::vector<std::string> descriptions;
+};
+
 // Collects the rows of one policy. A rule gets a row for each mode that it has in some namespace.
 class EffectList {
  public:
@@ -192,6 +191,8 @@ class EffectList {
     // `rule_names` lists the rules for Services first, and then the text rules.
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
       add_text_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
+    // The checks of retention and of lost traces belong to no rule. They run wherever some text
+    // rule checks a file.
     const std::vector<FileCoverage> coverages = coverages_of_files(model_);
     for (const Limit& limit : model_.retention)
       for (const FileCoverage& coverage : coverages)
@@ -249,8 +250,8 @@ class EffectList {
       return add_rows(name, rule.mode, namespaces, only_checking, "well-known annotations" + when);
     add_rows(name, rule.mode, namespaces, adding, first_few(keys, shown_names) + when);
     std::vector<Refusal> refusals = refusals_of(rule);
-    // `refusals` has these two findings only if the rule is `exact` or `required`. Any other rule
-    // refuses them too if the policy raises their severity to error.
+    // Only an `exact` rule refuses another value by itself, and only a `required` rule refuses a
+    // missing annotation. Other rules do so if the policy raises the finding to an error.
     if (!rule.is_exact && is_error(code::service_different_value))
       refusals.push_back({.finding = &code::service_different_value,
                           .what = "a Service with another value",
@@ -279,21 +280,25 @@ class EffectList {
     add_refusals(name, rule, refusals_of_changes(rule));
   }
 
-  // Tenants get default settings from tempo.yaml, so a limit on all tenants can bind those defaults
-  // too. Adds the rows for such limits. Limits with the same mode and namespaces share a row.
+  // Tenants get default settings from tempo.yaml, so some limits on tenants also restrict those
+  // defaults. Adds the rows that say so. Limits with the same mode and namespaces share a row.
   void add_defaults(const std::string& name, const TextRule& rule) {
-    std::map<std::pair<Mode, Globs>, std::vector<std::string>> fields_by_scope;
+    using ModeAndNamespaces = std::pair<Mode, Globs>;
+    std::map<ModeAndNamespaces, std::vector<std::string>> fields_by_row;
     for (const Limit& limit : rule.limits) {
+      // A limit binds the defaults if it sets a max or a list of allowed values for all tenants.
+      if (!binds_defaults(limit)) continue;
+      // An exception only replaces the min or max of a general limit, which is listed itself.
+      if (limit.is_exception) continue;
       const auto namespaces = common_globs(rule.filter.namespaces, limit.namespaces);
       const Mode mode = under_ceiling(limit.mode, rule.mode);
-      if (binds_defaults(limit) && !limit.is_exception && namespaces && mode != Mode::off)
-        fields_by_scope[{mode, *namespaces}].push_back(limit.path);
+      if (namespaces && mode != Mode::off) fields_by_row[{mode, *namespaces}].push_back(limit.path);
     }
     const FindingInfo& breach = code::configmap_defaults_above_limit;
     const auto coverage = coverage_of(TextFormat::config, model_);
     const Mode ceiling = coverage ? ceiling_by_severity(breach) : Mode::off;
-    for (const auto& [scope, fields] : fields_by_scope) {
-      const auto& [mode, namespaces] = scope;
+    for (const auto& [mode_and_namespaces, fields] : fields_by_row) {
+      const auto& [mode, namespaces] = mode_and_namespaces;
       const Weakening weakening =
           weakening_of({.finding = &breach, .what = "", .operations = writes},
                        {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
@@ -304,6 +309,8 @@ class EffectList {
     }
   }
 
+  // Adds the rows of each refusal. A RefusalScope says where a refusal applies, and thus which
+  // suppressions can weaken it.
   void add_refusals(const std::string& name, const Rule& rule,
                     const std::vector<Refusal>& refusals) {
     const RefusalScope scope{.filter = &rule.filter, .namespaces = rule.filter.namespaces};
@@ -314,8 +321,7 @@ class EffectList {
     }
   }
 
-  // Groups the refusals that are weakened alike. An implied refusal is a special case of the one
-  // before it, as "without a limit" is of "above 50MB". It is listed only if its weakening differs.
+  // Groups the refusals that are weakened alike.
   [[nodiscard]] std::vector<RefusalGroup> grouped(const std::vector<Refusal>& refusals,
                                                   const RefusalScope& scope) const {
     std::vector<RefusalGroup> groups;
@@ -324,6 +330,8 @@ class EffectList {
       const Weakening weakening = weakening_of(refusal, scope, model_, now_);
       const bool is_like_previous = weakening == previous;
       previous = weakening;
+      // An implied refusal goes without saying after the previous refusal: a limit that refuses
+      // values "above 50MB" also refuses the value for "no limit".
       if (is_like_previous && refusal.is_implied) continue;
       auto group = std::ranges::find(groups, weakening, &RefusalGroup::weakening);
       if (group == groups.end())
@@ -355,7 +363,7 @@ class EffectList {
                    weakening.words);
     // The new rows that are in force also carry the limit in short form.
     for (PolicyEffect& row : std::span(effects_).subspan(first_new_row))
-      if (row.mode != Mode::off) row.limit = bounds_of(limit);
+      if (row.mode != Mode::off) row.limit = short_form_of(limit);
   }
 
   // Adds the rows for updates that would make Tempo lose traces. Updates with an unknown effect get
@@ -382,13 +390,15 @@ class EffectList {
   void add_rollouts(const std::string& name, const std::string& description) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
     const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
-    // An update of such an object can lose traces too. In off or audit, this rule's mode applies to
-    // those losses in place of a stricter `lossMode`, and the row says so. Without text rules,
-    // `lossMode` does not count.
-    const bool lowers_losses =
-        mode < Mode::warn && mode < model_.loss_mode && !model_.texts.empty();
+    // An update of such an object can also lose traces. The rows "losses" give the mode for that,
+    // and they are off in a policy without text rules.
+    const Mode mode_of_loss_rows = model_.texts.empty() ? Mode::off : model_.loss_mode;
+    // A rule in off or audit stays silent even about a loss. If the rows "losses" promise more,
+    // this row corrects them: "ignores a bad TempoStack ..., and also its losses".
+    const bool is_silent = mode == Mode::off || mode == Mode::audit;
+    const bool corrects_loss_rows = is_silent && mode < mode_of_loss_rows;
     add_rows("rollouts/" + name, mode, /*namespaces=*/Globs(), refusing,
-             description + (lowers_losses ? ", and also its losses" : ""));
+             description + (corrects_loss_rows ? ", and also its losses" : ""));
   }
 
   const Model& model_;

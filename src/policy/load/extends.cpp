@@ -1,5 +1,6 @@
 // Merges a policy file into the preset (a built-in policy) that its `extends` names. A node is
-// "inherited" if it comes from the preset, and "written" if it comes from the file.
+// "inherited" if it comes from the preset, and "written" if it comes from the file. A PolicyTree
+// is an editable YAML node: its name() is its key, and its children are its entries or items.
 #include "policy/load/extends.hpp"
 
 #include <algorithm>
@@ -30,6 +31,18 @@ bool is_inherited(const PolicyTree& tree) {
 // Returns whether the file's items are added to the preset's list, instead of replacing it.
 bool appends_to_inherited(const PolicyTree& list, std::string_view parent) {
   return list.name() == "limits" || list.name() == "suppressions" || parent == "exempt";
+}
+
+// Returns whether the rule names the files to check in a ConfigMap. `key` and `keys` are two
+// spellings of that setting.
+bool has_key_or_keys(const PolicyTree& rule) {
+  return rule.find("key") != nullptr || rule.find("keys") != nullptr;
+}
+
+// A rule selects objects by their labels, or else by the names of a ConfigMap and of a file in it.
+bool says_what_it_selects(const PolicyTree& rule) {
+  return rule.find("selector") != nullptr ||
+         (rule.find("names") != nullptr && has_key_or_keys(rule));
 }
 
 // Merges the file's nodes into the preset's, and reports changes that cannot take effect.
@@ -94,24 +107,23 @@ class PresetMerger {
     list.children.push_back(std::move(item));
   }
 
-  // Merges the rule into the inherited rule of the same name, or else appends it as a new rule. A
-  // new rule must say what it selects. One that does not is reported, because it was probably meant
-  // to change an inherited rule whose name it misspells.
+  // Merges the rule into the inherited rule of the same name, or else appends it as a new rule.
   void add_rule(PolicyTree& section, PolicyTree rule) {
     const auto name = rule.text_of("name");
     const auto namesake = std::ranges::find_if(
         section.children, [&](const PolicyTree& other) { return other.text_of("name") == name; });
-    if (namesake == section.children.end() || !is_inherited(*namesake)) {
-      const bool names_a_file = rule.find("names") != nullptr &&
-                                (rule.find("key") != nullptr || rule.find("keys") != nullptr);
-      if (name.empty() || rule.find("selector") != nullptr || names_a_file)
+    const bool is_name_taken = namesake != section.children.end();
+    if (!is_name_taken || !is_inherited(*namesake)) {
+      // A named rule that selects nothing was probably meant to change an inherited rule, and has
+      // a misspelt or repeated name. A missing name is left for the loader to report.
+      if (name.empty() || says_what_it_selects(rule))
         section.children.push_back(std::move(rule));
       else
-        report_nothing_to_change(section, rule, namesake != section.children.end());
+        report_nothing_to_change(section, rule, /*is_duplicate=*/is_name_taken);
       return;
     }
-    // `key` and `keys` are two spellings of one setting, so either one replaces both.
-    if (rule.find("key") != nullptr || rule.find("keys") != nullptr)
+    // A written `key` also replaces an inherited `keys`, and the reverse.
+    if (has_key_or_keys(rule))
       std::erase_if(namesake->children, [](const PolicyTree& entry) {
         return entry.name() == "key" || entry.name() == "keys";
       });
@@ -146,8 +158,8 @@ std::optional<Mode> mode_in(const PolicyTree& mapping, std::string_view key = "m
   return std::nullopt;
 }
 
-// Lowers the preset's modes that are stricter than the file's `mode`. A rule without a mode gets
-// that of the file anyway.
+// Lowers the preset's modes to at most the file's `mode`, in the order off < audit < warn <
+// enforce. A rule without a mode needs no change, because it takes the file's `mode` anyway.
 void cap_modes(PolicyTree& preset, const PolicyTree& file) {
   const auto ceiling = mode_in(file);
   if (!ceiling) return;

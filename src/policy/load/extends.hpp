@@ -1,5 +1,6 @@
-// Merges a policy file into the preset (a built-in policy) that its `extends` names. The result is
-// an ordinary policy, so this knows only the keys that merge in a way of their own.
+// A user's policy file can start from a preset (a built-in policy), as in `extends: recommended`,
+// and list only its changes. This header merges the two into one ordinary policy. A PolicyTree is
+// the editable YAML of a policy.
 #pragma once
 
 #include "policy/load/policy_tree.hpp"
@@ -8,13 +9,14 @@
 namespace tempo_admission::policy {
 
 // Returns the merged policy. Mappings are merged by key, and rules by name. A list in the file
-// replaces the preset's, except under `exempt`, `limits` and `suppressions`, where it is appended.
-// The file's `mode` caps the modes of the preset's rules.
+// replaces the preset's list, except under `exempt`, `limits` and `suppressions`, where the file's
+// items are appended. The file's `mode` caps the modes of the preset's rules: with `mode: warn`, an
+// inherited rule in `enforce` only warns.
 //
-// Reports a rule that neither names a rule of the preset nor says what it selects.
+// A rule with a new name must say which objects it selects. Otherwise `report` gets an error.
 [[nodiscard]] PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report);
 
-// Removes the rules that have `mode: off`.
+// Removes the rules that have `mode: off`. That setting is how a file drops a preset's rule.
 void remove_rules_that_are_off(PolicyTree& policy);
 
 }  // namespace tempo_admission::policy

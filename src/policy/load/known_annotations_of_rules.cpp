@@ -25,13 +25,15 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Returns the value if the policy spells it out. Returns nullopt if the value has a variable or
+// comes from a mounted file.
 std::optional<std::string_view> fixed_value_of(const AnnotationRule& annotation) {
   const auto* value = std::get_if<ValueTemplate>(&annotation.value);
   return value != nullptr ? value->literal() : std::nullopt;
 }
 
-// Returns the JSON of a Service with these annotations. A value that depends on the Service is
-// replaced by "example".
+// Returns the JSON of a Service with these annotations. "example" stands in for each value that is
+// not fixed.
 std::string service_with(const std::vector<AnnotationRule>& annotations) {
   TextBuffer out;
   JsonWriter json(out);
@@ -55,11 +57,12 @@ void warn_of_known_annotations(const Model& model, const std::vector<AnnotationR
             .has_value();
     const bool is_deprecated = fault.info == &code::annotation_deprecated;
     const bool has_bad_value = fault.info == &code::annotation_bad_value;
-    // A bad value counts only if the policy fixes it. Any other value is just the stand-in
-    // "example".
+    // A value that is not fixed was checked as "example", so a complaint about it means nothing.
     const bool is_certain = is_deprecated || (has_bad_value && is_fixed);
-    if (is_certain &&
-        std::ranges::count(model.suppressions, fault.info->code, &Suppression::code) == 0)
+    if (!is_certain) continue;
+    const bool is_suppressed =
+        std::ranges::count(model.suppressions, fault.info->code, &Suppression::code) > 0;
+    if (!is_suppressed)
       location.warning(*fault.info, std::move(fault.message), std::move(fault.hint));
   }
 }

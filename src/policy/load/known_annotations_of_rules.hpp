@@ -1,4 +1,6 @@
-// Checks the well-known annotations that the policy itself would write.
+// A policy can add annotations to Services, and a mistake in such an annotation would reach every
+// selected Service. This header checks well-known annotations, such as prometheus.io/port, while
+// the policy is loaded.
 #pragma once
 
 #include <vector>
@@ -9,8 +11,11 @@
 
 namespace tempo_admission::policy {
 
-// Warns of deprecated annotations, and of fixed values that the program which reads the annotation
-// does not accept. `location` is that of the rule, or of `commonAnnotations`.
+// Warns if one of the `annotations` is deprecated or has an invalid value. A value is checked only
+// if the policy spells it out, without a template.
+//
+// `model` is the loaded policy, which may suppress these warnings. `location` is the place in the
+// policy file that gets the warnings: a rule, or the section `commonAnnotations`.
 void warn_of_known_annotations(const Model& model, const std::vector<AnnotationRule>& annotations,
                                const Location& location);
 

@@ -6,7 +6,7 @@
 //   - {path: ingestion.rate_limit_bytes, max: 50MB, tenants: [shop]}
 //
 // The second limit needs `exception: true`. An exception replaces the "bounds" (min and max) of a
-// more general limit for some tenants or namespaces. A Bound is &Limit::min or &Limit::max.
+// more general limit for some tenants or namespaces.
 //
 // A limit belongs to a TextRule, which selects files in ConfigMaps, or to the policy's section
 // `retention`. Tenants and namespaces are lists of globs, and an empty list stands for all.
@@ -101,6 +101,7 @@ bool may_apply_together(const Limit& left, const Limit& right) {
 // Returns true only if `outer` applies wherever `inner` does.
 bool surrounds(const PlacedLimit& outer, const PlacedLimit& inner) {
   const Globs& except = outer.limit.except;
+  // `outer` must not spare a tenant to which `inner` applies.
   const bool excepts_no_more = except.empty() || !may_overlap(except, inner.limit.tenants) ||
                                excepts_all_of(inner.limit, except);
   return checks_files_of(outer.rule, inner.rule) && excepts_no_more &&
@@ -108,18 +109,20 @@ bool surrounds(const PlacedLimit& outer, const PlacedLimit& inner) {
          includes(outer.limit.namespaces, inner.limit.namespaces);
 }
 
-// Returns whether `exception` replaces this bound of `general` for some tenant. A limit takes
-// precedence if its mode is at least as strict and it comes later in this order: a plain limit, an
-// exception for namespaces, an exception for tenants, an exception with an end date.
+// Returns whether `exception` replaces a bound of `general` for some tenant. `bound` is a pointer
+// to a member: &Limit::min or &Limit::max.
 bool replaces(const PlacedLimit& exception, const PlacedLimit& general, Bound bound) {
   const bool both_have_bound = exception.limit.*bound && general.limit.*bound;
+  // A limit takes precedence if its mode is at least as strict and its rank is higher. The ranks
+  // are: plain limit < exception for namespaces < exception for tenants < exception with an end
+  // date.
   return exception.rule == general.rule && both_have_bound &&
          takes_precedence(exception.limit, general.limit) &&
          may_apply_together(exception.limit, general.limit);
 }
 
-// Returns whether the bound of `general` may be replaced where `rival` applies, in which case the
-// two limits need not conflict. The rival may itself be the exception, or a third limit may be.
+// `general` seems to conflict with `rival`. Returns whether an exception may resolve the conflict,
+// by replacing the bound of `general` where `rival` applies. The exception may be `rival` itself.
 bool may_be_replaced_within(const PlacedLimit& general, Bound bound, const PlacedLimit& rival,
                             Peers peers) {
   const auto replaces_within_rival = [&](const PlacedLimit* exception) {

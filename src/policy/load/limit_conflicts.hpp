@@ -1,4 +1,6 @@
-// Finds the limits that no value can meet, and those that can never apply.
+// A limit in a policy restricts one of Tempo's settings. This header warns of limits that cannot
+// work as written. For example, no value meets both `min: 20MB` and `max: 10MB`, and `max: 50MB`
+// for one tenant has no effect beside `max: 10MB` for all tenants.
 #pragma once
 
 #include <vector>
@@ -8,9 +10,13 @@
 
 namespace tempo_admission::policy {
 
-// `rules[i]` is where the policy file has model.texts[i], and `retention[i]` where it has
-// model.retention[i]. The policy must have been read without error. Call this before
-// follow_moved_fields(), which adds limits that the file does not have.
+// Checks every limit of `model`, a policy that was loaded without error. The warnings are reported
+// at Locations, which are nodes of the policy file:
+//
+//   rules[i]      is the node of model.texts[i], a rule with limits for a file in ConfigMaps.
+//   retention[i]  is the node of model.retention[i], a limit on how long traces are kept.
+//
+// Call this function before follow_moved_fields(), which adds limits that have no node in the file.
 void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& rules,
                              const std::vector<Location>& retention);
 

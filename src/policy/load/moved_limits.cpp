@@ -1,5 +1,11 @@
-// Keeps a policy's limits in force when a version of Tempo moves a setting to another path (a
-// "place"). Warns of the versions in which a limit lapses, because they lack its path.
+// A limit in a policy restricts one of Tempo's settings, and names the setting by its path. Tempo
+// sometimes moves a setting:
+//
+//   compactor.compaction.block_retention       in Tempo 2
+//   backend_worker.compaction.block_retention  in Tempo 3
+//
+// A limit on the older path is copied to the newer path, so that the limit survives an upgrade. A
+// limit "lapses" in the versions that it still does not reach, and the user gets a warning.
 #include "policy/load/moved_limits.hpp"
 
 #include <algorithm>
@@ -33,6 +39,7 @@ VersionSet named_versions(const TempoSettings& settings, const TextRule& rule) {
   return named;
 }
 
+// Warns that the limit does not apply to these versions. Does nothing if the set is empty.
 void warn_of_lapse(const Location& location, const Limit& limit, VersionSet versions,
                    const std::string& why, std::string hint) {
   std::vector<std::string_view> names;
@@ -45,67 +52,79 @@ void warn_of_lapse(const Location& location, const Limit& limit, VersionSet vers
                    std::move(hint));
 }
 
-// Returns a copy of the limit for each path to which Tempo later moved its field. The copies leave
-// out the versions in `with_field`, which still have the original path.
-std::vector<Limit> limits_at_later_places(const Limit& limit, VersionSet with_field) {
-  std::vector<Limit> moved_limits;
-  for (std::string& place : tempo::later_places_of(limit.path)) {
-    Limit& moved_limit = moved_limits.emplace_back(limit);
-    moved_limit.versions = tempo::versions_with(place) & ~with_field;
-    moved_limit.path = std::move(place);
-  }
-  return moved_limits;
+// Returns the versions of Tempo that have the limit's path.
+VersionSet versions_with_path_of(const Limit& limit, bool is_for_tempo_yaml) {
+  // versions_with() knows only tempo.yaml. Any other limit is on a tenant's setting, and tempo.yaml
+  // has the same settings below overrides.defaults.
+  return tempo::versions_with((is_for_tempo_yaml ? "" : "overrides.defaults.") + limit.path);
 }
 
-// Warns of the `wanted` versions that have the setting at an older path, unless the rule limits
-// that path too. The limit is not copied there, because some versions have both paths and read
-// either. Returns the versions with an older path, so that the caller does not warn of them again.
-VersionSet warn_of_earlier_places(const Location& location, const Limit& limit,
-                                  const TextRule& rule, VersionSet wanted) {
-  VersionSet earlier;
-  for (const std::string& place : tempo::earlier_places_of(limit.path)) {
-    const VersionSet with_place = tempo::versions_with(place);
-    // The limit already holds if each version with the older path has its path too.
-    if ((with_place & ~tempo::versions_with(limit.path)).empty()) continue;
-    earlier = earlier | with_place;
-    if (std::ranges::count(rule.limits, place, &Limit::path) == 0)
-      warn_of_lapse(location, limit, with_place & wanted,
-                    "where the setting is " + in_quotes(place),
-                    "put the limit on that path instead; it then applies to later versions too");
+// Returns a copy of the limit for each newer path of its setting. A copy applies only to versions
+// that no longer have the path that the user wrote.
+std::vector<Limit> copies_at_newer_paths(const Limit& limit, VersionSet with_written_path) {
+  std::vector<Limit> copies;
+  for (std::string& newer_path : tempo::later_places_of(limit.path)) {
+    Limit& copy = copies.emplace_back(limit);
+    copy.versions = tempo::versions_with(newer_path) & ~with_written_path;
+    copy.path = std::move(newer_path);
   }
-  return earlier;
+  return copies;
+}
+
+// Warns if some of the `wanted` versions have the limit's setting at an older path, and advises the
+// user to limit that path instead. Returns the versions with such a path, so that the caller does
+// not warn of them again.
+VersionSet warn_of_older_paths(const Location& location, const Limit& limit, const TextRule& rule,
+                               VersionSet wanted) {
+  VersionSet with_any_older_path;
+  for (const std::string& older_path : tempo::earlier_places_of(limit.path)) {
+    const VersionSet with_older_path = tempo::versions_with(older_path);
+    const VersionSet with_only_older_path = with_older_path & ~tempo::versions_with(limit.path);
+    if (with_only_older_path.empty()) continue;
+    with_any_older_path = with_any_older_path | with_older_path;
+    const bool is_older_path_limited =
+        std::ranges::count(rule.limits, older_path, &Limit::path) > 0;
+    if (is_older_path_limited) continue;
+    // The warning also names the versions with both paths, because they may read either path.
+    warn_of_lapse(location, limit, with_older_path & wanted,
+                  "where the setting is " + in_quotes(older_path),
+                  "put the limit on that path instead; it then applies to later versions too");
+  }
+  return with_any_older_path;
 }
 
 }  // namespace
 
+// Sets the versions to which each of the rule's limits applies, adds the copies at newer paths, and
+// warns of lapses. `location` is the rule's node in the policy file.
 void follow_moved_fields(const TempoSettings& settings, const Location& location, TextRule& rule) {
-  const bool is_config = rule.format == TextFormat::config;
+  const bool is_for_tempo_yaml = rule.format == TextFormat::config;
   const VersionSet named = named_versions(settings, rule);
-  const std::vector<Location> locations = items_under(location, "limits");
-  for (std::size_t i = 0; i < locations.size(); ++i) {
-    // This is a copy, because the loop appends to `rule.limits`.
+  const std::vector<Location> limit_locations = items_under(location, "limits");
+  for (std::size_t i = 0; i < limit_locations.size(); ++i) {
+    // A reference would dangle, because the loop appends to `rule.limits`.
     const Limit limit = rule.limits[i];
-    // versions_with() takes a path in tempo.yaml, where a tenant's fields are below
-    // overrides.defaults.
-    const VersionSet with_field =
-        tempo::versions_with((is_config ? "" : "overrides.defaults.") + limit.path);
-    if (with_field.empty()) continue;  // The path names the key of a map.
-    rule.limits[i].versions = with_field;
-    // These versions have the limit, or have been warned of.
-    VersionSet handled = with_field;
-    if (is_config) {
-      for (Limit& moved_limit : limits_at_later_places(limit, with_field)) {
-        handled = handled | moved_limit.versions;
-        rule.limits.push_back(std::move(moved_limit));
+    const VersionSet with_written_path = versions_with_path_of(limit, is_for_tempo_yaml);
+    // No version lists a path that ends in a name of the user's choice, such as a header below
+    // remote_write_headers. Such a limit keeps its default, and applies to all versions.
+    if (with_written_path.empty()) continue;
+    rule.limits[i].versions = with_written_path;
+    VersionSet limited_or_warned_of = with_written_path;
+    if (is_for_tempo_yaml) {
+      for (Limit& copy : copies_at_newer_paths(limit, with_written_path)) {
+        limited_or_warned_of = limited_or_warned_of | copy.versions;
+        rule.limits.push_back(std::move(copy));
       }
-      handled = handled | warn_of_earlier_places(locations[i], limit, rule,
-                                                 named.empty() ? VersionSet::all() : named);
+      const VersionSet with_older_path = warn_of_older_paths(
+          limit_locations[i], limit, rule, named.empty() ? VersionSet::all() : named);
+      limited_or_warned_of = limited_or_warned_of | with_older_path;
     }
-    // A forbidden setting cannot be set in a version that lacks it.
+    // The remaining versions lack the setting. That is no lapse for a limit that forbids it.
     if (limit.forbidden) continue;
-    // A new setting needs no limit in older versions, unless the policy names them.
-    const VersionSet wanted = named.empty() ? VersionSet::since(with_field.first()) : named;
-    warn_of_lapse(locations[i], limit, wanted & ~handled, "where this setting does not exist",
+    // Versions from before the setting was introduced matter only if the policy names them.
+    const VersionSet wanted = named.empty() ? VersionSet::since(with_written_path.first()) : named;
+    warn_of_lapse(limit_locations[i], limit, wanted & ~limited_or_warned_of,
+                  "where this setting does not exist",
                   "list the versions that you run in tempo.versions, or remove the limit");
   }
 }

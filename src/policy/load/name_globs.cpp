@@ -19,15 +19,15 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Describes the valid names of one kind.
 struct NameGrammar {
   std::string_view noun;
   std::string_view punctuation;  // A glob may have these besides letters and digits.
-  bool is_dns_name;
+  bool is_dns_name;              // A DNS name has no capitals, and no dash at either end.
   std::size_t max_bytes;
 };
 
-// The rows are in the order of NameOf, without `any`. They follow k8s.io/apimachinery's validation,
-// and dskit's ValidTenantID.
+// The rules come from k8s.io/apimachinery's validation, and from ValidTenantID in Grafana's dskit.
 constexpr auto name_grammars = std::to_array<NameGrammar>({
     {.noun = "namespace", .punctuation = "*?-", .is_dns_name = true, .max_bytes = 63},
     {.noun = "object", .punctuation = "*?-.", .is_dns_name = true, .max_bytes = 253},
@@ -35,6 +35,7 @@ constexpr auto name_grammars = std::to_array<NameGrammar>({
     {.noun = "port", .punctuation = "-", .is_dns_name = true, .max_bytes = 63},
 });
 
+// Returns whether some valid name may match the glob.
 bool can_match(std::string_view glob, const NameGrammar& grammar) {
   const auto is_allowed = [&](char c) {
     return is_upper(c)
@@ -42,6 +43,7 @@ bool can_match(std::string_view glob, const NameGrammar& grammar) {
                : is_letter_or_digit(c) || grammar.punctuation.find(c) != std::string_view::npos;
   };
   const bool has_dash_at_edge = glob.starts_with('-') || glob.ends_with('-');
+  // A '*' may match nothing, so it does not count towards the length.
   const auto stars = static_cast<std::size_t>(std::ranges::count(glob, '*'));
   return std::ranges::all_of(glob, is_allowed) && !(grammar.is_dns_name && has_dash_at_edge) &&
          glob.size() - stars <= grammar.max_bytes;
@@ -74,6 +76,7 @@ void warn_if_unmatchable(const Location& glob, NameOf name_kind) {
     return glob.warning(code::policy_no_effect,
                         in_quotes(text) + " is read as the name of a port, not as its number",
                         "write the port's name, such as http-metrics");
+  // The grammars are in the order of the enum NameOf. Its first value, `any`, has no grammar.
   const NameGrammar& grammar = name_grammars.at(static_cast<std::size_t>(name_kind) - 1);
   if (!can_match(text, grammar))
     glob.warning(
@@ -85,6 +88,7 @@ void warn_if_unmatchable(const Location& glob, NameOf name_kind) {
 Globs read_name_globs(const Location& location, NameOf name_kind) {
   if (location.is(yaml::NodeKind::sequence))
     for (const Location& item : read_list(location)) warn_if_unmatchable(item, name_kind);
+  // Ports are listed by their whole names, without wildcards.
   return name_kind == NameOf::port ? read_strings(location) : read_globs(location);
 }
 

@@ -1,4 +1,6 @@
-// Finds the globs that cannot match what their author meant.
+// A policy selects namespaces, tenants and other things by globs such as "team-*". A mistaken glob,
+// such as "team-.*", would silently match nothing, so these functions warn of it. A Location is a
+// node of the policy file, at which warnings are reported.
 #pragma once
 
 #include <cstdint>
@@ -8,9 +10,14 @@
 
 namespace tempo_admission::policy {
 
-// Says what a glob names. `any` is for a user, a label's value, or a tenant whose name may be
-// invalid. A port is named without wildcards.
-enum class NameOf : std::uint8_t { any, namespace_name, object, tenant, port };
+// Says what kind of name a glob must match. Each kind allows different characters.
+enum class NameOf : std::uint8_t {
+  any,             // Every text is possible, as in the name of a user.
+  namespace_name,  // A Kubernetes namespace.
+  object,          // A Kubernetes object, such as a ConfigMap.
+  tenant,          // A tenant of Tempo.
+  port             // A port of a Service. The policy must give its whole name, without wildcards.
+};
 
 // Warns if the glob looks like a regular expression, or if no valid name can match it.
 void warn_if_unmatchable(const Location& glob, NameOf name_kind);

@@ -1,5 +1,11 @@
-// Reads `namespaceModes`, and warns of the entries that change nothing. An entry lowers the
-// policy's mode (off, audit, warn or enforce) in some namespaces, and the first match decides.
+// Reads the policy's `namespaceModes`, and warns of entries that change nothing. The list lets a
+// user enforce a policy in a few namespaces first:
+//
+//   - {namespaces: [staging], mode: enforce}
+//   - {namespaces: ["*"], mode: audit}
+//
+// The first entry that matches a namespace decides. The modes are off < audit < warn < enforce. An
+// entry can only lower the policy's mode, so under_ceiling() takes the weaker of the two.
 #include <algorithm>
 #include <cstddef>
 #include <span>
@@ -34,28 +40,28 @@ NamespaceMode read_namespace_mode(const Location& location) {
 }
 
 // Returns whether the glob's namespaces would be in `mode` even without their entry. They would
-// then get the mode of a `later` entry that matches, or else `strictest`, the policy's own mode.
+// then get the mode of a `later` entry that matches, or else `policy_mode`.
 bool gets_mode_anyway(const std::string& glob, Mode mode, std::span<const NamespaceMode> later,
-                      Mode strictest) {
+                      Mode policy_mode) {
   for (const NamespaceMode& entry : later) {
     if (!may_overlap(entry.namespaces, {glob})) continue;
-    if (under_ceiling(entry.mode, strictest) != mode) return false;
+    if (under_ceiling(entry.mode, policy_mode) != mode) return false;
     if (includes(entry.namespaces, {glob})) return true;
   }
-  return mode == strictest;
+  return mode == policy_mode;
 }
 
-// Warns if the first of `entry_and_later` changes nothing. `decided` has the exempt namespaces and
-// those of earlier entries.
-void warn_if_idle(const Location& location, std::span<const NamespaceMode> entry_and_later,
-                  const Globs& decided, Mode strictest) {
-  const NamespaceMode& entry = entry_and_later.front();
-  const Mode mode = under_ceiling(entry.mode, strictest);
+// `later` has the entries after `entry`. `decided` has the namespaces that never reach `entry`,
+// because they are exempt or match an earlier entry.
+void warn_if_entry_changes_nothing(const Location& location, const NamespaceMode& entry,
+                                   std::span<const NamespaceMode> later, const Globs& decided,
+                                   Mode policy_mode) {
+  const Mode mode = under_ceiling(entry.mode, policy_mode);
   const auto is_decided = [&](const std::string& glob) {
     return !decided.empty() && includes(decided, {glob});
   };
-  const auto is_idle = [&](const std::string& glob) {
-    return is_decided(glob) || gets_mode_anyway(glob, mode, entry_and_later.subspan(1), strictest);
+  const auto is_unaffected = [&](const std::string& glob) {
+    return is_decided(glob) || gets_mode_anyway(glob, mode, later, policy_mode);
   };
   const auto warn = [&](const std::string& why, const char* hint) {
     location.warning(code::policy_no_effect, "this entry changes nothing: " + why, hint);
@@ -63,7 +69,7 @@ void warn_if_idle(const Location& location, std::span<const NamespaceMode> entry
   if (std::ranges::all_of(entry.namespaces, is_decided))
     warn("its namespaces are exempt, or match an earlier entry",
          "the first match decides, so put \"*\" last");
-  else if (std::ranges::all_of(entry.namespaces, is_idle))
+  else if (std::ranges::all_of(entry.namespaces, is_unaffected))
     warn("its namespaces are in " + std::string(to_string(mode)) + " without it",
          "an entry only lowers modes; to enforce in some namespaces, set mode: enforce and end the "
          "list with \"*\" in audit");
@@ -71,6 +77,8 @@ void warn_if_idle(const Location& location, std::span<const NamespaceMode> entry
 
 }  // namespace
 
+// `strictest` is the policy's mode: the strictest mode that any of its parts has. `exempt` has the
+// namespaces that the policy never checks. Returns no entries if the policy file has an error.
 std::vector<NamespaceMode> read_namespace_modes(const Location& location, Mode strictest,
                                                 Globs exempt) {
   const std::vector<Location> items = read_list(location);
@@ -84,7 +92,8 @@ std::vector<NamespaceMode> read_namespace_modes(const Location& location, Mode s
   if (!location.report->errors.empty()) return std::vector<NamespaceMode>();
   Globs decided = std::move(exempt);
   for (std::size_t i = 0; i < entries.size(); ++i) {
-    warn_if_idle(items[i], std::span(entries).subspan(i), decided, strictest);
+    warn_if_entry_changes_nothing(items[i], entries[i], std::span(entries).subspan(i + 1), decided,
+                                  strictest);
     decided.insert(decided.end(), entries[i].namespaces.begin(), entries[i].namespaces.end());
   }
   return entries;

@@ -1,5 +1,6 @@
-// Holds a policy as a tree whose nodes come from the user's file or from a preset (a built-in
-// policy), and writes it as the text of one file. Knows nothing of rules.
+// A user's policy file is merged with a preset (a built-in policy) or with Helm values before it is
+// loaded. The merge happens in a PolicyTree. FlatPolicy then writes the tree as one YAML text for
+// the loader, and lets the loader's errors point at the user's own lines.
 #pragma once
 
 #include <array>
@@ -32,10 +33,12 @@ struct PolicyTree {
 
   yaml::Node key;  // The root and the items of a list have an empty key.
   yaml::Node value;
-  From from = From::file;
-  std::vector<PolicyTree> children;  // These replace the children of `value`.
-  // A value may be respelt, as when Helm's `yes` becomes `true`. This is then the position of the
-  // original word in the user's file.
+  From from = From::file;  // Only a node from the file has a position that the user can look up.
+  // These are the entries of a mapping or the items of a list, after any edits. The original
+  // children inside `value` are ignored.
+  std::vector<PolicyTree> children;
+  // In Helm values, a word such as `yes` is replaced by the constant `true`. This member then keeps
+  // the position of the user's word.
   Position replaced_word_at = Position();
 
   [[nodiscard]] bool is(yaml::NodeKind kind) const { return value.kind() == kind; }
@@ -51,20 +54,21 @@ struct PolicyTree {
 // kept for the loader to report.
 [[nodiscard]] PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from);
 
-// Returns a text that is equal for two trees that differ only in their layout and in the order of
-// their keys.
+// Returns a canonical text for comparing trees. Layout and the order of keys do not affect it.
 [[nodiscard]] std::string sorted_text(const PolicyTree& tree);
 
 // Writes a tree as YAML in block style, without comments, and maps positions in that text back to
 // the user's file.
 class FlatPolicy {
  public:
-  // Stops soon after `max_bytes`, because aliases can multiply a file's size. A node from a preset
-  // gets the position of the nearest node around it that the file has, or else `root_origin`.
+  // Writes the tree. Stops soon after `max_bytes`, because aliases can multiply a file's size.
+  //
+  // Each node gets an "origin": the position in the user's file at which its errors are reported. A
+  // node from a preset takes its parent's origin. The root's origin is `root_origin`.
   FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t max_bytes);
 
   [[nodiscard]] const std::string& text() const { return text_; }
-  // Translates a position in text() to the position of the same node in the user's file.
+  // Returns the origin of the node at this position of text().
   [[nodiscard]] Position in_file(Position position) const;
 
  private:
@@ -81,8 +85,8 @@ class FlatPolicy {
 
   std::size_t max_bytes_;
   std::string text_;
-  std::uint32_t line_ = 1;
-  std::size_t line_start_ = 0;
+  std::uint32_t line_ = 1;              // This is the number of the line that is being written.
+  std::size_t line_start_ = 0;          // This is the offset of that line in text_.
   std::vector<NodeStart> node_starts_;  // These are in the order of text_.
 };
 

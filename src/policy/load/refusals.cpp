@@ -1,5 +1,6 @@
 // Describes what each rule and limit of a policy refuses, for the policy's summary and for the list
-// of what its tests must cover.
+// of what its tests must cover. A Refusal is one kind of refused write. It has the finding that
+// would be reported, a description, and the operations on which it can happen.
 #include "policy/load/refusals.hpp"
 
 #include <string>
@@ -41,6 +42,7 @@ std::string changers_of(const Users& users) {
 
 }  // namespace
 
+// Returns words that say for whom and for how long the limit holds, such as ", for shop".
 std::string scope_of(const Limit& limit) {
   std::string text;
   if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
@@ -56,9 +58,10 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
   if (limit.max)
     refusals.push_back(refusal_on_write(code::tenants_above_maximum, "above " + limit.max->text));
   // A max implies that the value for "no limit" is refused too.
-  if (limit.max && can_be_unlimited(limit))
-    refusals.emplace_back(refusal_on_write(code::tenants_unlimited, "without a limit")).is_implied =
-        true;
+  if (limit.max && can_be_unlimited(limit)) {
+    refusals.push_back(refusal_on_write(code::tenants_unlimited, "without a limit"));
+    refusals.back().is_implied = true;
+  }
   if (!limit.allowed.empty())
     refusals.push_back(
         refusal_on_write(code::tenants_value_not_allowed, "with a value that is not allowed"));
@@ -77,6 +80,8 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
   return refusals;
 }
 
+// These refusals list no operations, because they apply to every write of a Service. The rule's own
+// `operations` decide only when annotations are added.
 std::vector<Refusal> refusals_of(const ServiceRule& rule) {
   std::vector<std::string> keys;
   for (const AnnotationRule& annotation : rule.annotations) keys.push_back(annotation.key);

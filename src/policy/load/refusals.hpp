@@ -1,5 +1,5 @@
-// Describes in words what each rule and limit of a policy refuses, and with which finding. Knows
-// nothing of modes or namespaces.
+// Lists in words the kinds of writes that a policy would refuse, for the policy's summary and for
+// the list of what its tests must cover. No request is decided here.
 #pragma once
 
 #include <cstddef>
@@ -16,27 +16,31 @@ namespace tempo_admission::policy {
 // A description shows at most this many names of a list.
 inline constexpr std::size_t shown_names = 3;
 
+// A Refusal is one kind of write that a rule refuses when the rule is enforced.
 struct Refusal {
-  const FindingInfo* finding;
+  const FindingInfo* finding;  // This is the reported problem, such as tenants/above-maximum.
   // This says what is refused, such as "above 50MB" or "a Service without example.com/owner".
   std::string what;
-  // These operations can cause the refusal, provided that the rule checks them. An empty list means
-  // that the refusal applies whichever operations the rule checks.
+  // The refusal can happen on these operations, such as UPDATE, if the rule's setting `operations`
+  // includes them. The list is empty if that setting does not affect the refusal.
   std::vector<kube::Operation> operations;
-  // An implied refusal is a special case of the one before it in the list, as "without a limit" is
-  // of "above 50MB". It needs to be shown only if the policy treats the two differently.
+  // This is true if the refusal goes without saying after the previous refusal in its list. For
+  // example, a limit that refuses values "above 50MB" also refuses the value for "no limit".
   bool is_implied = false;
 };
 
-// Returns a text such as ", for shop, until 2027-01-31", or "" for a plain limit on all tenants.
+// A Limit restricts one of Tempo's settings. Returns words that say for whom and for how long, such
+// as ", for shop, until 2027-01-31". Returns "" for an ordinary limit on all tenants.
 [[nodiscard]] std::string scope_of(const Limit& limit);
 
+// Returns a refusal for each demand of the limit, such as its min, its max or its pattern.
 [[nodiscard]] std::vector<Refusal> refusals_of(const Limit& limit);
-// Returns the refusals of `exact` and `required`.
+// Returns the refusals of a Service whose annotations are missing or differ from the rule's.
 [[nodiscard]] std::vector<Refusal> refusals_of(const ServiceRule& rule);
-// Returns the refusals of `tenantIds` and `maxTenants`.
+// A TextRule checks a file in ConfigMaps, such as the file of Tempo's tenants. Returns the rule's
+// refusals that concern the names and the number of tenants.
 [[nodiscard]] std::vector<Refusal> refusals_of_names(const TextRule& rule);
-// Returns the refusals of `allowedChangers`, `changes` and `deleteProtection`.
+// Returns the rule's refusals that concern who may change or remove tenants, and how.
 [[nodiscard]] std::vector<Refusal> refusals_of_changes(const TextRule& rule);
 
 }  // namespace tempo_admission::policy

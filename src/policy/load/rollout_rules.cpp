@@ -27,6 +27,7 @@ bool checks_tempo_config(const TextRule& rule) {
   return rule.format == TextFormat::config && rule.mode != Mode::off && rule.filter.asks_for_tempo;
 }
 
+// Returns a rule that checks the creations and updates of objects in this API group.
 RolloutRule rule_for(std::string_view group, std::string name, Mode mode) {
   RolloutRule rule;
   rule.name = std::move(name);
@@ -42,10 +43,10 @@ RolloutRule rule_for(std::string_view group, std::string name, Mode mode) {
 // By default, the rule for workloads has the policy's mode (`inherited.mode`), and the rule for the
 // operator at most warns. If no rule checks tempo.yaml, both default to off.
 void read_rollout_rules(const Section& file, const InheritedMode& inherited, Model& model) {
-  const Mode mode =
+  const Mode default_mode =
       std::ranges::any_of(model.texts, checks_tempo_config) ? inherited.mode : Mode::off;
 
-  RolloutRule workloads = rule_for(workload_group, "workloads", mode);
+  RolloutRule workloads = rule_for(workload_group, "workloads", default_mode);
   workloads.filter.selector.requirements = {kube::SelectorRequirement{
       .key = std::string(name_label), .op = kube::SelectorOperator::in, .values = {"tempo"}}};
   workloads.filter.asks_for_tempo = true;
@@ -57,10 +58,11 @@ void read_rollout_rules(const Section& file, const InheritedMode& inherited, Mod
   file.read("workloadMode", workloads.mode, read_mode);
 
   RolloutRule operator_resources =
-      rule_for(operator_group, "operator", under_ceiling(mode, Mode::warn));
+      rule_for(operator_group, "operator", under_ceiling(default_mode, Mode::warn));
   file.read("operatorMode", operator_resources.mode, read_mode);
 
   for (RolloutRule* rule : {&workloads, &operator_resources}) {
+    // No rule of the policy may be stricter than `inherited.ceiling`.
     rule->mode = under_ceiling(rule->mode, inherited.ceiling);
     if (rule->mode == Mode::off) continue;
     model.rule_names.push_back({.name = rule->name, .mode = rule->mode, .section = "rollouts"});

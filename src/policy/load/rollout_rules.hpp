@@ -1,4 +1,6 @@
-// Reads `workloadMode` and `operatorMode`, and makes the two rules that they stand for.
+// Builds the two built-in "rollout" rules. One checks the workloads that run Tempo, and the other
+// checks the Tempo Operator's resources. A policy file sets only their modes (off, audit, warn or
+// enforce), with the keys `workloadMode` and `operatorMode`.
 #pragma once
 
 #include "policy/load/rule_readers.hpp"
@@ -7,8 +9,12 @@
 
 namespace tempo_admission::policy {
 
-// Adds each of the two rules to `model`, unless it is off. `model` must already have all other
-// rules, and their filters must have the charts of `recognize.charts`.
+// Reads the two keys from `file`, the top mapping of the policy file. Adds each rule that is not
+// off to `model`, the policy that is being loaded. `inherited` has the default mode and the
+// strictest allowed mode.
+//
+// Call this function after the other rules and `recognize.charts` have been read. The new rules
+// take their defaults and the list of Tempo's Helm charts from the other rules.
 void read_rollout_rules(const Section& file, const InheritedMode& inherited, Model& model);
 
 }  // namespace tempo_admission::policy

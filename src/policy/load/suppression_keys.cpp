@@ -18,6 +18,7 @@ namespace {
 // Returns whether a finding with this code can be about one tenant.
 // tests/functional/policy/test_suppressed_tenants.py compares this with real findings.
 bool may_have_tenant(const std::string& finding_code) {
+  // These few codes name a tenant, unlike the rest of manifest/*.
   if (is_one_of(finding_code,
                 {code::manifest_tenant_twice.code, code::manifest_tenant_name.code,
                  code::manifest_team_without_rate.code, code::manifest_no_retry_hint.code,
@@ -34,8 +35,9 @@ bool may_have_tenant(const std::string& finding_code) {
                      code::values_ignored_key.code, code::values_one_string.code});
 }
 
-// Returns whether a finding with this code can be about this path.
+// Returns whether a finding with this code can be about the setting at this path.
 bool may_have_path(const std::string& finding_code, const std::string& path) {
+  // The path "retention" is not a setting of Tempo. It stands for the policy's limits on retention.
   if (path == retention_path) return finding_code.starts_with("tenants/");
   if (finding_code.starts_with("config/"))
     return tempo::is_config_field(path) || tempo::is_config_section(path);
@@ -49,6 +51,8 @@ bool has_idle_tenants(const Suppression& suppression) {
   return !suppression.tenants.empty() && !may_have_tenant(suppression.code);
 }
 
+// The last of `paths` is the `path` that the user wrote. The others are its names in later versions
+// of Tempo.
 bool has_idle_path(const Suppression& suppression) {
   return !suppression.paths.empty() && !may_have_path(suppression.code, suppression.paths.back());
 }

@@ -1,4 +1,8 @@
-// Finds the keys of a suppression that no finding with its code can match.
+// A suppression in a policy hides the findings (reported problems) with one code. Its keys
+// `tenants` and `path` narrow it to some tenants or to one setting.
+//
+// Such a key is "idle" if no finding with that code can match it. For example, a finding about a
+// Service never names a tenant. With `tenants`, its suppression would hide nothing.
 #pragma once
 
 #include "policy/policy_reader.hpp"
@@ -6,9 +10,9 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether its `tenants` or `path` keeps the suppression from ever hiding a finding.
+// Returns whether `tenants` or `path` is idle, so that the suppression never applies.
 [[nodiscard]] bool has_idle_key(const Suppression& suppression);
-// Warns of each such key. The suppression must have been read from `section`.
+// Warns of each idle key. `section` is the suppression's mapping in the policy file.
 void warn_of_idle_keys(const Section& section, const Suppression& suppression);
 
 }  // namespace tempo_admission::policy

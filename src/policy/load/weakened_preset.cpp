@@ -83,9 +83,9 @@ std::vector<std::string_view> items_in(const PolicyTree& entry) {
   return items;
 }
 
-// A rule checks one file in ConfigMaps, such as overrides.yaml, and a setting such as `namespaces:
-// [shop]` narrows the rule. Returns where the file then goes unchecked, such as "in all namespaces
-// but shop", or "" if the setting narrows nothing.
+// A rule checks one file in ConfigMaps, such as overrides.yaml. `entry` is a setting that may
+// narrow the rule, such as `namespaces: [shop]`. Returns where the file then goes unchecked, such
+// as "in all namespaces but shop". Returns "" if the setting narrows nothing.
 std::string left_out_by(const PolicyTree& entry, std::string_view file_name) {
   constexpr std::size_t max_shown = 3;
   const auto items = items_in(entry);

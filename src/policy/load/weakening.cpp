@@ -1,12 +1,17 @@
-// Works out how a policy weakens one of its own refusals: by a suppression, which hides findings,
-// by a lowered severity, or by a rule's `operations`. The result is the strictest mode that is left
-// (the "ceiling"), and the words that explain it in the policy's summary.
+// The summary of a policy lists its "refusals": the kinds of writes that its rules would refuse,
+// such as a rate above 50MB. The "scope" of a refusal says where it applies: in which namespaces,
+// for which tenants, and at which path of Tempo's settings.
+//
+// The same policy can weaken a refusal. It can suppress (hide) the refusal's finding, lower the
+// finding's severity, or check only some operations. This file works out the resulting Weakening:
+// the strictest mode that is left (the "ceiling"), and words that explain it in the summary.
 #include "policy/load/weakening.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "policy/load/refusals.hpp"
@@ -25,20 +30,30 @@
 namespace tempo_admission::policy {
 namespace {
 
-bool suppresses_all_of_path(const Suppression& suppression, const std::string& path) {
-  return suppression.paths.empty() ||
-         std::ranges::any_of(suppression.paths, [&](const std::string& section) {
-           return is_at_or_below(path, section);
-         });
+// Returns the path that the user wrote in the suppression, which must have a path. The earlier
+// items of `paths` are the names of the same setting in later versions of Tempo.
+const std::string& written_path_of(const Suppression& suppression) {
+  return suppression.paths.back();
 }
 
-// Returns whether the suppression may hide some finding within the scope. Its path may contain the
-// scope's path, or lie below it. An "idle" key is a `tenants` or `path` that can never match.
+// Returns whether the suppression names `path` or a section around it, in any version of Tempo.
+bool names_path_or_parent(const Suppression& suppression, const std::string& path) {
+  return std::ranges::any_of(
+      suppression.paths, [&](const std::string& section) { return is_at_or_below(path, section); });
+}
+
+// Returns whether the suppression covers all or a part of the settings at `path`.
+bool may_touch_path(const Suppression& suppression, const std::string& path) {
+  // A missing path, on either side, stands for all settings.
+  if (path.empty() || suppression.paths.empty()) return true;
+  return names_path_or_parent(suppression, path) ||
+         is_at_or_below(written_path_of(suppression), path);
+}
+
+// Returns whether the suppression may hide some finding within the scope. A suppression with an
+// "idle" key hides nothing: an example is `tenants` for a finding that never names a tenant.
 bool may_apply(const Suppression& suppression, const RefusalScope& scope) {
-  const bool may_have_path = scope.path.empty() ||
-                             suppresses_all_of_path(suppression, scope.path) ||
-                             is_at_or_below(suppression.paths.back(), scope.path);
-  return may_have_path && !has_idle_key(suppression) &&
+  return may_touch_path(suppression, scope.path) && !has_idle_key(suppression) &&
          may_overlap(suppression.tenants, scope.tenants) &&
          may_overlap(suppression.namespaces, scope.namespaces);
 }
@@ -46,8 +61,8 @@ bool may_apply(const Suppression& suppression, const RefusalScope& scope) {
 // Returns a text such as "for shop in staging", or "" if the suppression holds in the whole scope.
 std::string part_suppressed(const Suppression& suppression, const RefusalScope& scope) {
   std::vector<std::string> parts;
-  if (!suppresses_all_of_path(suppression, scope.path))
-    parts.push_back("at " + suppression.paths.back());
+  if (!suppression.paths.empty() && !names_path_or_parent(suppression, scope.path))
+    parts.push_back("at " + written_path_of(suppression));
   if (!includes(suppression.tenants, scope.tenants))
     parts.push_back("for " + first_few(suppression.tenants, shown_names));
   if (!includes(suppression.namespaces, scope.namespaces))
@@ -57,6 +72,8 @@ std::string part_suppressed(const Suppression& suppression, const RefusalScope& 
 
 }  // namespace
 
+// A suppression of the whole scope turns the refusal off. Narrower suppressions leave the mode as
+// it is, and are only mentioned. `model` is the loaded policy.
 Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
                                     const Model& model, std::chrono::sys_seconds now) {
   const std::string code(finding.code);
@@ -67,28 +84,34 @@ Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalSco
     // All other changes are still refused, so the summary leaves it out.
     const bool confirms_one_change = !suppression.new_value.empty();
     if (confirms_one_change || !may_apply(suppression, scope)) continue;
-    const bool covers_whole_scope = parts.emplace_back(part_suppressed(suppression, scope)).empty();
+    std::string part = part_suppressed(suppression, scope);
+    const bool covers_whole_scope = part.empty();
     if (covers_whole_scope)
       return {.ceiling = Mode::off, .words = ", because " + code + " is suppressed"};
+    parts.push_back(std::move(part));
   }
   if (parts.empty()) return Weakening();
   return {.ceiling = Mode::enforce,
           .words = ", but " + code + " is suppressed " + first_few(parts, shown_names)};
 }
 
-Weakening weakening_by_operations(const std::vector<kube::Operation>& operations,
-                                  const ObjectFilter& filter) {
-  std::vector<std::string_view> listed;
-  std::vector<std::string_view> missing;
-  for (const kube::Operation operation : operations)
-    (covers(filter, operation) ? listed : missing).push_back(to_string(operation));
-  if (missing.empty()) return Weakening();
-  if (listed.empty())
+// `refusable` has the operations on which the refusal could happen. The rule may check all of them,
+// only some, or none.
+Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable,
+                                  const ObjectFilter& rule_filter) {
+  std::vector<std::string_view> checked;
+  std::vector<std::string_view> unchecked;
+  for (const kube::Operation operation : refusable)
+    (covers(rule_filter, operation) ? checked : unchecked).push_back(to_string(operation));
+  if (unchecked.empty()) return Weakening();
+  if (checked.empty())
     return {.ceiling = Mode::off,
-            .words = ", because operations lacks " + joined(missing, " and ")};
-  return {.ceiling = Mode::enforce, .words = ", only on " + joined(listed, " and ")};
+            .words = ", because operations lacks " + joined(unchecked, " and ")};
+  return {.ceiling = Mode::enforce, .words = ", only on " + joined(checked, " and ")};
 }
 
+// Combines operations, suppressions and severity. If one cause turns the refusal off, the words
+// name only that cause.
 Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope, const Model& model,
                        std::chrono::sys_seconds now) {
   const std::string code(refusal.finding->code);

@@ -1,4 +1,14 @@
-// Says how a severity, a suppression or `operations` weakens what a rule would refuse.
+// The command `policy validate` prints a summary of what a policy refuses. Each row describes a
+// Refusal: one kind of write that a rule would refuse, such as a rate "above 50MB". A Refusal names
+// the finding that would be reported, such as tenants/above-maximum.
+//
+// Three settings of the same policy can weaken a refusal, and the summary must then say so:
+//
+//   - The rule's `operations` can leave out CREATE, UPDATE or DELETE.
+//   - A suppression can hide the finding.
+//   - `severity` can lower the finding from an error to a warning.
+//
+// The functions here only describe a policy. They decide no request.
 #pragma once
 
 #include <chrono>
@@ -14,35 +24,42 @@
 
 namespace tempo_admission::policy {
 
-// The default value weakens nothing.
+// Says what is left of a refusal. A default-constructed Weakening leaves all of it.
 struct Weakening {
-  Mode ceiling = Mode::enforce;  // This is the strictest mode that the refusal can have.
-  std::string words = {};        // These words end a row of the policy's summary.
+  // The refusal can have at most this mode, in the order off < audit < warn < enforce.
+  Mode ceiling = Mode::enforce;
+  // These words explain the weakening at the end of the row, as ", only on CREATE" does.
+  std::string words = {};
 
   friend bool operator==(const Weakening&, const Weakening&) = default;
 };
 
-// Says where a refusal applies. Empty globs stand for all, and an empty path for any.
+// Says where a refusal applies.
 struct RefusalScope {
-  const ObjectFilter* filter = nullptr;  // This is the filter of the refusal's rule, if any.
-  Globs namespaces = {};
-  Globs tenants = {};
+  // The filter says which objects and operations the refusal's rule checks. If it is null, the
+  // operations weaken nothing.
+  const ObjectFilter* filter = nullptr;
+  Globs namespaces = {};  // An empty list stands for all namespaces.
+  Globs tenants = {};     // An empty list stands for all of Tempo's tenants.
+  // This is the path of a setting of Tempo, such as ingestion.rate_limit_bytes, or "" for any.
   std::string path = {};
 };
 
-// Returns the combined effect of operations, suppressions and the finding's severity.
-[[nodiscard]] Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope,
-                                     const Model& model, std::chrono::sys_seconds now);
+// `refusable` has the operations on which a refusal could happen, and `rule_filter` has the
+// operations that its rule checks. If the rule checks none of `refusable`, the ceiling is off. If
+// the rule checks only some, the words name the checked operations.
+[[nodiscard]] Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable,
+                                                const ObjectFilter& rule_filter);
 
-// Returns the ceiling `off` if the finding is suppressed in the whole scope. Otherwise the words
-// name the suppressed parts, if there are any.
+// Looks at the suppressions of `model`, the loaded policy, that have not expired by `now`. If one
+// hides the finding in the whole scope, the ceiling is off. Otherwise the words name any parts of
+// the scope in which the finding is hidden.
 [[nodiscard]] Weakening weakening_by_suppressions(const FindingInfo& finding,
                                                   const RefusalScope& scope, const Model& model,
                                                   std::chrono::sys_seconds now);
 
-// Returns words such as ", only on CREATE" if the filter lacks some of the operations, and the
-// ceiling `off` if it has none of them.
-[[nodiscard]] Weakening weakening_by_operations(const std::vector<kube::Operation>& operations,
-                                                const ObjectFilter& filter);
+// Returns the combined weakening by operations, suppressions and severity.
+[[nodiscard]] Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope,
+                                     const Model& model, std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::policy
