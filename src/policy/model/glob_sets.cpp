@@ -33,15 +33,17 @@ bool may_share_name(std::string_view left, std::string_view right) {
          (left.ends_with(tail(right)) || right.ends_with(tail(left)));
 }
 
-// Returns whether one of the outer globs matches every name that `inner` matches. It matches the
-// text of `inner` as if that were a name, so "a*" includes "ab*". An outer '?' would mislead this
-// test: "a?" matches the text "a*", but not the name "abc". Such a pair counts only if it is equal.
+// Returns whether one of the outer globs matches every name that `inner` matches. The text of
+// `inner` is matched as if it were a name, so "a*" includes "ab*".
 bool includes_glob(const Globs& outer, const std::string& inner) {
-  return outer.empty() || std::ranges::any_of(outer, [&](const std::string& glob) {
-           const bool is_sound =
-               glob.find('?') == std::string::npos || inner.find('*') == std::string::npos;
-           return glob == inner || (is_sound && matches_glob(glob, inner));
-         });
+  if (outer.empty()) return true;
+  return std::ranges::any_of(outer, [&](const std::string& glob) {
+    if (glob == inner) return true;
+    // A '?' must not stand for a '*': "a?" matches the text "a*", but not the name "abc".
+    const bool may_mislead =
+        glob.find('?') != std::string::npos && inner.find('*') != std::string::npos;
+    return !may_mislead && matches_glob(glob, inner);
+  });
 }
 
 }  // namespace

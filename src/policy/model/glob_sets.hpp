@@ -1,14 +1,16 @@
-// Compares the sets of names that lists of globs match. An empty list stands for every name.
+// Compares two lists of globs, such as ["team-*"] and ["team-a", "shop"], by the names that they
+// match. A list matches a name if any of its globs does. An empty list matches every name.
 #pragma once
 
 #include "policy/model/object_filter.hpp"
 
 namespace tempo_admission::policy {
 
-// Returns false only if no name matches both.
+// Returns whether some name may match both lists. In doubt, the answer is true.
 [[nodiscard]] bool may_overlap(const Globs& left, const Globs& right);
 
-// Returns true only if `outer` matches every name that `inner` does.
+// Returns whether `outer` matches every name that `inner` matches, as ["team-*"] does for
+// ["team-a"]. In doubt, the answer is false.
 [[nodiscard]] bool includes(const Globs& outer, const Globs& inner);
 
 }  // namespace tempo_admission::policy

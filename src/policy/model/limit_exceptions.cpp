@@ -1,6 +1,11 @@
-// Works out which limits of a policy hold in a namespace at a given time. An "exception" is a limit
-// whose bounds (min and max) replace those of a general limit for some tenants or namespaces. A
-// "dated" exception has a last day, `until`.
+// A limit in a policy restricts one of Tempo's settings. An "exception" is a limit whose bounds
+// (min and max) replace the bounds of a general limit, for some tenants or namespaces:
+//
+//   - {path: ingestion.rate_limit_bytes, max: 10MB}
+//   - {path: ingestion.rate_limit_bytes, max: 50MB, tenants: [shop], exception: true}
+//
+// A "dated" exception also has a last day, `until`. This file works out which limits hold in a
+// namespace at a given time.
 #include "policy/model/limit_exceptions.hpp"
 
 #include <algorithm>
@@ -30,20 +35,24 @@ Precedence precedence_of(const Limit& limit) {
   return limit.tenants.empty() ? Precedence::for_namespaces : Precedence::for_tenants;
 }
 
-// Moves one bound out of `general` into a new limit, which spares the `excepted` tenants, and
-// returns that limit. The rest of `general`, such as its pattern, still applies to those tenants.
-Limit split_off(Bound bound, Limit& general, const Globs& excepted) {
+// Frees the `excepted` tenants from one bound of `general`. `min_or_max` points to that member: it
+// is &Limit::min or &Limit::max.
+//
+// The other demands of `general`, such as its pattern, must still apply to these tenants. So the
+// bound moves out of `general` into a new limit that spares them. Returns the new limit.
+Limit split_off(Bound min_or_max, Limit& general, const Globs& excepted) {
   Limit bound_only = general;
   bound_only.min = bound_only.max = std::nullopt;
   bound_only.allowed.clear();
   bound_only.pattern = nullptr;
   bound_only.required = bound_only.forbidden = false;
-  bound_only.*bound = std::exchange(general.*bound, std::nullopt);
+  bound_only.*min_or_max = std::exchange(general.*min_or_max, std::nullopt);
   bound_only.except.insert(bound_only.except.end(), excepted.begin(), excepted.end());
   return bound_only;
 }
 
-// Records the exception in the limits that it used to replace, so that a refusal can mention it.
+// Records an ended exception in the limits that it used to replace. A refusal can then tell the
+// user that the exception has ended.
 void record_ended_exception(const Limit& exception, std::chrono::sys_days last_day,
                             std::vector<Limit>& limits) {
   for (Limit& general : limits) {
@@ -53,36 +62,43 @@ void record_ended_exception(const Limit& exception, std::chrono::sys_days last_d
   }
 }
 
-// Lifts the bound of each limit for the tenants that have an exception to it.
-void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
+// Frees the tenants of each exception from the min, or the max, of the limits that it replaces.
+void apply_exceptions(Bound min_or_max, std::vector<Limit>& limits) {
   std::vector<const Limit*> exceptions;
   for (const Limit& limit : limits)
-    if (limit.is_exception && limit.*bound) exceptions.push_back(&limit);
+    if (limit.is_exception && limit.*min_or_max) exceptions.push_back(&limit);
   std::vector<Limit> split_limits;
   for (Limit& general : limits) {
-    if (!(general.*bound)) continue;
+    if (!(general.*min_or_max)) continue;
     Globs excepted;
     bool is_replaced_for_all = false;
     for (const Limit* exception : exceptions) {
       if (!takes_precedence(*exception, general)) continue;
+      // An exception that names no tenants is for all tenants.
       is_replaced_for_all |= exception->tenants.empty();
       std::ranges::copy(exception->tenants, std::back_inserter(excepted));
     }
     if (is_replaced_for_all)
-      general.*bound = std::nullopt;
+      general.*min_or_max = std::nullopt;
     else if (!excepted.empty())
-      split_limits.push_back(split_off(bound, general, excepted));
+      split_limits.push_back(split_off(min_or_max, general, excepted));
   }
   limits.insert(limits.end(), split_limits.begin(), split_limits.end());
 }
 
 }  // namespace
 
+// Returns whether `exception` may replace the bounds of `general`.
 bool takes_precedence(const Limit& exception, const Limit& general) {
+  // An exception that only warns must not replace an enforced limit. Its tenants would be left
+  // without any enforced bound.
+  const bool is_mode_as_strict = exception.mode >= general.mode;
   return precedence_of(exception) > precedence_of(general) && general.path == exception.path &&
-         exception.mode >= general.mode;
+         is_mode_as_strict;
 }
 
+// Returns the limits that hold in the namespace at this time, with the exceptions applied. If the
+// time is unknown, every last day counts as past.
 std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
                              std::optional<std::chrono::sys_seconds> now,
                              std::vector<Limit> limits) {
@@ -98,11 +114,15 @@ std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
     if (limit.until && is_past(limit.until, now))
       record_ended_exception(limit, *limit.until, limits);
   std::erase_if(limits, [&](const Limit& limit) { return is_past(limit.until, now); });
-  for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, limits);
+  for (const Bound min_or_max : {&Limit::min, &Limit::max}) apply_exceptions(min_or_max, limits);
+  // A limit that has lost its only bound to an exception has nothing left to check.
   std::erase_if(limits, [](const Limit& limit) { return !demands_something(limit); });
   return limits;
 }
 
+// Estimates the CPU instructions for matching one tenant's name against all globs of the limit.
+// Callers use the estimate to cap the work of an admission request. The cost has a fixed part for
+// each name (`for_text`), and a part for each byte of the name (`for_byte`).
 GlobCost cost_of_names(const Limit& limit) {
   GlobCost sum;
   const auto add = [&sum](const Globs& globs) {

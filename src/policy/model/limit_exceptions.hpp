@@ -1,5 +1,10 @@
-// Applies exceptions: limits with `exception` or `until`, whose bounds (min and max) replace those
-// of other limits for some tenants or namespaces. A "dated" exception is one with `until`.
+// A limit in a policy restricts one of Tempo's settings. An "exception" is a limit whose bounds
+// (min and max) replace the bounds of a general limit, for some tenants or namespaces:
+//
+//   - {path: ingestion.rate_limit_bytes, max: 10MB}
+//   - {path: ingestion.rate_limit_bytes, max: 50MB, tenants: [shop], exception: true}
+//
+// A "dated" exception also has a last day, `until`.
 #pragma once
 
 #include <chrono>
@@ -12,19 +17,26 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether `exception` outranks `general` on the same field. The ranks, from the lowest, are
-// a plain limit, an exception for namespaces, one for tenants, and a dated one. The exception's
-// mode must be at least as strict, or its tenants would be left without an enforced bound.
+// Returns whether `exception` may replace the bounds of `general`. Both must restrict the same
+// setting, and the exception must have the higher rank:
+//
+//   plain limit < exception for namespaces < exception for tenants < dated exception
+//
+// The exception's mode must also be at least as strict. Otherwise an exception that only warns
+// would leave its tenants without any enforced bound.
 [[nodiscard]] bool takes_precedence(const Limit& exception, const Limit& general);
 
-// Returns the limits that hold in the namespace at this time, with the exceptions applied. If the
-// time is unknown, dated exceptions count as ended. If the namespace is unknown, the limits of all
-// namespaces are kept, apart from the exceptions for whole namespaces.
+// Returns the limits that hold in the namespace at this time, with the exceptions applied. In the
+// example above, the returned max of 10MB spares the tenant shop.
+//
+// If the time is unknown, dated exceptions count as ended. If the namespace is unknown, the limits
+// of every namespace apply, but an exception for a whole namespace does not.
 [[nodiscard]] std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
                                            std::optional<std::chrono::sys_seconds> now,
                                            std::vector<Limit> limits);
 
-// Returns the most work that it takes to match a tenant's name with all globs of the limit.
+// Estimates the CPU instructions for matching one tenant's name against all globs of the limit.
+// Callers use the estimate to cap the work of an admission request.
 [[nodiscard]] GlobCost cost_of_names(const Limit& limit);
 
 }  // namespace tempo_admission::policy

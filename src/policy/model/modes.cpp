@@ -1,6 +1,6 @@
-// Works out the mode of a policy in each namespace. The modes rise from off over audit and warn to
-// enforce, and `namespaceModes` gives a namespace a "ceiling": the strictest mode that a rule can
-// have there. A lowered copy of the policy is built for each ceiling, so a request only picks one.
+// Works out the mode of a policy in each namespace. The modes are off < audit < warn < enforce. The
+// policy's `namespaceModes` gives a namespace a "ceiling": the strictest mode that a rule can have
+// there. A Policy is a shared handle to a Model, which holds the loaded rules.
 #include <algorithm>
 #include <cstddef>
 #include <functional>
@@ -41,6 +41,8 @@ Policy lowered_to(Mode ceiling, Model model) {
 
 }  // namespace
 
+// Stores the entries, and builds a lowered copy of the policy for each ceiling. A request then only
+// has to pick a copy. `by_ceiling` is indexed by Mode, and stays empty without entries.
 void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model) {
   if (entries.empty()) return;
   model.by_ceiling = {lowered_to(Mode::off, model), lowered_to(Mode::audit, model),
@@ -111,6 +113,7 @@ Mode strictest_mode(const Policy& policy) {
 // empty list. A namespace that no entry matches has the ceiling enforce.
 Mode highest_ceiling(const Policy& policy, const std::vector<std::string>& namespaces) {
   Mode highest = Mode::off;
+  // The first matching entry decides, so a glob is dropped once an entry covers all of it.
   Globs remaining = namespaces.empty() ? Globs{"*"} : namespaces;
   for (const NamespaceMode& entry : namespace_modes(policy)) {
     if (may_overlap(entry.namespaces, remaining)) highest = std::max(highest, entry.mode);

@@ -11,22 +11,28 @@
 
 namespace tempo_admission::policy {
 
-// A manifest may leave out the type, which the API server then sets to ClusterIP.
+// Returns whether the Service has one of the rule's types, and is headless or not as the rule asks.
+// A condition that the rule leaves out is met by every Service.
 bool takes_type(const ServiceRule& rule, const kube::Object& service) {
   if (rule.types.empty() && !rule.is_headless.has_value()) return true;
   const kube::JsonValue spec = service.json()["spec"];
   const std::string_view type = spec["type"].string_or_empty();
   const bool is_headless = spec["clusterIP"].string_or_empty() == "None";
+  // A manifest may leave out the type, which the API server then sets to ClusterIP.
   const bool has_wanted_type =
       rule.types.empty() || is_one_of(type.empty() ? "ClusterIP" : type, rule.types);
-  return has_wanted_type && rule.is_headless.value_or(is_headless) == is_headless;
+  return has_wanted_type && (!rule.is_headless.has_value() || *rule.is_headless == is_headless);
 }
 
+// Returns whether the Service has one of the rule's `ports`, if the rule lists any, and none of its
+// `without_ports`.
 bool takes_ports(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {
   return (rule.ports.empty() || has_port(ports, rule.ports)) &&
          !has_port(ports, rule.without_ports);
 }
 
+// Returns whether some port has one of the names. Only a TCP port with a valid number counts,
+// because metrics cannot be scraped from any other port.
 bool has_port(const std::vector<kube::ServicePort>& ports, const std::vector<std::string>& names) {
   for (const std::string& name : names)
     for (const kube::ServicePort& port : ports)
