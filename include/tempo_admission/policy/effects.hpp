@@ -1,5 +1,7 @@
-// This header describes all that a policy can refuse or patch, in words for `policy validate`, the
-// log and `scan`.
+// Tells a user in words all that a policy can refuse or patch. The commands `policy validate` and
+// `scan` and the server's log use this summary. One line of it is:
+//
+//   tenants/overrides: enforce in all: refuses a bad overrides.yaml
 #pragma once
 
 #include <chrono>
@@ -11,13 +13,15 @@
 
 namespace tempo_admission::policy {
 
-// An effect describes one rule or limit in the namespaces where it has one mode.
+// An effect is one line of the summary. A rule whose mode differs between namespaces has a line for
+// each mode.
 struct PolicyEffect {
-  std::string name;  // Examples are "tenants/overrides", "retention" and "losses".
-  Mode mode = Mode::off;
-  std::string namespaces;  // Only the first few are listed.
+  std::string name;  // This names a part of the policy, such as "tenants/overrides" or "retention".
+  Mode mode = Mode::off;   // The modes are off, audit, warn and enforce.
+  std::string namespaces;  // This is "all", or a list of the first few namespaces.
   std::string action;      // An example is "refuses a bad overrides.yaml".
-  // A limit that is in force is spelled out here: "ingestion.rate_limit_bytes max 50MB".
+  // If the effect comes from a limit on a setting, this is the limit in short form, such as
+  // "ingestion.rate_limit_bytes max 50MB". It is empty for other effects, and in the mode off.
   std::string limit = {};
 
   [[nodiscard]] std::string line() const {
@@ -25,11 +29,13 @@ struct PolicyEffect {
   }
 };
 
+// Returns the whole summary. `now` decides which temporary parts of the policy have expired.
 [[nodiscard]] std::vector<PolicyEffect> effects_of(const Policy& policy,
                                                    std::chrono::sys_seconds now);
 
-// Returns the charts in the policy's recognize.charts, if a rule that is on selects Tempo by its
-// label.
+// Rules usually find Tempo's objects by the label app.kubernetes.io/name=tempo. The policy's
+// `recognize.charts` lists Helm charts whose objects count even without that label. Returns the
+// names of these charts, or an empty set if no active rule selects by the label.
 [[nodiscard]] std::set<std::string> recognized_charts(const Policy& policy);
 
 }  // namespace tempo_admission::policy

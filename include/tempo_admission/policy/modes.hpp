@@ -1,6 +1,11 @@
-// These functions give the mode (off, audit, warn or enforce) that applies in each namespace. A
-// ceiling is the strictest mode that a rule may have there. Returned references live as long as the
-// policy.
+// Each rule of a policy has a mode: off < audit < warn < enforce. The policy's list
+// `namespaceModes` gives namespaces a "ceiling", which caps the mode of every rule there. This list
+// enforces the policy only in staging:
+//
+//   - {namespaces: [staging], mode: enforce}
+//   - {namespaces: ["*"], mode: audit}
+//
+// The references that these functions return live as long as the policy.
 #pragma once
 
 #include <string>
@@ -20,29 +25,33 @@ struct NamespaceMode {
 
 [[nodiscard]] const std::vector<NamespaceMode>& namespace_modes(const Policy& policy);
 
-// Returns the mode of the first entry that matches, or enforce if none does, or the name is empty.
+// Returns the namespace's ceiling: the mode of the first entry that matches. If no entry matches or
+// the name is empty, the ceiling is enforce, which lowers nothing.
 [[nodiscard]] Mode ceiling_in(const Policy& policy, std::string_view namespace_name);
 
-// Returns the mode of the first entry with "*", or enforce.
+// Returns the ceiling of the namespaces that only "*" matches, or enforce if no entry has "*".
 [[nodiscard]] Mode ceiling_of_unlisted(const Policy& policy);
 
-// Returns the same rules at the same indices, with every mode under that namespace's ceiling. The
-// result has no `namespaceModes` of its own.
+// Returns the policy as it applies in the namespace, with every mode capped at the ceiling. The
+// rules keep their indices. The result has no `namespaceModes` of its own.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, std::string_view namespace_name);
-// This overload takes the request's namespace. If that is only a guess, no mode is lowered.
+// Does the same for the namespace of a Question, which is a request to check an object. A file that
+// is checked outside a cluster may have no known namespace. No mode is lowered then.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, const Question& question);
+// Returns the policy as if it had no `namespaceModes`.
 [[nodiscard]] const Policy& without_namespace_modes(const Policy& policy);
 
-// Returns the policy as a webhook with this --mode applies it.
+// Returns a copy of the policy with every mode capped at `ceiling`, as the server's flag --mode
+// does.
 [[nodiscard]] Policy capped_at(Mode ceiling, const Policy& policy);
 
-// Returns the strictest mode of anything that can refuse or patch, ignoring `namespaceModes`.
+// Returns the strictest mode among all rules and checks of the policy, ignoring `namespaceModes`.
 [[nodiscard]] Mode strictest_mode(const Policy& policy);
 // Returns the highest ceiling of any namespace that these globs may match. An empty list
 // stands for all namespaces.
 [[nodiscard]] Mode highest_ceiling(const Policy& policy,
                                    const std::vector<std::string>& namespaces);
-// Returns the strictest mode that applies in some namespace.
+// Returns the strictest mode that is left in any namespace once `namespaceModes` is applied.
 [[nodiscard]] Mode effective_mode(const Policy& policy);
 
 }  // namespace tempo_admission::policy
