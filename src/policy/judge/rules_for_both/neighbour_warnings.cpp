@@ -31,14 +31,19 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::size_t max_warnings_beside = 20;
+// Returns whether the policy has a rule for Tempo's workloads, such as Deployments.
+bool policy_reviews_workloads(const Model& policy_model) {
+  return std::ranges::any_of(policy_model.rollouts,
+                             [](const RolloutRule& rule) { return rule.group == workload_group; });
+}
 
-// Returns whether the review of the distributor's workload gives this warning instead. That is so
-// for a metrics generator without processors at a first install: the two ConfigMaps are created at
-// once and may not see each other, while the workload comes after both.
+// The warning "the metrics-generator has no processors" is also given when Tempo's workloads are
+// reviewed. At a first install that review is more reliable, because both ConfigMaps exist by then.
+// This returns whether to drop the warning here, so that the user does not get it twice.
 bool is_left_to_workload(const Review& review, const Diagnostic& warning) {
-  return warning.detail == Detail::lacks_processors && !review.request.old_object.present() &&
-         std::ranges::count(review.model.rollouts, workload_group, &RolloutRule::group) > 0;
+  if (warning.detail != Detail::lacks_processors) return false;
+  const bool is_creation = !review.request.old_object.present();
+  return is_creation && policy_reviews_workloads(review.model);
 }
 
 // Returns tempo.yaml and the overrides file as a pair. The neighbour supplies one of the two, and
@@ -83,9 +88,10 @@ void hide_neighbour(const Review& review, Diagnostic& warning) {
     warning.hint = "for details, run: " + scan_command(review.request.namespace_name).text();
   warning.edits.clear();
   warning.offending_value.clear();
-  // Positions and tenants refer to the overrides file, and the writer of that file may see them.
-  const bool is_overrides_file_written = has_config_elsewhere(review);
-  if (is_overrides_file_written) return;
+  // The position, the tenant and the path refer to the overrides file. They need hiding only if
+  // that file is the neighbour's.
+  const bool neighbour_holds_overrides = !has_config_elsewhere(review);
+  if (!neighbour_holds_overrides) return;
   if (warning.position.known())
     warning.message.insert(0,
                            "line " + std::to_string(warning.position.line) + " of " + name + ": ");
@@ -110,8 +116,9 @@ Diagnostics with_old_marked(Diagnostics warnings, const Diagnostics& stored) {
 bool complements_neighbour(const ConfigMapUnderRule* evaluation) {
   const Review& review = evaluation->review;
   if (review.neighbour == nullptr || !evaluation->is_selected) return false;
+  const bool neighbour_holds_config = has_config_elsewhere(review);
   const TextFormat written_format =
-      has_config_elsewhere(review) ? TextFormat::overrides : TextFormat::config;
+      neighbour_holds_config ? TextFormat::overrides : TextFormat::config;
   return evaluation->rule.format == written_format;
 }
 
@@ -125,27 +132,30 @@ ObjectFile file_before_write(const ConfigMapUnderRule& config_map) {
   return file_under(&config_map, config_map.readings.before, &ConfigMapUnderRule::stored_version);
 }
 
-// Puts the warnings into `neighbour.warnings`, which joins the decision at the end of the review.
-// The rule's own findings would be the wrong place: they may be found twice, with and without
-// ${VARIABLES} expanded, and then compared. These warnings are found once, and hold in both cases.
+// Adds the warnings to `neighbour.warnings`, which the user gets at the end of the review.
 void keep_neighbour_warnings(Diagnostics warnings, const ObjectFile& written,
                              const ConfigMapUnderRule& config_map) {
-  Neighbour& neighbour = *config_map.review.neighbour;
+  constexpr std::size_t max_neighbour_warnings = 20;
+  Decision& kept_warnings = config_map.review.neighbour->warnings;
+  // The collector applies the policy's suppressions and severities.
+  const auto& collector = config_map.findings.collector();
   for (Diagnostic& warning : warnings) {
-    if (neighbour.warnings.findings.size() == max_warnings_beside) return;
-    if (config_map.findings.collector().suppresses(warning)) continue;
+    if (kept_warnings.findings.size() == max_neighbour_warnings) return;
+    if (collector.suppresses(warning)) continue;
     hide_neighbour(config_map.review, warning);
-    config_map.findings.collector().add({.rule = config_map.rule.name,
-                                         .mode = config_map.rule.mode,
-                                         .key = written.text->key,
-                                         .what = std::move(warning),
-                                         .evidence = {Evidence::advice}},
-                                        neighbour.warnings);
+    // Advice never refuses a write, whatever the rule's mode is.
+    collector.add({.rule = config_map.rule.name,
+                   .mode = config_map.rule.mode,
+                   .key = written.text->key,
+                   .what = std::move(warning),
+                   .evidence = {Evidence::advice}},
+                  kept_warnings);
   }
 }
 
 }  // namespace
 
+// Checks the written file together with the neighbour's file, if the write changes the file.
 void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations) {
   const auto match = std::ranges::find_if(evaluations, complements_neighbour);
   if (match == evaluations.end()) return;
@@ -159,6 +169,7 @@ void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations) {
     return;
 
   const Neighbour& neighbour = *config_map.review.neighbour;
+  // The neighbour's file is parsed like the written file: with or without expanding ${VARIABLES}.
   NeighbourFile& fetched = neighbour_file(config_map.review, config_map.readings.after);
   if (fetched.text == nullptr) return;
   const auto findings_with = [&](const ObjectFile& reviewed) {

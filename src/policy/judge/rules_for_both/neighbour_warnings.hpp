@@ -1,5 +1,6 @@
-// Checks the written file together with Tempo's other file, which is in another ConfigMap, the
-// neighbour. That file may be the next to change, so the findings only warn. They quote none of it.
+// Some mistakes show only in Tempo's two files together. For example, a tenant in the overrides
+// file uses a forwarder that tempo.yaml does not define. The files are often in two ConfigMaps.
+// When a user writes one ConfigMap, the webhook fetches the other, called the neighbour.
 #pragma once
 
 #include <span>
@@ -8,8 +9,12 @@
 
 namespace tempo_admission::policy {
 
-// Fills the neighbour's `warnings`, within the budget of work that the search for lost traces has
-// left. `evaluations` has the object once for each rule that has checked it.
+// Checks the written file together with the neighbour's file. A mistake only gets a warning,
+// because the user may be about to update the neighbour too. The warnings never quote the
+// neighbour, because the user may have no right to read it.
+//
+// Each element of `evaluations` is one policy rule's check of the written ConfigMap. All elements
+// share one `review`, and the warnings are added to its `neighbour->warnings`.
 void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations);
 
 }  // namespace tempo_admission::policy

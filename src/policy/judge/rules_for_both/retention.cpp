@@ -44,6 +44,23 @@
 namespace tempo_admission::policy {
 namespace {
 
+// The check of tempo.yaml uses the tenants' entries only if all entries are known, so this drops an
+// incomplete list. If the setup says that the overrides file is empty, no entries are missing.
+void drop_entries_unless_complete(tempo::Retentions& retentions, const Setup& setup) {
+  auto& entries = retentions.blocks;
+  const std::string& why_entries_may_be_missing = retentions.more_blocks.missing;
+  if (!why_entries_may_be_missing.empty()) entries.clear();
+
+  const bool is_overrides_file_known_empty = !setup.files_without_tenants.empty();
+  // An empty Setting has no reason why entries may be missing.
+  if (is_overrides_file_known_empty) retentions.more_blocks = tempo::Setting();
+}
+
+// Returns whether the file could not even be taken out of the ConfigMap, as with a broken gzip.
+bool failed_to_unpack(const ConfigMapText& text) {
+  return text.fault.has_value();
+}
+
 // Reads the checked file `text` and the other file, and works out the retentions that they give.
 // `reader` parses the files of either the new or the stored ConfigMap, within a budget of work.
 class RetentionFiles {
@@ -58,7 +75,7 @@ class RetentionFiles {
   RetentionFiles(const RetentionFiles&) = delete;
   RetentionFiles& operator=(const RetentionFiles&) = delete;
 
-  // Returns whether Tempo refuses the checked file, which other findings already report.
+  // Returns whether Tempo would refuse to load the checked file. Other checks report that.
   [[nodiscard]] bool is_refused() const { return is_refused_; }
   // Returns whether a ${VARIABLE} may add tenants that the file does not show.
   [[nodiscard]] bool hides_tenants() const {
@@ -72,22 +89,13 @@ class RetentionFiles {
     const auto estimated_cost = steps_of(instructions_for_retentions(sources_.overrides, setup));
     if (!budget.spend(estimated_cost, checking_retention)) return std::nullopt;
     tempo::Retentions retentions = effective_config(sources_, setup).retentions();
-    if (config_map_.rule.format != TextFormat::config) return retentions;
-    // The check of tempo.yaml uses the tenants' entries (`blocks`) only if it has them all.
-    const bool has_all_entries = retentions.more_blocks.is_known();
-    if (!has_all_entries) retentions.blocks.clear();
-    const bool is_overrides_file_known_empty = !setup.files_without_tenants.empty();
-    if (is_overrides_file_known_empty) mark_entries_as_complete(retentions);
+    if (config_map_.rule.format == TextFormat::config)
+      drop_entries_unless_complete(retentions, setup);
     return retentions;
   }
 
  private:
-  // `more_blocks` holds the reason why there may be further entries, and this clears the reason.
-  static void mark_entries_as_complete(tempo::Retentions& retentions) {
-    retentions.more_blocks = tempo::Setting();
-  }
-
-  // Parses a file of the ConfigMap, and adds it to `sources_` if it is usable.
+  // Parses a file of the ConfigMap. A usable file joins `sources_`, the input of retentions().
   void read_file(const ConfigMapText& text, const TextRule& rule) {
     const bool is_checked_file = rule.format == config_map_.rule.format;
     if (rule.format == TextFormat::overrides) {
@@ -101,7 +109,7 @@ class RetentionFiles {
     }
     const bool is_refused = accepted_by_tempo(reader_.config(text, version_)) == false;
     if (is_checked_file) is_refused_ = is_refused;
-    if (text.fault || is_refused) return;
+    if (failed_to_unpack(text) || is_refused) return;
     const ReadConfig& parsed = reader_.config_contents(text, version_);
     sources_.layers = {parsed.layer()};  // A layer is the settings of one tempo.yaml.
     sources_.version = parsed.contents.version;
@@ -155,7 +163,7 @@ class RetentionFiles {
 };
 
 // Reports where one file breaks one limit. The findings have the mode (audit, warn or enforce) of
-// the limit, not of the rule. A finding is old if the stored ConfigMap has the same fault.
+// the limit, not of the rule. A finding is old if the stored ConfigMap has the same violation.
 class RetentionJudge {
  public:
   RetentionJudge(ConfigMapUnderRule& config_map, const Limit& limit, const std::string& key)
@@ -169,7 +177,7 @@ class RetentionJudge {
     Effort& budget = config_map_.readings.after.effort();
     if (!retentions || !pay_for_limit(limit_, *retentions, config_map_.model, budget))
       add_finding({.diagnostic = yaml::too_costly(budget, Position()), .is_old = is_unchanged});
-    else if (text.fault)
+    else if (failed_to_unpack(text))
       add_finding({.diagnostic = *text.fault, .is_old = is_unchanged});
     else
       check(files, *retentions, stored, is_unchanged);
@@ -250,9 +258,11 @@ void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text
     stored_retentions = stored->retentions();
   }
   const auto retentions = files.retentions();
-  // The limits of this namespace are first narrowed, so that one default retention can meet all.
-  for (const Limit& limit :
-       with_a_possible_default(config_map.limits_here(config_map.model.retention)))
+  auto limits_of_namespace = config_map.limits_here(config_map.model.retention);
+  // No default retention can be both "at least 365d" for "archive-*" and "at most 30d" for the
+  // other tenants. In such a conflict, the default is exempted from the limit for "archive-*".
+  const std::vector<Limit> limits = with_a_possible_default(std::move(limits_of_namespace));
+  for (const Limit& limit : limits)
     RetentionJudge(config_map, limit, text.key)
         .judge(text, files, retentions, stored_retentions ? &*stored_retentions : nullptr,
                stored_text != nullptr && stored_text->is_same(text));

@@ -5,12 +5,12 @@
 
 namespace tempo_admission::policy {
 
-// Adds a finding to `config_map.decision` for each retention that breaks a limit. Call this after
-// the other checks of the rule that selects the ConfigMap.
+// Adds a finding to `config_map.decision` for each retention that breaks a limit. `config_map` is
+// the ConfigMap together with one rule of the policy. Call this after that rule's other checks.
 //
-// A retention depends on two files, tempo.yaml and the overrides file, and a rule checks one of
-// them. The second file is used if it is in the same ConfigMap, or if the review was started with
-// it, as by the command `check`. No other ConfigMap is read from the cluster.
+// A retention depends on two files, tempo.yaml and the overrides file. The rule checks one file.
+// The other file is used if it is in the same ConfigMap, or is already known, as in an offline
+// check of a repository. This function fetches nothing from the cluster.
 void note_retention(ConfigMapUnderRule& config_map);
 
 }  // namespace tempo_admission::policy

@@ -1,6 +1,6 @@
 // Checks how long each tenant's traces are kept against one limit of the policy, and words the
 // findings. An example of a limit is {min: 365d, tenants: ["archive-*"], except: [archive-test]}.
-// A limit without `tenants` is for all tenants.
+// A "general" limit has no list of `tenants`, and applies to every tenant.
 //
 // Tempo takes a tenant's settings from exactly one place: the tenant's entry in the overrides file
 // (a TenantBlock), else the entry "*", else overrides.defaults in tempo.yaml. If that place sets no
@@ -54,14 +54,19 @@ bool comes_from_config(const Setting& retention) {
   return !retention.field.empty();
 }
 
+// Returns whether the retention is set in a companion: a tempo.yaml that was found outside the
+// checked object before the review began, as by an offline check of a repository.
+bool comes_from_companion(const Setting& retention) {
+  return retention.layer != nullptr;
+}
+
 std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
   return std::get<std::int64_t>(bound.value);
 }
 
 // Returns words such as "for 90d", in the unit of the limit's bound.
 std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
-  // `layer` is the file that sets the value, if that file was supplied beside the checked object.
-  const bool is_set_in_secret = retention.layer != nullptr && retention.layer->is_secret;
+  const bool is_set_in_secret = comes_from_companion(retention) && retention.layer->is_secret;
   if (is_set_in_secret) return "for a time that is set in a Secret";
   if (retention.number == for_ever) return "for ever";
   return "for " + in_unit_of(bound, static_cast<long double>(retention.number),
@@ -78,12 +83,11 @@ std::string source_of(const Setting& retention) {
          std::string(retention.field);
 }
 
-// Returns whether the checked object or a flag sets a value that is still not known, as with a
-// ${VARIABLE}. A variable in a file beside the object is left to the check of that file.
+// Returns whether the retention is written, but its value is unknown, as with a ${VARIABLE}. A
+// variable in a companion does not count, because the companion's own check reports it.
 bool is_from_variable(const Setting& retention) {
   const bool is_written = retention.position.known() || !retention.flag.empty();
-  const bool is_in_file_beside_object = retention.layer != nullptr;
-  return !retention.is_known() && is_written && !is_in_file_beside_object;
+  return !retention.is_known() && is_written && !comes_from_companion(retention);
 }
 
 // Says whether a message may quote the retention.
@@ -129,12 +133,12 @@ bool is_pattern(const std::string& glob) {
   return glob.find_first_of("*?") != std::string::npos;
 }
 
-bool is_for_all(const Limit& limit) {
-  return limit.tenants.empty() || is_one_of(all_without_entry, limit.tenants);
+bool is_general_limit(const Limit& limit) {
+  return limit.tenants.empty();
 }
 
-// Returns whether the limit's patterns match only tenants that have an entry in the overrides file.
-// Such narrowing resolves a conflict between limits, as described below.
+// No default retention can be both "at least 90d" for "archive-*" and "at most 30d" for the other
+// tenants. The limit for "archive-*" is then narrowed: it matches only tenants that have an entry.
 bool is_narrowed_to_entries(const Limit& limit) {
   return limit.is_for_listed_tenants;
 }
@@ -144,25 +148,7 @@ bool is_narrowed_to_entries(const Limit& limit) {
 // given an entry.
 bool binds_default(const Limit& limit) {
   return !matches_any(limit.except, all_without_entry) && !is_narrowed_to_entries(limit) &&
-         (limit.tenants.empty() || std::ranges::any_of(limit.tenants, is_pattern));
-}
-
-bool has_min_above_max_of(const Limit& limit, const Limit& other) {
-  return limit.min && other.max && nanoseconds_of(*limit.min) > nanoseconds_of(*other.max);
-}
-
-// The default retention cannot be both at least 90d for "archive-*" and at most 30d for the other
-// tenants. This narrows each limit for particular tenants that conflicts so with one of `others`. A
-// limit in a weaker mode (audit < warn < enforce) never narrows a stricter limit.
-void narrow_conflicting_limits(const std::vector<Limit>& others, std::vector<Limit>& limits) {
-  for (Limit& limit : limits) {
-    const auto conflicts_with = [&](const Limit& other) {
-      return other.mode >= limit.mode &&
-             (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
-    };
-    if (!is_for_all(limit) && std::ranges::any_of(others, conflicts_with))
-      limit.is_for_listed_tenants = true;
-  }
+         (is_general_limit(limit) || std::ranges::any_of(limit.tenants, is_pattern));
 }
 
 // Returns the tenants that the limit names in full, and that have no entry.
@@ -221,20 +207,20 @@ class RetentionCheck {
         stored_(stored),
         report_(with_scope_of(limit, report)) {}
 
-  // tempo.yaml answers for the default retention, unless the entry "*" is known to set that.
+  // Checks the default retention of tempo.yaml, unless the entry "*" is known to replace it.
   void check_config() const {
     if (!comes_from_config(default_retention_)) return;
-    // A limit for particular tenants is left to check_overrides(), unless there are no entries.
+    // The tenants that a limit lists may have entries, so the check of the overrides file deals
+    // with them. They are checked here only if there are certainly no entries.
     const bool may_have_entries = !are_all_entries_known() || !retentions_.blocks.empty();
-    if (is_for_particular_tenants() && may_have_entries) return;
+    if (!is_general_limit(limit_) && may_have_entries) return;
     if (!binds_default(limit_))
       return check_named_tenants_without_entry(default_retention_.position);
     check_default_in_config();
     if (!are_all_entries_known()) warn_of_global_retention();
   }
 
-  // The overrides file answers for its entries. Under a limit for particular tenants, it also
-  // answers for those of them that have no entry.
+  // Checks the entries, and then the tenants that the limit lists but that have no entry.
   void check_overrides() const {
     for (const TenantBlock& entry : retentions_.blocks) {
       const bool is_wildcard = entry.tenant == all_without_entry;
@@ -247,13 +233,12 @@ class RetentionCheck {
     if (!binds_default(limit_))
       return check_named_tenants_without_entry(wildcard != nullptr ? wildcard->position
                                                                    : Position());
-    // A pattern binds the default retention, which the loop has checked only if "*" has an entry.
-    if (wildcard == nullptr && is_for_particular_tenants())
+    // A pattern also matches tenants without an entry. The loop has covered them if "*" exists.
+    if (wildcard == nullptr && !is_general_limit(limit_))
       check_entry({.tenant = all_without_entry});
   }
 
  private:
-  [[nodiscard]] bool is_for_particular_tenants() const { return !limit_.tenants.empty(); }
   [[nodiscard]] bool are_all_entries_known() const { return retentions_.more_blocks.is_known(); }
   [[nodiscard]] bool is_compactor_disabled() const { return retentions_.is_stopped.is_on(); }
   [[nodiscard]] const Setting& global_retention() const { return retentions_.of_process; }
@@ -309,33 +294,35 @@ class RetentionCheck {
              .field = global_retention().field});
   }
 
-  // Returns whether a tempo.yaml that meets the limits for all tenants could still break this
-  // limit. A limit with `exception: true` replaces the general bounds for its tenants, as in "the
-  // tenant 'audit' may keep 365d". Without a minimum, such a limit only allows more.
-  [[nodiscard]] bool may_be_stricter_than_general_limits() const {
-    const bool only_raises_maximum = limit_.is_exception && !limit_.min;
-    return is_for_particular_tenants() && !only_raises_maximum;
+  // Returns a warning for a tenant that inherits its retention from an unknown tempo.yaml. Returns
+  // nullopt if no warning is needed, because the check of tempo.yaml is enough.
+  [[nodiscard]] std::optional<Diagnostic> unknown_retention_warning(
+      const Setting& retention, const std::string& subject) const {
+    // tempo.yaml has to meet the general limits. It then also meets an exception that only allows
+    // more, such as "the tenant 'audit' may keep 365d".
+    const bool only_allows_more = limit_.is_exception && !limit_.min;
+    if (is_general_limit(limit_) || only_allows_more) return std::nullopt;
+    Diagnostic unknown =
+        tenant_fault(code::tenants_required_field,
+                     subject + " traces for a time that is not known: " + retention.missing,
+                     /*path=*/std::string(), Position(), limit_.reason);
+    unknown.severity = Severity::warning;
+    return unknown;
   }
 
   // Checks the retention of one tenant, and returns whether more findings are wanted. For a tenant
   // without an entry, `entry` is a stand-in with only the name and the position for the finding.
   bool check_entry(const TenantBlock& entry) const {  // NOLINT(modernize-use-nodiscard)
     const Setting& retention = retentions_.retention_of(entry.tenant);
-    const bool is_inherited = !entry.retention || &retention != &*entry.retention;
-    // If the default breaks a limit for all tenants, that is reported once, where it is set.
-    if (is_inherited && supplies_default(retention) && !is_for_particular_tenants()) return true;
+    // A disabled compactor deletes nothing, and so overrules even the entry's own retention.
+    const bool is_overruled = entry.retention && &retention != &*entry.retention;
+    const bool is_inherited = !entry.retention || is_overruled;
+    // If the default breaks a general limit, that is reported once, where the default is set.
+    if (is_inherited && supplies_default(retention) && is_general_limit(limit_)) return true;
     const std::string subject = who_keeps(entry.tenant, retentions_);
     auto violation = retention_violation(limit_, retention, subject);
-    // A retention from an unknown tempo.yaml gets a warning, if that file's own check may miss it.
-    const bool is_advice = !violation && is_inherited && !retention.is_known() &&
-                           may_be_stricter_than_general_limits();
-    if (is_advice) {
-      violation =
-          tenant_fault(code::tenants_required_field,
-                       subject + " traces for a time that is not known: " + retention.missing,
-                       /*path=*/std::string(), Position(), limit_.reason);
-      violation->severity = Severity::warning;
-    }
+    const bool inherits_unknown = !violation && is_inherited && !retention.is_known();
+    if (inherits_unknown) violation = unknown_retention_warning(retention, subject);
     if (!violation) return true;
     violation->path = std::string(entry.tenant);
     if (is_inherited) {
@@ -345,7 +332,7 @@ class RetentionCheck {
     return report_({.diagnostic = *std::move(violation),
                     .tenant = entry.tenant,
                     .is_old = was_violated_before(limit_, entry.tenant, retention, stored_),
-                    .is_advice = is_advice,
+                    .is_advice = inherits_unknown,
                     .field = retention.field});
   }
 
@@ -356,9 +343,10 @@ class RetentionCheck {
   RetentionReport report_;
 };
 
-// Checks the retentions that tenants inherit after a write, when both files are known. If the files
-// are in two ConfigMaps, one file is written, and the webhook has fetched the other file. The
-// writer may have no right to read the fetched file, so no message quotes it.
+// Finds what the check of a single file can miss: a tenant inherits a bad retention from
+// tempo.yaml, or by losing its entry. This needs both files. If they are in two ConfigMaps, one
+// file is written, and the webhook has fetched the other file. The writer may have no right to read
+// the fetched file, so no message quotes it.
 class InheritanceCheck {
  public:
   InheritanceCheck(const Limit& limit, const RetentionChange& change, const RetentionReport& report)
@@ -407,10 +395,11 @@ class InheritanceCheck {
     return retentions.retention_with(&retentions.defaults);
   }
 
-  // RetentionCheck already reports a new default in tempo.yaml that breaks a limit for all tenants.
+  // A new default that breaks a general limit is one error of tempo.yaml, and is not repeated for
+  // each tenant. An unchanged default is no new error there, yet a tenant may newly inherit it.
   [[nodiscard]] bool is_reported_for_config(const Setting& retention) const {
     const bool is_default_of_config = &retention == &default_of_config(after_);
-    if (!limit_.tenants.empty() || !is_default_of_config) return false;
+    if (!is_general_limit(limit_) || !is_default_of_config) return false;
     const bool is_new = before_ == nullptr || !default_of_config(*before_).is_same(retention);
     return is_new;
   }
@@ -470,20 +459,41 @@ class InheritanceCheck {
   RetentionReport report_;
 };
 
+bool has_min_above_max_of(const Limit& limit, const Limit& other) {
+  return limit.min && other.max && nanoseconds_of(*limit.min) > nanoseconds_of(*other.max);
+}
+
+bool is_general_or_lists_wildcard(const Limit& limit) {
+  return is_general_limit(limit) || is_one_of(all_without_entry, limit.tenants);
+}
+
+// Narrows each limit that conflicts with any of `others`, unless the limit is for all tenants. A
+// limit in a weaker mode (audit < warn < enforce) never narrows a stricter limit.
+void narrow_conflicting_limits(const std::vector<Limit>& others, std::vector<Limit>& limits) {
+  for (Limit& limit : limits) {
+    const auto conflicts_with = [&](const Limit& other) {
+      return other.mode >= limit.mode &&
+             (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
+    };
+    if (!is_general_or_lists_wildcard(limit) && std::ranges::any_of(others, conflicts_with))
+      limit.is_for_listed_tenants = true;  // This narrows the limit to tenants with an entry.
+  }
+}
+
 }  // namespace
 
-// Narrows the limits so that one default retention can meet them all. Limits with patterns first
-// give way to the limits for all tenants. Those that still bind the default then give way to each
-// other.
+// Narrows conflicting limits, so that some default retention can meet all limits that still bind
+// it. Limits with patterns give way first to the limits for all tenants, and then to each other.
 std::vector<Limit> with_a_possible_default(std::vector<Limit> limits) {
   std::vector<Limit> for_all_tenants;
   for (const Limit& limit : limits)
-    if (binds_default(limit) && is_for_all(limit)) for_all_tenants.push_back(limit);
+    if (binds_default(limit) && is_general_or_lists_wildcard(limit))
+      for_all_tenants.push_back(limit);
   narrow_conflicting_limits(for_all_tenants, limits);
 
   std::vector<Limit> for_patterns;
   for (const Limit& limit : limits)
-    if (binds_default(limit) && !is_for_all(limit)) for_patterns.push_back(limit);
+    if (binds_default(limit) && !is_general_or_lists_wildcard(limit)) for_patterns.push_back(limit);
   narrow_conflicting_limits(for_patterns, limits);
   return limits;
 }

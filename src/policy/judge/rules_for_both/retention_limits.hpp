@@ -16,12 +16,13 @@
 
 namespace tempo_admission::policy {
 
+// Describes how one tenant's retention breaks a limit.
 struct RetentionFinding {
   Diagnostic diagnostic;
   std::string_view tenant = {};  // "*" stands for all tenants without an entry of their own.
-  bool is_old = false;           // The stored object gives the tenant the same retention.
-  bool is_advice = false;        // Nothing shows that a tenant really gets such a retention.
-  // This is the path in tempo.yaml, if the retention comes from that field or from its flag.
+  bool is_old = false;           // The violation was already there before the write.
+  bool is_advice = false;        // The violation is only possible, because a file is unknown.
+  // This is the path of the field in tempo.yaml, or is empty if an entry sets the retention.
   std::string_view field = {};
 };
 
@@ -34,9 +35,10 @@ using RetentionReport = std::function<bool(RetentionFinding)>;
 // conflicts resolved: the limit for "archive-*" then applies only to tenants that have an entry.
 [[nodiscard]] std::vector<Limit> with_a_possible_default(std::vector<Limit> limits);
 
-// Checks one file, and works even if the other file is unknown. tempo.yaml answers for the default
-// retention. The overrides file answers for the tenants with an entry, and for the tenants that the
-// limit singles out. `stored` has the retentions before the write, or is null.
+// Checks either tempo.yaml or the overrides file, as `file` says. The other file may be unknown.
+// - For tempo.yaml, this checks the default retention.
+// - For the overrides file, this checks the entries, and the tenants that the limit lists.
+// `stored` has the retentions before the write, or is null.
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
                      const tempo::Retentions* stored, const RetentionReport& report);
 
@@ -59,7 +61,7 @@ void check_inherited_retention(const Limit& limit, const RetentionChange& change
 inline constexpr std::string_view checking_retention = "checking the retention";
 
 // Charges the budget for checking all entries against the limit with one of the functions above.
-// Returns false if the budget does not suffice.
+// Returns false if the budget does not suffice. `model` is the loaded policy.
 [[nodiscard]] bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions,
                                  const Model& model, Effort& budget);
 

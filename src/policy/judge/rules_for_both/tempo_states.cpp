@@ -1,6 +1,10 @@
-// Finds Tempo's two files, tempo.yaml and the overrides file with the tenants' entries, as they are
-// before and after the write of a ConfigMap. A file that is not in the reviewed ConfigMap comes
-// from one of two places:
+// Finds Tempo's two files, tempo.yaml and the overrides file with the tenants' entries, on each
+// side of a write: as `stored` in the cluster, and as `written` by the request.
+//
+// A rule of the policy checks one kind of file. A ConfigMapUnderRule is the reviewed ConfigMap
+// together with such a rule. TempoStates holds up to two: `under_config_rule_` for tempo.yaml, and
+// `under_tenant_rule_` for the overrides file. One of the two may be null, and its file then comes
+// from another place:
 // - the neighbour, which is the ConfigMap with Tempo's other file, fetched by the webhook;
 // - the setup, which has the files that are known in advance, as from a repository.
 #include "policy/judge/rules_for_both/tempo_states.hpp"
@@ -25,16 +29,22 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns the rule's file in the new or the stored object. A stored object that the rule did not
-// select counts as having no file.
+// Returns the file that the rule checks in the reviewed ConfigMap. An ObjectFile has the file's
+// text, a caching parser (`readings`), and the version of Tempo to parse the text for.
 ObjectFile file_on(Side side, const ConfigMapUnderRule& config_map) {
-  if (side == Side::written)
-    return file_under(&config_map, config_map.readings.after, &ConfigMapUnderRule::new_version);
+  if (side == Side::written) {
+    const auto written_tempo_version = &ConfigMapUnderRule::new_version;
+    return file_under(&config_map, config_map.readings.after, written_tempo_version);
+  }
+  // A stored ConfigMap counts as having no file if the rule did not select it.
   if (!config_map.was_selected) return ObjectFile();
-  return file_under(&config_map, config_map.readings.before, &ConfigMapUnderRule::stored_version);
+  const auto stored_tempo_version = &ConfigMapUnderRule::stored_version;
+  return file_under(&config_map, config_map.readings.before, stored_tempo_version);
 }
 
+// Returns the neighbour's file. The write does not touch that file, so it serves for both sides.
 ObjectFile file_of_neighbour(const ConfigMapUnderRule& config_map) {
+  // The second argument only tells whether this review expands ${VARIABLES} in files.
   NeighbourFile& file = neighbour_file(config_map.review, config_map.readings.after);
   return {.rule = &config_map.review.neighbour->rule,
           .readings = &file.readings,
@@ -43,7 +53,7 @@ ObjectFile file_of_neighbour(const ConfigMapUnderRule& config_map) {
 }
 
 // Returns the parsed tempo.yaml, or null if it is missing, unreadable or rejected by Tempo. The
-// result belongs to `file.readings`, the cache of parsed files, which lasts for the whole review.
+// result belongs to `file.readings`, which lasts for the whole review.
 const ReadConfig* config_in(const ObjectFile& file) {
   const ObjectFiles files = ObjectFiles(file, ObjectFile());
   return files.has_config() && !files.is_refused() ? files.config() : nullptr;
@@ -101,8 +111,8 @@ const std::vector<tempo::Tenant>& TempoStates::entries_of_setup(
   return parsed_overrides_->tenants;
 }
 
-// `under_config_rule_` is set if a rule checks a tempo.yaml in the reviewed ConfigMap, and
-// `under_tenant_rule_` if a rule checks an overrides file there. At least one of them is set.
+// Returns tempo.yaml from the reviewed ConfigMap, else from the neighbour, else from the setup.
+// Returns null if the file is unknown or unusable.
 const ReadConfig* TempoStates::config(Side side) {
   if (under_config_rule_ != nullptr) return config_in(file_on(side, *under_config_rule_));
   const ConfigMapUnderRule& config_map = *under_tenant_rule_;
@@ -114,6 +124,7 @@ const ReadConfig* TempoStates::config(Side side) {
   return belongs_to_same_tempo(*config_map.review.neighbour, fetched) ? fetched : nullptr;
 }
 
+// Returns the entries from the reviewed ConfigMap, else from the neighbour, else from the setup.
 const std::vector<tempo::Tenant>& TempoStates::entries(Side side) {
   if (under_tenant_rule_ != nullptr) return entries_in(file_on(side, *under_tenant_rule_));
   const ConfigMapUnderRule& config_map = *under_config_rule_;

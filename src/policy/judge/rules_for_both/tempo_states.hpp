@@ -14,6 +14,7 @@
 
 namespace tempo_admission::policy {
 
+// Selects the state before the write (`stored`) or after the write (`written`).
 enum class Side : bool { stored, written };
 
 // Reads each file when it is first needed, from the first of these places that applies:
@@ -23,13 +24,14 @@ enum class Side : bool { stored, written };
 //    the command `check` has found in a repository.
 class TempoStates {
  public:
-  // Both arguments are the reviewed ConfigMap: as a policy rule for tempo.yaml sees it, and as a
-  // rule for the overrides file sees it. They are borrowed, and one of them may be null.
+  // A ConfigMapUnderRule is the reviewed ConfigMap together with one rule of the policy. The first
+  // argument has a rule for tempo.yaml, and the second a rule for the overrides file. Both are
+  // borrowed. Either may be null, but not both.
   TempoStates(const ConfigMapUnderRule* under_config_rule,
               const ConfigMapUnderRule* under_tenant_rule)
       : under_config_rule_(under_config_rule), under_tenant_rule_(under_tenant_rule) {}
 
-  // Returns tempo.yaml, or null if that is not known or Tempo refuses it.
+  // Returns the parsed tempo.yaml, or null if the file is unknown or Tempo would not load it.
   [[nodiscard]] const ReadConfig* config(Side side);
   // Returns the tenants' entries, or none if they are not known.
   [[nodiscard]] const std::vector<tempo::Tenant>& entries(Side side);
@@ -38,7 +40,7 @@ class TempoStates {
   [[nodiscard]] std::string key() const;
   // Returns whether a rule checks a tempo.yaml in the reviewed ConfigMap.
   [[nodiscard]] bool holds_config() const { return under_config_rule_ != nullptr; }
-  // Returns the ConfigMap under the rule in whose name findings are reported.
+  // Returns the ConfigMap with the rule that reports the findings.
   [[nodiscard]] const ConfigMapUnderRule& subject() const {
     return holds_config() ? *under_config_rule_ : *under_tenant_rule_;
   }
