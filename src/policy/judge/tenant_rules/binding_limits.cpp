@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,28 +40,54 @@ std::string_view field_in_entry(const Limit& limit) {
   return is_in_retention_section(limit) ? retention_field : limit.path;
 }
 
-// Returns whether the limit forbids the field at `path`, or is at, above or below that field.
+// Returns whether the limit concerns the field at `path`. Usually one path then contains the other,
+// as "ingestion" contains "ingestion.rate_limit_bytes". But a limit can also be a list of
+// `allowedFields`, which forbids every field that is not in the list.
 bool is_limit_about(const Limit& limit, std::string_view path) {
   const std::string_view field = field_in_entry(limit);
   return forbids(limit, path) || is_at_or_below(path, field) || is_at_or_below(field, path);
 }
 
-// A budget of work keeps a huge file from stalling the webhook. This charges the budget, and
-// returns whether it suffices. The budget counts steps, to which steps_of() converts estimates in
-// CPU instructions such as `for_tenant` and `for_finding`.
-bool pay_steps(const ConfigMapUnderRule& config_map, std::uint64_t steps) {
-  Effort& budget = config_map.readings.after.effort();
-  return budget.spend(steps, comparing);
-}
+// Charges the review's budget of work, which keeps a huge file from stalling the webhook. Each
+// pay_to_ function returns whether the budget suffices. The costs are rough estimates in CPU
+// instructions, and steps_of() converts them to the budget's unit.
+class LimitSearchBudget {
+ public:
+  explicit LimitSearchBudget(const ConfigMapUnderRule& config_map)
+      : effort_(config_map.readings.after.effort()) {}
 
-// Returns the cost of comparing each bound or allowed value of the limits with each other one.
-std::uint64_t steps_to_compare_values(const std::vector<const Limit*>& limits) {
-  constexpr std::uint64_t instructions_per_value_pair = 60;
-  constexpr std::uint64_t bounds_per_limit = 2;  // These are `min` and `max`.
-  std::uint64_t value_count = 0;
-  for (const Limit* limit : limits) value_count += limit->allowed.size() + bounds_per_limit;
-  return steps_of(value_count * value_count * instructions_per_value_pair);
-}
+  bool pay_to_collect(const std::vector<Limit>& limits) {
+    return pay(steps_of(limits.size() * cost_per_collected_limit));
+  }
+
+  bool pay_to_select(const std::vector<Limit>& limits, const tempo::Tenant& tenant) {
+    const std::span<const tempo::Tenant> only_this_tenant(&tenant, 1);
+    return pay(steps_for_limits(limits, only_this_tenant) + steps_of(base_cost));
+  }
+
+  // The policy's suppressions are searched once for each demand of a limit, such as `min` or `max`.
+  bool pay_to_search_suppressions(std::uint64_t cost_per_search) {
+    return pay(steps_of(base_cost + (limit_demands.size() * cost_per_search)));
+  }
+
+  // Each bound or allowed value of the limits may be compared with every other.
+  bool pay_to_compare_values(const std::vector<const Limit*>& limits) {
+    constexpr std::uint64_t cost_per_value_pair = 60;
+    constexpr std::uint64_t bounds_per_limit = 2;  // These are `min` and `max`.
+    std::uint64_t value_count = 0;
+    for (const Limit* limit : limits) value_count += limit->allowed.size() + bounds_per_limit;
+    return pay(steps_of(value_count * value_count * cost_per_value_pair));
+  }
+
+ private:
+  // These reuse the measured costs of other work, from comparison_cost.hpp, as estimates.
+  static constexpr std::uint64_t cost_per_collected_limit = for_tenant;
+  static constexpr std::uint64_t base_cost = for_finding;
+
+  bool pay(std::uint64_t steps) { return effort_.spend(steps, /*doing=*/comparing); }
+
+  Effort& effort_;
+};
 
 }  // namespace
 
@@ -86,7 +113,8 @@ std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   std::ranges::move(config_map_.limits_here(config_map_.model.retention),
                     std::back_inserter(collected));
   std::erase_if(collected, [&](const Limit& limit) { return limit.mode < current_rule.mode; });
-  pay_steps(config_map_, steps_of(collected.size() * for_tenant));
+  // If the budget runs out here, the caller notices at its next payment.
+  LimitSearchBudget(config_map_).pay_to_collect(collected);
   return collected;
 }
 
@@ -109,30 +137,30 @@ Limit BindingLimits::refusing_form_of(Limit limit, std::string_view tenant,
   return limit;
 }
 
-// Returns the tenant's limits that are about the field at `path`, both as they are written and in
-// their refusing form. Returns no limits if the budget runs out.
+// Returns the tenant's limits on the field at `path`, or no limits if the budget runs out. The
+// result has each limit in two forms:
+// - The `refusing` form justifies a large change, because it forces the user to make that change.
+// - The `written` form is needed for a change from 0, which exceeds every percentage. Such a change
+//   may go up to a `max`, even if that `max` is waived.
 FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
   if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
-  const std::uint64_t steps_to_select =
-      steps_for_limits(*limits_of_file_, {&tenant, 1}) + steps_of(for_finding);
-  if (!pay_steps(config_map_, steps_to_select)) return FieldLimits();
+  LimitSearchBudget budget(config_map_);
+  if (!budget.pay_to_select(*limits_of_file_, tenant)) return FieldLimits();
   FieldLimits limits;
   for (const Limit& limit : *limits_of_file_)
     if (is_limit_about(limit, path) && is_for(limit, tenant)) limits.written.push_back(&limit);
 
-  const std::uint64_t suppression_search_cost = config_map_.findings.collector().instructions();
-  const std::uint64_t steps_per_refusing_form =
-      steps_of(for_finding + (limit_demands.size() * suppression_search_cost));
+  const std::uint64_t cost_per_search = config_map_.findings.collector().instructions();
   // The result has only pointers, so the refusing forms are stored until the next call.
   refusing_form_storage_.clear();
   for (const Limit* limit : limits.written) {
-    if (!pay_steps(config_map_, steps_per_refusing_form)) return FieldLimits();
+    if (!budget.pay_to_search_suppressions(cost_per_search)) return FieldLimits();
     refusing_form_storage_.push_back(refusing_form_of(*limit, tenant.name, path));
     limits.refusing.push_back(&refusing_form_storage_.back());
   }
 
   // The caller goes on to compare the limits' values, which is paid for in advance.
-  if (!pay_steps(config_map_, steps_to_compare_values(limits.written))) return FieldLimits();
+  if (!budget.pay_to_compare_values(limits.written)) return FieldLimits();
   return limits;
 }
 

@@ -22,23 +22,25 @@ class BindingLimits {
  public:
   explicit BindingLimits(const ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
-  // Returns the tenant's binding limits at, above or below the field's path, each in two forms: as
-  // `written` in the policy, and reduced to the parts that are capable of `refusing` a write. The
-  // result is valid until the next call. It is empty if the review's budget of work runs out.
+  // Returns the tenant's binding limits that concern the field at `path`. The result has each limit
+  // in two forms:
+  // - `written` is the limit as the policy states it.
+  // - `refusing` has only the parts that can refuse a write. A suppressed `max` is left out.
+  // The result is valid until the next call. It is empty if the review's budget of work runs out.
   [[nodiscard]] FieldLimits of(const tempo::Tenant& tenant, std::string_view path);
 
  private:
   // Returns the binding limits for all tenants and fields.
   [[nodiscard]] std::vector<Limit> collect_limits_of_file() const;
-  // Returns the limit without the parts, such as `min` or `max`, whose finding the policy
-  // suppresses or lowers to a warning.
+  // Removes a part of the limit, such as `min` or `max`, if the policy suppresses that part's
+  // finding or lowers it to a warning.
   [[nodiscard]] Limit refusing_form_of(Limit limit, std::string_view tenant,
                                        std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
   // These are collected on first use, because few writes need them.
   std::optional<std::vector<Limit>> limits_of_file_;
-  // This owns the refusing forms to which the last result of of() points.
+  // FieldLimits has only pointers, so this list owns the refusing forms of the latest result.
   std::list<Limit> refusing_form_storage_;
 };
 

@@ -1,5 +1,6 @@
-// Serves the rules that keep each namespace to its own tenants, by {{ namespace }} in the allowed
-// names.
+// A rule of the policy can list patterns for the names of tenants. A pattern such as
+// "{{ namespace }}_*" keeps each team to its own tenants: a ConfigMap in the namespace `shop` may
+// have an entry for the tenant `shop_eu`, while an entry for `billing_eu` is foreign.
 #pragma once
 
 #include <optional>
@@ -10,14 +11,17 @@
 
 namespace tempo_admission::policy {
 
-// Returns the object's namespace, or nullopt if nobody has said where a file or a manifest goes.
+// Returns the namespace that replaces {{ namespace }}. The webhook always knows the namespace. An
+// offline check of a file may not, and the result is then nullopt.
 [[nodiscard]] std::optional<std::string_view> owning_namespace(const Review& review);
 
-// Warns if the rule's allowed names contain {{ namespace }}, and the namespace is not known.
+// Warns that the tenants' names were not checked, if `config_map.rule` uses {{ namespace }} and the
+// namespace is unknown.
 void warn_of_unknown_owner(ConfigMapUnderRule& config_map);
 
-// Returns whether the rule allows names by namespace, and refuses this tenant in the ConfigMap's
-// namespace. It is false unless the rule selects both the stored and the new ConfigMap.
+// Returns whether the tenant's entry is foreign, so that the team may remove it without confirming
+// a possible loss of traces. This is only for updates: the result is false unless the rule selects
+// the ConfigMap both before and after the write.
 [[nodiscard]] bool is_foreign_entry(const ConfigMapUnderRule& config_map, std::string_view tenant);
 
 }  // namespace tempo_admission::policy

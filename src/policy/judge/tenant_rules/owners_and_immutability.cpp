@@ -19,8 +19,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Adds the findings with `consequence` before their messages, unless the decision already has one
-// of the same rule and code.
+// Adds the findings to the decision, and starts each message with `consequence`. A finding is
+// skipped if the decision already has a finding with the same rule and code.
 void add_unless_known(TenantFindings& findings, std::string_view consequence, Decision& decision) {
   for (auto& finding : findings.take()) {
     const bool is_reported = std::ranges::any_of(decision.findings, [&](const Finding& reported) {
@@ -51,13 +51,14 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
                              .request = request,
                              .readings = config_map.readings};
   deleted.was_selected = true;
+  // This runs the rule's usual checks on the pretended deletion.
   kind_of(deleted.rule.format).check(deleted);
   add_unless_known(deleted.findings, "a new ownerReference lets Kubernetes delete this ConfigMap: ",
                    config_map.decision);
 }
 
-// An immutable ConfigMap can never be changed again, so only allowed changers may make it
-// immutable.
+// The data of an immutable ConfigMap can never change again. So the user must be among the rule's
+// `allowedChangers`, as for a change of the tenants.
 void check_freeze(ConfigMapUnderRule& config_map) {
   TenantFindings findings(config_map.review.collector(), config_map.rule);
   findings.note_all(config_map.rule.keys.front(), check_changer(config_map.rule, config_map.request,

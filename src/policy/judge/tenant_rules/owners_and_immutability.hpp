@@ -1,11 +1,16 @@
-// Checks the changes of a ConfigMap that leave its files alone, and still get around a protection.
+// A rule of the policy can protect a ConfigMap of tenants against deletion, and can list the users
+// who may change the tenants. Two updates could get around that without touching the data:
+// - A new ownerReference makes the garbage collector delete the ConfigMap once the owner is gone.
+// - `immutable: true` blocks all later changes of the data, even by the listed users.
 #pragma once
 
 #include "policy/judge/config_map_under_rule.hpp"
 
 namespace tempo_admission::policy {
 
-// Checks a new ownerReference as a deletion, and whether the caller may set `immutable: true`.
+// Checks both updates against `config_map.rule`, and adds the findings to `config_map.decision`.
+// A user who adds an ownerReference must be allowed to delete the ConfigMap. A user who sets
+// `immutable: true` must be allowed to change the tenants.
 void check_owners_and_immutability(ConfigMapUnderRule& config_map);
 
 }  // namespace tempo_admission::policy

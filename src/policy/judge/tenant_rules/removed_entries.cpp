@@ -3,6 +3,7 @@
 #include "policy/judge/tenant_rules/removed_entries.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,11 +35,15 @@ namespace {
 tempo::Tenant defaults_as_entry(const ReadConfig& config, const std::vector<Limit>& limits) {
   constexpr std::string_view section = "overrides.defaults.";
   tempo::Tenant entry;
-  for (const tempo::Field& field : config.as_tenant.fields)
+  // A parsed tempo.yaml reuses the type Tenant, as a plain list of paths and values.
+  const auto& config_fields = config.as_tenant.fields;
+  for (const tempo::Field& field : config_fields)
     if (field.path.starts_with(section))
       entry.fields.push_back({.path = field.path.substr(section.size()), .value = field.value});
   for (const Limit& limit : limits) {
-    if (limit.forbidden || entry.field(limit.path) != nullptr) continue;
+    // `forbidden` means that nobody may write the field. A built-in default would look written.
+    if (limit.forbidden) continue;
+    if (entry.field(limit.path) != nullptr) continue;
     if (auto field =
             tempo::config_default(std::string(section) + limit.path, config.contents.version))
       entry.fields.push_back({.path = limit.path, .value = std::move(field->value)});
@@ -52,6 +57,8 @@ struct Inheritance {
   const char* source;
 };
 
+// Returns the new file's entry "*", or else the defaults of a tempo.yaml in the same ConfigMap, or
+// else nullopt. `diff.pairs` has each entry before and after the write, with null for no entry.
 std::optional<Inheritance> inheritance_in(const ConfigMapUnderRule& config_map,
                                           const FileDiff& diff, const std::vector<Limit>& limits) {
   for (const auto& [before, after] : diff.pairs)
@@ -63,12 +70,17 @@ std::optional<Inheritance> inheritance_in(const ConfigMapUnderRule& config_map,
                      .source = "the defaults of tempo.yaml"};
 }
 
-// Drops the demands on how an entry is written, because the tenant no longer has one. These are
-// `allowedFields`, and `required` in a limit for all tenants.
+// Drops the demands on how an entry is written, because the tenant no longer has an entry.
 std::vector<Limit> limits_on_values(std::vector<Limit> limits) {
-  for (Limit& limit : limits) limit.required = limit.required && !limit.tenants.empty();
+  // For all tenants, `required` means "every entry must set this field". For listed tenants it
+  // means "these tenants need this setting", which still holds without an entry.
+  for (Limit& limit : limits) {
+    const bool is_for_all_tenants = limit.tenants.empty();
+    if (is_for_all_tenants) limit.required = false;
+  }
   std::erase_if(limits, [](const Limit& limit) {
-    return !demands_something(limit) || !limit.allowed_fields.empty();
+    const bool lists_fields_that_entry_may_set = !limit.allowed_fields.empty();
+    return !demands_something(limit) || lists_fields_that_entry_may_set;
   });
   return limits;
 }
@@ -77,41 +89,60 @@ bool is_removed_tenant(const TenantPair& pair) {
   return pair.after == nullptr && pair.before->name != "*";
 }
 
-void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& diff, Effort& effort) {
+// Rewords a breach of a limit, so that the message names the removal as its cause.
+void blame_removal(Diagnostic& breach, const std::string& tenant, const char* source) {
+  breach.message = "without its entry, tenant " + in_quotes(tenant) + " gets " + source +
+                   ", in which " + breach.message;
+  breach.hint = "keep the entry, unless the tenant sends no more spans";
+  breach.position = Position();
+  breach.tenant_name = tenant;
+}
+
+// A budget of work, counted in steps, keeps a huge file from stalling the webhook. These are the
+// fixed costs of a removed tenant and of a warning, from the measurements in comparison_cost.hpp.
+constexpr std::uint64_t base_steps_per_removal = steps_of(for_tenant);
+constexpr std::uint64_t steps_per_removal_warning = steps_of(for_finding);
+
+// Checks what each removed tenant inherits against the limits in one mode (enforce, warn or audit).
+// The check stops when the budget runs out, or when there is no room for more warnings.
+void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& diff, Effort& budget) {
   const std::vector<Limit> limits = limits_on_values(config_map.tenant_limits_in(mode));
-  auto inherited = limits.empty() ? std::nullopt : inheritance_in(config_map, diff, limits);
+  if (limits.empty()) return;
+  auto inherited = inheritance_in(config_map, diff, limits);
   if (!inherited) return;
-  tempo::Tenant& entry = inherited->entry;
-  const auto steps = steps_for_limits(limits, {&entry, 1}) + steps_of(for_tenant);
+  // All removed tenants inherit the same values. So one entry stands in for them all, and takes the
+  // name of each tenant in turn.
+  tempo::Tenant& stand_in = inherited->entry;
+  const auto steps_per_removal =
+      base_steps_per_removal + steps_for_limits(limits, /*tenants=*/{&stand_in, 1});
+  const auto pay = [&](std::uint64_t steps) { return budget.spend(steps, /*doing=*/comparing); };
+  // This adds one warning, and returns whether the check may go on.
   const LimitReport warn = [&](Diagnostic breach) {
-    breach.message = "without its entry, tenant " + in_quotes(entry.name) + " gets " +
-                     inherited->source + ", in which " + breach.message;
-    breach.hint = "keep the entry, unless the tenant sends no more spans";
-    breach.position = Position();
-    breach.tenant_name = entry.name;
-    return config_map.findings.note_in_mode(mode, diff.key, std::move(breach),
-                                            {Evidence::advice}) &&
-           effort.spend(steps_of(for_finding), comparing);
+    blame_removal(breach, stand_in.name, inherited->source);
+    const bool has_room_for_more =
+        config_map.findings.note_in_mode(mode, diff.key, std::move(breach), {Evidence::advice});
+    return has_room_for_more && pay(steps_per_removal_warning);
   };
   for (const TenantPair& pair : diff.pairs) {
     if (!is_removed_tenant(pair)) continue;
-    entry.name = pair.before->name;
-    if (!effort.spend(steps, comparing) || !check_limits(limits, entry, effort, warn)) return;
+    stand_in.name = pair.before->name;
+    const bool may_go_on = pay(steps_per_removal) && check_limits(limits, stand_in, budget, warn);
+    if (!may_go_on) return;
   }
 }
 
 }  // namespace
 
-// The warnings get a separate budget of work, so that they cannot use up that of the verdict.
 void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& diff) {
   // Only a rule that applies limits to the new file has anything to warn of.
   if (!config_map.is_selected || config_map.checks_only_changes() || config_map.rule.limits.empty())
     return;
   // If the file hides tenants behind a ${VARIABLE}, an entry that seems removed may still be there.
   if (diff.hides_tenants || std::ranges::none_of(diff.pairs, is_removed_tenant)) return;
-  Effort effort = config_map.spare_effort();
+  // Warnings get a separate budget, so that they cannot starve the checks that may refuse a write.
+  Effort budget = config_map.spare_effort();
   for (const Mode mode : {Mode::enforce, Mode::warn, Mode::audit})
-    warn_in_mode(mode, config_map, diff, effort);
+    warn_in_mode(mode, config_map, diff, budget);
 }
 
 }  // namespace tempo_admission::policy

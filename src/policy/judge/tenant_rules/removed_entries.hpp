@@ -1,4 +1,6 @@
-// Checks what a tenant inherits, once its entry is removed, against that tenant's limits.
+// A tenant whose entry is removed from the overrides file can still send spans. The tenant then
+// inherits the entry "*", or else the defaults of tempo.yaml. Those values may break the policy's
+// limits for that tenant, such as "a rate of at most 5MB for `dev`".
 #pragma once
 
 #include "policy/judge/config_map_under_rule.hpp"
@@ -6,8 +8,9 @@
 
 namespace tempo_admission::policy {
 
-// This only warns, because the tenant may be gone for good. The tenant inherits the entry "*", or
-// else the defaults of tempo.yaml, which are known only if that file is in the same object.
+// Adds a warning to `config_map.findings` for each limit that is broken in this way. `diff` has the
+// entries before and after the write. The write is not refused, because the tenant may be gone for
+// good. The defaults are checked only if tempo.yaml is in the same ConfigMap.
 void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& diff);
 
 }  // namespace tempo_admission::policy

@@ -32,29 +32,33 @@
 
 namespace tempo_admission::policy {
 
-// Returns the form that Tempo reads if it is set to read `key`, or null if there is no form. If
-// only the other form exists, Tempo is assumed to read that.
-const ConfigMapText* read_as(const std::string& key, std::span<const ConfigMapText> forms) {
+// Returns the form that Tempo reads if it is configured with `form_key`, or null if there is no
+// form. If only one form exists, Tempo is assumed to read that form.
+const ConfigMapText* read_as(const std::string& form_key, std::span<const ConfigMapText> forms) {
   for (const auto& form : forms)
-    if (form.key == key) return &form;
+    if (form.key == form_key) return &form;
   return forms.empty() ? nullptr : &forms.front();
 }
 
 // Returns what a budget is charged for comparing this parsed file with another file. The costs are
 // measured CPU instructions, and steps_of() converts their sum to the budget's unit.
 std::uint64_t steps_to_compare(const tempo::OverridesJudgement& file, const ChangeRules& rules) {
-  // Each tenant and each field has a base cost, to which each restriction on changes adds.
+  // The base costs come from comparison_cost.hpp. Each restriction on changes adds to them.
+  constexpr std::uint64_t base_cost_per_tenant = for_tenant;
+  constexpr std::uint64_t base_cost_per_field = for_field;
   constexpr std::uint64_t restriction_cost_per_tenant = 500;
   constexpr std::uint64_t restriction_cost_per_field = 100;
   const std::uint64_t restrictions = rules.immutable.size() + rules.maximum.size();
-  std::uint64_t cost_per_tenant = for_tenant + (restrictions * restriction_cost_per_tenant);
-  const std::uint64_t cost_per_field = for_field + (restrictions * restriction_cost_per_field);
+  std::uint64_t cost_per_tenant =
+      base_cost_per_tenant + (restrictions * restriction_cost_per_tenant);
+  const std::uint64_t cost_per_field =
+      base_cost_per_field + (restrictions * restriction_cost_per_field);
   // A maximum change selects its tenants by globs, which are matched with each tenant's name.
   std::uint64_t cost_per_name_byte = 0;
   for (const auto& max_change : rules.maximum) {
-    const GlobCost matching = cost_of(max_change.tenants);
-    cost_per_tenant += matching.for_text;
-    cost_per_name_byte += matching.for_byte;
+    const auto [match_cost_per_name, match_cost_per_byte] = cost_of(max_change.tenants);
+    cost_per_tenant += match_cost_per_name;
+    cost_per_name_byte += match_cost_per_byte;
   }
   std::uint64_t field_count = 0;
   for (const auto& tenant : file.tenants)
@@ -68,6 +72,8 @@ std::uint64_t steps_to_compare(const tempo::OverridesJudgement& file, const Chan
 
 namespace {
 
+// A parsed form is "readable" if the parser could tell which tenants it has. A form with broken
+// YAML is unreadable, and so is a form that is too large to parse.
 using ParsedForm = tempo::OverridesJudgement;
 
 // A ${VARIABLE} in a file can hide tenants. In a list of names, this stands for those tenants.
@@ -95,22 +101,22 @@ class KeyComparison {
 
   TenantDiff run() {
     if (!new_forms_.empty()) compare_forms();
-    // The rule loses the stored file if the ConfigMap is deleted, if an update deselects it (as by
-    // removing a label), or if the key is removed.
-    const bool is_deleted_or_deselected = config_map_.is_removed();
-    if (is_deleted_or_deselected || new_forms_.empty())
+    // An update deselects the ConfigMap if the rule no longer selects it, as after the removal of a
+    // label. To the rule, the stored file is then removed, just as if its key were deleted.
+    if (is_deleted_or_deselected() || new_forms_.empty())
       for (const auto& stored_text : stored_forms_) add_removal(stored_text);
-    if (is_deselected())
-      diff_.leaves_by_labels = !new_forms_.empty() && concerns_tenants();
-    else
+    if (is_deselected()) {
+      // Tempo mounts a ConfigMap whatever its labels are, so a file that stays is still in use.
+      const bool tenants_escape_rule = !new_forms_.empty() && concerns_tenants();
+      diff_.leaves_by_labels = tenants_escape_rule;
+    } else {
       drop_lost_that_other_form_keeps();
+    }
     return std::move(diff_);
   }
 
  private:
-  // Returns whether the ConfigMap stays, but the rule no longer selects it. Its new forms are still
-  // compared, because Tempo mounts a ConfigMap whatever its labels are. That comparison records no
-  // removals, because run() records the removal of the whole stored file.
+  [[nodiscard]] bool is_deleted_or_deselected() const { return config_map_.is_removed(); }
   [[nodiscard]] bool is_deselected() const { return config_map_.is_left(); }
 
   [[nodiscard]] Effort& budget_for_new() const { return config_map_.readings.after.effort(); }
@@ -128,6 +134,39 @@ class KeyComparison {
     });
   }
 
+  // Records that the rule loses a stored form with all its tenants. If some of their names cannot
+  // be read, `are_lost_known` becomes false to say that the list `lost` is incomplete.
+  void add_removal(const ConfigMapText& stored_text) {
+    const auto& stored = config_map_.read_stored(stored_text);
+    FileDiff& file =
+        diff_.files.emplace_back(FileDiff{.key = stored_text.key, .removes_all = true});
+    // A changer is a user whom the rule allows to change tenants.
+    file.needs_changer = concerns_tenants();
+    const bool is_too_large =
+        !stored.is_complete || !budget_for_stored().spend(steps_for(stored), comparing);
+    if (is_too_large) {
+      file.unread = FileDiff::Unread::removed;  // The form goes without having been examined.
+      diff_.are_lost_known = false;
+      return;
+    }
+    mark_all_lost(stored);
+    for (const auto& tenant : stored.tenants) file.removed.push_back(tenant.name);
+    if (stored.hides_tenants) {
+      file.removed.emplace_back(hidden_tenants);
+      diff_.lost.emplace_back(hidden_tenants);
+      diff_.are_lost_known = false;
+    }
+    // The changes of single entries are listed here only if no new form is there to compare with.
+    if (!new_forms_.empty()) return;
+    file.pairs = pair_tenants(stored.tenants, {});
+    record_changes_once(&stored, nullptr, file);
+  }
+
+  void mark_all_lost(const ParsedForm& stored) {
+    diff_.are_lost_known = diff_.are_lost_known && is_readable(stored);
+    for (const auto& tenant : stored.tenants) diff_.lost.push_back(tenant.name);
+  }
+
   // Tempo may be set to read either form, so this compares what it reads before and after in both
   // cases. Thus a switch from plain to gzip hides no change.
   void compare_forms() {
@@ -137,7 +176,7 @@ class KeyComparison {
       const auto* stored_text = read_as(form_key, stored_forms_);
       const auto* text = read_as(form_key, new_forms_);
       const bool is_new_pair = compared_pairs.emplace(stored_text, text).second;
-      if (is_new_pair) add_write(stored_text, *text);
+      if (is_new_pair) add_replacement(stored_text, *text);
     }
   }
 
@@ -148,45 +187,56 @@ class KeyComparison {
     return !is_readable(parsed) && read_as(text.key, stored_forms_)->is_same(text);
   }
 
-  // Records that Tempo reads `text` in the place of `stored_text`, which is null for a new file.
-  void add_write(const ConfigMapText* stored_text, const ConfigMapText& text) {
-    const bool is_same_text = stored_text && stored_text->is_same(text);
-    if (is_same_text && stored_text->key == text.key) return;
-    const auto& updated = config_map_.read_new(text);
-    // An update may delete the plain form and leave only an old, broken gzipped form, or the
-    // reverse. Such an update writes nothing, and removes the tenants of the deleted form.
-    const bool replaces_content = stored_text && !is_same_text;
-    if (!is_deselected() && replaces_content && is_unreadable_leftover(text, updated))
-      return add_removal(*stored_text);
+  // Adds a FileDiff for a form that the request writes, and returns it to be filled in.
+  FileDiff& add_write(const ConfigMapText& text) {
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = text.key});
-    // A changer is a user whom the rule allows to change tenants.
+    // A deselection also counts as a removal, which already asks for a changer.
     file.needs_changer = !is_deselected() && concerns_tenants();
-    if (is_same_text) return;
-    diff_.has_new_content = true;
-    compare(stored_text ? &config_map_.read_stored(*stored_text) : nullptr, updated, file);
+    return file;
   }
 
-  // Fills `file` with the differences between two forms. If they cannot be compared tenant by
-  // tenant, any stored tenant may be gone. `stored` is null for a new file.
+  // Records that Tempo reads `text` in the place of `stored_text`, which is null for a new file.
+  void add_replacement(const ConfigMapText* stored_text, const ConfigMapText& text) {
+    const bool is_same_content = stored_text && stored_text->is_same(text);
+    const bool is_untouched = is_same_content && stored_text->key == text.key;
+    if (is_untouched) return;
+    const auto& updated = config_map_.read_new(text);
+    if (is_same_content) {
+      // The file is only packed or unpacked, so there is nothing to compare.
+      add_write(text);
+    } else if (stored_text && !is_deselected() && is_unreadable_leftover(text, updated)) {
+      // The update deletes one form and leaves only an old, broken form. That is a removal, not a
+      // write. For a deselection, run() records the removal.
+      add_removal(*stored_text);
+    } else {
+      FileDiff& file = add_write(text);
+      diff_.has_new_content = true;
+      compare(stored_text ? &config_map_.read_stored(*stored_text) : nullptr, updated, file);
+    }
+  }
+
+  // Fills `file` with the differences between two forms. `stored` is null for a new file.
   void compare(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
     if (budget_for_new().is_spent()) return;  // The request is refused anyway.
-    // A stored form is incomplete if a limit on size or work has stopped its parsing.
-    const bool is_comparable =
-        !stored || (stored->is_complete && pay_for_comparison(*stored, updated));
-    if (is_comparable && is_readable(updated) && (!stored || is_readable(*stored)))
+    const bool is_too_large =
+        stored && (!stored->is_complete || !pay_for_comparison(*stored, updated));
+    const bool are_both_readable = is_readable(updated) && (!stored || is_readable(*stored));
+    if (is_too_large)
+      record_too_large(*stored, updated, file);
+    else if (are_both_readable)
       pair_up(stored, updated, file);
     else if (stored)
-      mark_all_lost(*stored);
+      mark_all_lost(*stored);  // Nothing shows which of the stored tenants remain.
     if (budget_for_new().is_spent()) diff_.too_costly = file.key;
-    if (!is_comparable) mark_unread(updated, file);
   }
 
-  // Records what happens to a stored file that could not be compared. It counts as removed if the
-  // new file certainly has no tenants, and otherwise as replaced.
-  void mark_unread(const ParsedForm& updated, FileDiff& file) const {
-    if (!is_readable(updated) || !updated.tenants.empty())
+  // Records that a stored form is too large to compare, so that any of its tenants may be gone.
+  void record_too_large(const ParsedForm& stored, const ParsedForm& updated, FileDiff& file) {
+    mark_all_lost(stored);
+    const bool is_emptied = is_readable(updated) && updated.tenants.empty();
+    if (!is_emptied)
       file.unread = FileDiff::Unread::replaced;
-    else if (!is_deselected())
+    else if (!is_deselected())  // For a deselection, run() records the removal.
       file.unread = FileDiff::Unread::removed;
   }
 
@@ -198,15 +248,18 @@ class KeyComparison {
     // budget for the stored files pays for both forms.
     if (!protects_tenants(config_map_.rule))
       return budget_for_stored().spend(stored_steps + updated_steps, comparing);
-    // The caller has already paid for one comparison of each new form, and the budget for the
-    // stored files pays for one comparison of each stored form. A form is compared again if the
-    // other side has two forms. The budget for the new files pays for such repeats.
+
+    // A form is compared twice if the other side has two forms. The budget for the new files pays
+    // for such a repeat.
     const bool repeats_stored = !compared_forms_.insert(&stored).second;
     const bool repeats_updated = !compared_forms_.insert(&updated).second;
     const auto steps_for_repeats =
         (repeats_stored ? stored_steps : 0) + (repeats_updated ? updated_steps : 0);
     if (!budget_for_new().spend(steps_for_repeats, comparing)) return false;
-    return repeats_stored || budget_for_stored().spend(stored_steps, comparing);
+
+    // A form's first comparison is paid by its own side. The new form was paid for in advance.
+    if (repeats_stored) return true;
+    return budget_for_stored().spend(stored_steps, comparing);
   }
 
   // Pairs the stored and the new entries by tenant, and records what changes, moves and goes.
@@ -216,6 +269,7 @@ class KeyComparison {
     file.hides_tenants = updated.hides_tenants;
     record_changes_once(stored, &updated, file);
     add_moved_from_other_form(stored, file);
+    // For a deselection, run() records the removal of all tenants.
     if (stored && !is_deselected()) list_removed_tenants(*stored, updated, file);
   }
 
@@ -247,36 +301,6 @@ class KeyComparison {
       add_moved(file.pairs, by_name(other_form.tenants), file.moved);
   }
 
-  // Records that the rule loses a stored form with all its tenants. If some of their names cannot
-  // be read, `are_lost_known` becomes false to say that the list `lost` is incomplete.
-  void add_removal(const ConfigMapText& stored_text) {
-    const auto& stored = config_map_.read_stored(stored_text);
-    FileDiff& file =
-        diff_.files.emplace_back(FileDiff{.key = stored_text.key, .removes_all = true});
-    file.needs_changer = concerns_tenants();
-    if (!stored.is_complete || !budget_for_stored().spend(steps_for(stored), comparing)) {
-      file.unread = FileDiff::Unread::removed;
-      diff_.are_lost_known = false;
-      return;
-    }
-    mark_all_lost(stored);
-    for (const auto& tenant : stored.tenants) file.removed.push_back(tenant.name);
-    if (stored.hides_tenants) {
-      file.removed.emplace_back(hidden_tenants);
-      diff_.lost.emplace_back(hidden_tenants);
-      diff_.are_lost_known = false;
-    }
-    // The changes of single entries are listed here only if no new form is there to compare with.
-    if (!new_forms_.empty()) return;
-    file.pairs = pair_tenants(stored.tenants, {});
-    record_changes_once(&stored, nullptr, file);
-  }
-
-  void mark_all_lost(const ParsedForm& stored) {
-    diff_.are_lost_known = diff_.are_lost_known && is_readable(stored);
-    for (const auto& tenant : stored.tenants) diff_.lost.push_back(tenant.name);
-  }
-
   // A tenant that one form loses may remain in the other.
   void drop_lost_that_other_form_keeps() {
     if (new_forms_.size() < 2 || diff_.lost.empty()) return;
@@ -300,9 +324,14 @@ class KeyComparison {
   TenantDiff diff_;
 };
 
-// Lists in `additions` the tenants that get their first entry in `file`, and the stored entry "*"
-// that applied to them until now. Tenants that either diff lists as moved had an entry before.
-void add_first_entries(const FileDiff& file, FileDiff& additions) {
+// Returns a FileDiff with only the entries that are new in `file`. Each entry comes with the
+// settings that applied to its tenant until now, so that the rule can restrict the change:
+// - A `moved` entry comes from another file, and is found in `removed_elsewhere`.
+// - The tenant of a first entry had no entry anywhere, and ran with the stored entry "*".
+FileDiff additions_to(const FileDiff& file, const TenantsByName& removed_elsewhere) {
+  FileDiff additions{.key = file.key};
+  add_moved(file.pairs, removed_elsewhere, additions.moved);
+  // An entry that comes from the file's other form (`file.moved`) is no first entry either.
   std::set<const tempo::Tenant*> moved;
   for (const TenantPair& pair : file.moved) moved.insert(pair.after);
   for (const TenantPair& pair : additions.moved) moved.insert(pair.after);
@@ -310,6 +339,16 @@ void add_first_entries(const FileDiff& file, FileDiff& additions) {
     if (before && before->name == "*") additions.stored_wildcard = before;
     if (!before && !moved.contains(after)) additions.first_entries.push_back(after);
   }
+  return additions;
+}
+
+TenantsByName entries_removed_in(const std::vector<TenantDiff>& diffs) {
+  TenantsByName removed;
+  for (const auto& diff : diffs)
+    for (const auto& file : diff.files)
+      for (const auto& [before, after] : file.pairs)
+        if (!after) removed.emplace(before->name, before);
+  return removed;
 }
 
 }  // namespace
@@ -318,23 +357,13 @@ TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string&
   return KeyComparison(config_map, key).run();
 }
 
-// A tenant that is added to a file had settings before: from its entry under another of the rule's
-// keys, or else from the entry "*". Only the diffs of all keys together show which, and the caller
-// has checked each of those by then. So this returns new FileDiffs, with only the added tenants and
-// their earlier settings.
+// Returns the new entries of each file. `diffs` has one element for each of the rule's keys.
 std::vector<FileDiff> added_tenants(const std::vector<TenantDiff>& diffs) {
-  TenantsByName removed_tenants;
-  for (const auto& diff : diffs)
-    for (const auto& file : diff.files)
-      for (const auto& [before, after] : file.pairs)
-        if (!after) removed_tenants.emplace(before->name, before);
+  const bool can_move_between_keys = diffs.size() > 1;
+  const TenantsByName removed = can_move_between_keys ? entries_removed_in(diffs) : TenantsByName();
   std::vector<FileDiff> added;
   for (const auto& diff : diffs)
-    for (const auto& file : diff.files) {
-      FileDiff& additions = added.emplace_back(FileDiff{.key = file.key});
-      if (diffs.size() > 1) add_moved(file.pairs, removed_tenants, additions.moved);
-      add_first_entries(file, additions);
-    }
+    for (const auto& file : diff.files) added.push_back(additions_to(file, removed));
   std::ranges::stable_sort(added, {}, &FileDiff::key);
   return added;
 }

@@ -22,34 +22,37 @@ namespace tempo_admission::policy {
 
 // Describes the changes under one of the rule's keys. It points into the review's parsed files.
 struct TenantDiff {
-  std::vector<FileDiff> files;  // There is a FileDiff for each form that is written or removed.
-  bool has_new_content = false;
+  // A FileDiff pairs the stored and the new entries of one form that is written or removed.
+  std::vector<FileDiff> files;
+  bool has_new_content = false;  // Merely packing or unpacking a file gives no new content.
   // This names the form that was too costly to compare, such as "overrides.yaml.gz", or is empty.
   std::string too_costly;
-  // These stored tenants are removed, or may be: the rule finds them in neither new form.
+  // These tenants were stored, and the rule no longer finds them in either form.
   std::vector<std::string> lost;
   // This says whether `lost` is complete. It is false if some stored tenants could not be read.
   bool are_lost_known = true;
-  // The ConfigMap keeps tenants, but the rule no longer selects it.
+  // The file stays, but its tenants escape the rule, as when an update removes a selected label.
   bool leaves_by_labels = false;
 };
 
 // Compares the stored and the new file under the key, and charges the budget for that.
 [[nodiscard]] TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string& key);
 
-// A tenant that is added to a file had settings before, and a rule may restrict how they change.
-// This finds those earlier settings, given the diffs of all the rule's keys. It returns one new
-// FileDiff per file, which lists only the added tenants:
-// - `moved` has the tenants whose entry was under another key.
-// - `first_entries` has the tenants that had no entry, and so ran with the stored entry "*".
+// A rule may restrict how much a tenant's settings change. A new entry has no stored entry in its
+// file to compare with, so this finds the settings that applied to the tenant until now. `diffs`
+// covers all of the rule's keys. The result has one FileDiff per file, with only the new entries:
+// - FileDiff::moved has the entries that come from a file under another key.
+// - FileDiff::first_entries has the entries of tenants that ran with the wildcard entry "*".
 [[nodiscard]] std::vector<FileDiff> added_tenants(const std::vector<TenantDiff>& diffs);
 
-// Picks from the plain and the gzipped form of a file the form whose key is `key`. If only the
-// other form exists, Tempo is assumed to read that, and it is returned. Returns null for no forms.
-[[nodiscard]] const ConfigMapText* read_as(const std::string& key,
+// Returns the form that Tempo reads if it is configured with `form_key`, such as "overrides.yaml"
+// or "overrides.yaml.gz". `forms` has the existing forms of that file. If only one form exists,
+// that form is returned for either key. The result is null if `forms` is empty.
+[[nodiscard]] const ConfigMapText* read_as(const std::string& form_key,
                                            std::span<const ConfigMapText> forms);
 
 // Returns what comparing this parsed file with another file costs, in steps of the budget.
+// `rules` has the restrictions on changes, and each restriction adds to the cost.
 [[nodiscard]] std::uint64_t steps_to_compare(const tempo::OverridesJudgement& file,
                                              const ChangeRules& rules);
 
