@@ -5,7 +5,8 @@
 //   data:
 //     loss-1a2b3c4d: code=change/loses-traces newValue=14d until=2027-01-05
 //
-// An entry needs no quotes, so that a command that adds it can be pasted from Helm's log lines.
+// A refusal prints the command that adds the entry. Entries need no quotes, so that this command
+// can be pasted even from Helm's log lines.
 #pragma once
 
 #include <chrono>
@@ -26,9 +27,8 @@ inline constexpr const char* confirmations_config_map = "tempo-admission-confirm
 // ConfigMap. A Question holds an admission request and the ConfigMaps that were fetched for it.
 [[nodiscard]] bool owners_may_confirm(const Policy& policy, const Question& question);
 
-// Returns the policy for the request's namespace, extended so that it allows the losses that valid
-// entries confirm. Returns `policy` unchanged if owners may not confirm, or if `question` lacks the
-// confirmations ConfigMap, as it does after a failed fetch.
+// Returns a policy for the request's namespace that also allows the confirmed losses. Returns
+// `policy` unchanged if owners may not confirm, or if the confirmations ConfigMap was not fetched.
 [[nodiscard]] Policy with_owner_confirmations(const Policy& policy, const Question& question);
 
 // Checks a confirmations ConfigMap. Returns a diagnostic for each entry that the webhook would

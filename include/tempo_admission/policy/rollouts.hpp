@@ -1,6 +1,8 @@
 // A rollout is the write of an object that runs Tempo: a workload, or a resource of tempo-operator.
-// The library `admission` reviews rollouts, and this header gives it what it needs to know of the
-// policy. A Question is an admission request together with its phase and the caller's options.
+// The webhook reviews rollouts, for example to catch a Tempo that would not start. These functions
+// tell that review what the policy asks for.
+//
+// A Question is an admission request together with its phase and the caller's options.
 #pragma once
 
 #include <array>
@@ -24,18 +26,19 @@ inline constexpr std::string_view operator_group = "tempo.grafana.com";
 inline constexpr std::string_view chart_checksum = "checksum/config";
 inline constexpr std::string_view operator_checksum = "tempo.grafana.com/config.hash";
 
-// The webhook's answer must not quote stored objects. Returns the command with which users can see
-// those details themselves.
+// Returns the command that shows users the faults of their stored objects. The webhook's answer
+// refers to this command, because the answer itself must not quote stored objects.
 [[nodiscard]] inline ShellCommand scan_command(std::string_view namespace_name) {
   return {"tempo-admission", "scan", "-n", namespace_name};
 }
 
 inline constexpr std::string_view instance_label = "app.kubernetes.io/instance";
 
-// Returns the name of the installation (in Helm's words, the release) to which the object belongs.
-// That is the instance label. A workload without the label, and a resource of tempo-operator, go by
-// their own name. Returns "" for a ConfigMap without the label. Messages quote the name, so "" is
-// also returned for text that is neither a valid label value nor a valid object name.
+// Returns the name of the object's installation, which Helm calls a release:
+// - for a ConfigMap, the instance label, or "" without that label;
+// - for a workload, the instance label, or else the workload's name;
+// - for a resource of tempo-operator, the resource's name.
+// Messages quote the result, so a malformed name gives "".
 [[nodiscard]] std::string_view release_of(const kube::AdmissionRequest& request);
 
 struct RolloutKind {
@@ -59,14 +62,14 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // Returns the request's row of rollout_kinds, or null.
 [[nodiscard]] const RolloutKind* rollout_kind_of(const kube::AdmissionRequest& request);
 
-// Returns the rule that selects the request. There is none for the mutating phase, a deletion, a
-// subresource or an exempt request.
+// Returns the index and mode of the first rule that selects the request. No rule selects the
+// mutating phase, a deletion, a subresource, or a request that the policy exempts.
 [[nodiscard]] std::optional<RuleHit> rollout_rule_for(const Policy& policy,
                                                       const Question& question);
 
-// Completes a decision that so far has only its findings, each already marked as refusing or not.
-// The result also says whether the request is allowed, and has the denial message, the warnings and
-// the audit annotations for the API server.
+// Turns the findings in `decision` into the answer for the API server. The caller must have marked
+// each finding as refusing or not. The result says whether the request is allowed, and has the
+// denial message, the warnings and the audit annotations.
 [[nodiscard]] Decision concluded(const Policy& policy, const Question& question, Decision decision);
 
 // Returns whether the webhook reads the ConfigMaps that a workload mounts, and tells the workload's

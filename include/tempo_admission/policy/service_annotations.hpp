@@ -26,8 +26,8 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
   return service.json()["spec"]["type"].string_or_empty() == "LoadBalancer";
 }
 
-// Returns the keys that the webhook has added to a stored Service, and that no rule gives it any
-// more.
+// The webhook never removes an annotation. Returns the keys that it once added to the Service, and
+// that no rule wants any more.
 [[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
                                                             const Question& question);
 

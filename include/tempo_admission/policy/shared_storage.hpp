@@ -1,5 +1,6 @@
-// These functions check two Tempos that share one bucket. Each applies its own retention to all
-// blocks there, whoever wrote them. Source: retainTenant in tempodb/retention.go of Tempo.
+// Two Tempos may share one bucket. Each applies its own retention to all traces there, whoever
+// wrote them (see retainTenant in Tempo's tempodb/retention.go). A Tempo that keeps 7 days thus
+// deletes the traces of a Tempo that keeps 30. These functions find such pairs.
 #pragma once
 
 #include <optional>
@@ -14,25 +15,35 @@
 
 namespace tempo_admission::policy {
 
+// A Store says where one Tempo keeps its traces, and for how long.
 struct Store {
-  // All spellings of one bucket and prefix give one address. It is never shown.
+  // Two Tempos with the same bucket and prefix have equal addresses, however they spell them. The
+  // address is only compared, and never shown.
   std::string address;
-  bool is_global = false;        // The address means the same in every cluster.
-  bool is_deleted_from = false;  // This Tempo deletes old traces from the store.
-  std::string retentions;        // This is equal for two Tempos only if their retentions are.
+  // The address names the same server in every cluster, unlike the name of a Service.
+  bool is_global = false;
+  // This Tempo runs a component that deletes old traces from the store.
+  bool is_deleted_from = false;
+  // The retentions of all tenants, as text. Two Tempos with equal texts cannot harm each other.
+  std::string retentions;
 };
 
-// Returns where this Tempo keeps its traces. Returns nullopt unless that is an object store, and
-// its address and all tenants are known. The caller must set `setup.version`.
+// Returns the store of one Tempo. `setup` has that Tempo's files and flags, and its `version` must
+// be set. Returns nullopt if the Tempo uses no object store, or if the address or some tenants are
+// unknown.
 [[nodiscard]] std::optional<Store> store_of(const Policy& policy, const Setup& setup,
                                             std::string_view namespace_name);
 
-// These two functions compare two Tempos on one store: `pair.after` is the one being checked, and
-// `pair.before` is the other one, called `other_name`. Both report traces that the other one wants
-// to keep and the checked one deletes. The first reports them as losses of a change, and the second
-// as the finding manifest/shared-storage.
+// Checks a change after which a Tempo starts to delete from a shared store. Returns what the other
+// Tempo on that store loses. Returns nothing if the policy does not check changes for losses.
+//
+// `pair` holds two different Tempos: `pair.after` is the Tempo being checked, and `pair.before` is
+// the other Tempo. Messages call the other Tempo `other_name`.
 [[nodiscard]] std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
                                                   std::string_view other_name);
+
+// Checks two Tempos as they are, with the same parameters as above. Returns the finding
+// manifest/shared-storage if the checked Tempo deletes traces that the other Tempo wants to keep.
 [[nodiscard]] std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,
                                                       std::string_view other_name);
 

@@ -17,6 +17,7 @@
 namespace tempo_admission::policy {
 
 struct StoredDeclaration {
+  // The errors and warnings that the policy's rules report for the ConfigMap.
   std::vector<Finding> findings;
   // The declaration's files, concatenated. A hash of this text identifies what was provisioned.
   std::string text;
@@ -25,13 +26,11 @@ struct StoredDeclaration {
 
   // The remaining members are set only if `objects` is an error.
 
-  // The objects as the user wrote them, unvalidated and as far as they can be read. With these, the
-  // caller can still revoke access.
+  // The objects as the user wrote them, unvalidated and as far as they can be read. The caller
+  // needs them to revoke access even while the declaration has errors.
   tempo::DeclaredObjects written = {};
   // This is true if the declaration is valid in itself, and only the policy forbids it.
   bool is_only_forbidden = false;
-};
-bool is_only_forbidden = false;  // `written` is complete, but the policy refuses it.
 };
 
 // Checks a ConfigMap from the cluster as if it were created now, and reads its declaration.
