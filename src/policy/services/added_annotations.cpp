@@ -35,9 +35,9 @@ std::string digest_of_value(std::string_view value) {
 
 }  // namespace
 
-// Returns the fixed value that the claim's key has in the built-in rule of the same name, if any.
-// The webhook recognizes these values as its own without a record. They are repeated here from
-// presets/default.yaml, because the loaded policy may have overridden them.
+// The program ships with built-in rules, whose fixed values the webhook recognizes without a
+// record. Returns the built-in value for the claim's rule name and key, if there is one. The values
+// are repeated here from presets/default.yaml, because the loaded policy may have overridden them.
 std::optional<std::string_view> value_of_built_in_rule(const Claim& claim) {
   const std::string& key = claim.annotation->key;
   const std::string& rule = claim.rule->name;
@@ -57,7 +57,8 @@ bool needs_record_entry(const Claim& claim) {
   const auto& [key, source] = *claim.annotation;
   const bool is_from_file = std::holds_alternative<InjectedValue>(source);
   if (is_from_file) return true;
-  // A filled-in prometheus.io/port is recognized by filling it in again for the stored Service.
+  // Of the filled-in values, only prometheus.io/port needs no entry. The webhook recognizes that
+  // value by comparing it with the port of the stored Service.
   if (claim.depends_on_service()) return key != scraped_port_key;
   const auto fixed_text = std::get<ValueTemplate>(source).literal();
   return fixed_text != value_of_built_in_rule(claim);

@@ -1,6 +1,9 @@
-// Records which rule has added which annotation of a Service. The API server names no owner for
-// what any webhook adds, so only this record, itself an annotation, tells ours from another's. A
-// claim is an annotation that a rule gives the Service.
+// When a rule of the policy changes, the webhook updates the annotations that it has added to a
+// Service. It must leave the values of other webhooks alone, but managedFields do not say which
+// webhook added a value. So the webhook keeps its own record, in one more annotation of the
+// Service.
+//
+// A Claim is one annotation that one rule wants on the Service.
 #pragma once
 
 #include <functional>
@@ -13,14 +16,17 @@
 
 namespace tempo_admission::policy {
 
-// Returns the fixed value that the built-in rule of the same name gives this key, such as
-// "/metrics" for prometheus.io/path. Such values are recognized without a record.
+// The program ships with built-in rules, whose fixed values the webhook recognizes without a
+// record. If the claim's rule has the name of a built-in rule, returns the built-in value for the
+// claim's key, such as "/metrics" for prometheus.io/path. Returns nullopt if there is no such
+// value.
 [[nodiscard]] std::optional<std::string_view> value_of_built_in_rule(const Claim& claim);
 // Returns whether the webhook needs an entry in the record to recognize the claim's value later.
 [[nodiscard]] bool needs_record_entry(const Claim& claim);
 
-// Reads and writes the record, whose text has a line "KEY RULE DIGEST" for each annotation. Other
-// lines are dropped.
+// Reads and writes the record. Its text has one entry "KEY RULE DIGEST" per line: the key of an
+// annotation, the name of the rule that added it, and a digest of the value. Malformed lines are
+// dropped.
 class AddedAnnotations {
  public:
   explicit AddedAnnotations(std::string_view text);
@@ -29,7 +35,9 @@ class AddedAnnotations {
   // Returns the name of the rule that has added exactly this value, or "" if none has.
   [[nodiscard]] std::string_view rule_of(std::string_view key, std::string_view value) const;
 
+  // Records that the claim's rule has given the claim's key this value.
   void set(const Claim& claim, std::string_view value);
+  // Drops each entry for whose key `is_present` returns false.
   void keep_if(const std::function<bool(std::string_view)>& is_present);
   [[nodiscard]] std::string text() const;
 

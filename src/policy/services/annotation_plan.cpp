@@ -51,6 +51,13 @@ class AnnotationPatch {
   std::vector<kube::PatchOp> replaced_;
 };
 
+// Returns whether managedFields show that no client, such as Helm or kubectl, owns the annotation.
+// That is the case if a webhook added the annotation, and also if the annotation is still absent.
+// Without managedFields, nothing is known and the result is false.
+bool is_owned_by_nobody(const kube::Object& service, std::string_view key) {
+  return kube::author_of_annotation(service, key) == kube::Author::webhook;
+}
+
 }  // namespace
 
 // Returns the value as it may be shown. A value that a rule reads from a file may be secret.
@@ -74,33 +81,36 @@ void AnnotationPlan::plan(const Claim& claim) {
     return deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
   if (!present) return plan_missing(claim, *std::move(wanted));
   if (*present == *wanted) return;
-  // The webhook replaces only a value that it wrote itself: one whose template now gives another
-  // result, one whose rule has changed, or one that comes back from a backup.
+  // The webhook replaces only a value that it once wrote itself. Such a value gets outdated when
+  // the Service changes, when the rule changes, or when a backup brings an old value back.
   const bool may_replace = write_.may_change_with_service(claim, *present) ||
                            write_.may_change_with_rule(claim, *present) ||
-                           write_.may_renew_restored_value(claim, *present);
+                           write_.may_renew_recorded_value(claim, *present);
   if (may_replace)
     additions_.push_back({.claim = claim, .value = *std::move(wanted), .replaced = present});
   else
     deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
 }
 
-// An update drops an annotation that had the value `stored`. Returns whether to put that value back
-// instead of treating the annotation as new.
+// An update drops an annotation that had the value `stored`. Returns whether to put that value
+// back. Otherwise the annotation is treated as if the Service had never had it.
 bool AnnotationPlan::should_put_back(const Claim& claim, std::string_view stored,
                                      std::string_view wanted) const {
-  // The stored value matters only on an existing load balancer, which a cloud may replace when an
-  // annotation changes, and for a rule that may add nothing in updates.
+  // The stored value must be kept in either of two cases:
+  // - the Service has a load balancer, which a cloud may replace when an annotation changes;
+  // - the rule is only for CREATE, so it may not write a new value in an update.
   if (!write_.must_keep_stored_value(claim)) return false;
   // A value that the webhook keeps in step with the Service, such as a port, is filled in anew.
   if (write_.may_change_with_service(claim, stored)) return false;
-  const kube::Author author = kube::author_of_annotation(write_.stored(), claim.annotation->key);
-  if (author != kube::Author::client) return true;
-  // A client, such as Helm, may remove what a client wrote, unless the rule insists on that value.
+  const bool was_set_by_client =
+      kube::author_of_annotation(write_.stored(), claim.annotation->key) == kube::Author::client;
+  if (!was_set_by_client) return true;
+  // A client may remove a client's value, unless the rule makes that very value mandatory.
   return claim.rule->makes_demands() && stored == wanted;
 }
 
-// Plans an annotation that the written Service lacks.
+// Plans an annotation that the Service in the request lacks. `claim.may_add` is false if the rule
+// is not for this operation.
 void AnnotationPlan::plan_missing(const Claim& claim, std::string wanted) {
   const auto stored = write_.stored().annotations().find(claim.annotation->key);
   const bool is_put_back = stored && should_put_back(claim, *stored, wanted);
@@ -154,14 +164,14 @@ const Addition* AnnotationPlan::addition_of(const Claim& claim) const {
   return nullptr;
 }
 
-// Returns the planned value of the annotation, or "" if there is none. The plan also previews the
-// rules that only warn or audit, so their additions fill in a missing key. They never hide a value
-// that the Service really has.
+// Returns the value that the plan gives the annotation, or else the Service's present value, or "".
 std::string_view AnnotationPlan::value_after(std::string_view key) const {
   for (const Addition& addition : additions_) {
     if (addition.claim.annotation->key != key) continue;
-    const bool fills_missing_key = !addition.replaced;
-    if (fills_missing_key || addition.claim.is_enforced()) return addition.value;
+    // A rule that is not enforced replaces nothing, so the present value stays. For a missing key,
+    // such a rule does count, so that the value which it would add can be checked.
+    if (addition.replaced && !addition.claim.is_enforced()) continue;
+    return addition.value;
   }
   return write_.service().annotations().find(key).value_or("");
 }
@@ -170,58 +180,63 @@ std::string_view AnnotationPlan::value_after(std::string_view key) const {
 // writes. The record is the annotation `added_annotation`. Each of its entries has a key, the rule
 // that added the key, and a digest of the value.
 
-// Returns whether the patch writes a key that the record lists. The entry must then be updated even
-// if a client owns the record, as after a restore from a backup, or the new value would not be
-// recognized.
+// Returns whether the patch writes the claim's key, and the request's record already lists the key.
 bool AnnotationPlan::writes_recorded_key(const Claim& claim) const {
-  return claim.is_enforced() && addition_of(claim) != nullptr &&
-         write_.service().annotations().contains(added_annotation) &&
+  const bool is_patched = claim.is_enforced() && addition_of(claim) != nullptr;
+  return is_patched && write_.service().annotations().contains(added_annotation) &&
          write_.record().has(claim.annotation->key);
 }
 
-// Returns whether to record the annotation as the webhook's. It must end up with the value of an
-// enforced rule. Also, either no client owns it, or the patch rewrites a key that is recorded.
-bool AnnotationPlan::belongs_in_record(const Claim& claim) const {
-  const auto& key = claim.annotation->key;
-  return claim.is_enforced() && write_.wanted().value_of(claim).value_or("") == value_after(key) &&
-         (kube::author_of_annotation(write_.service(), key) == kube::Author::webhook ||
-          writes_recorded_key(claim));
-}
-
-// Returns whether the patch may touch the record. It always may if it rewrites a recorded key.
+// Returns whether the patch may touch the record at all.
 bool AnnotationPlan::may_write_record() const {
-  if (std::ranges::any_of(additions_, [&](const Addition& addition) {
-        return writes_recorded_key(addition.claim);
-      }))
-    return true;
-  const bool owns_record =
-      kube::author_of_annotation(write_.service(), added_annotation) == kube::Author::webhook;
-  if (!owns_record) return false;
+  const bool outdates_an_entry = std::ranges::any_of(
+      additions_, [&](const Addition& addition) { return writes_recorded_key(addition.claim); });
+  // The entry must follow the patch, or the webhook would not recognize the new value later.
+  if (outdates_an_entry) return true;
+  // Otherwise the record is left alone if a client may own it, as after a restore from a backup.
+  if (!is_owned_by_nobody(write_.service(), added_annotation)) return false;
   // A cloud may react to any new annotation of a load balancer, and the record is not worth that.
   if (additions_.empty() && write_.is_live_load_balancer()) return false;
   return std::ranges::any_of(write_.wanted().claims(), &Claim::is_enforced);
 }
 
-// Returns the new text of the record, or nullopt if the patch leaves the record alone. Every claim
-// needs an entry, except for the values of the built-in rules, which are recognized without one. An
-// existing entry is always kept up to date.
-std::optional<std::string> AnnotationPlan::new_record() const {
-  const std::vector<Claim>& claims = write_.wanted().claims();
-  const auto written_record = write_.service().annotations().find(added_annotation);
-  if (!written_record && std::ranges::none_of(claims, needs_record_entry)) return std::nullopt;
-  if (!may_write_record()) return std::nullopt;
+// Returns whether the value of the claim's annotation counts as the webhook's after the patch.
+bool AnnotationPlan::is_value_ours(const Claim& claim) const {
+  if (!claim.is_enforced()) return false;
+  const auto& key = claim.annotation->key;
+  const bool has_value_of_rule = write_.wanted().value_of(claim).value_or("") == value_after(key);
+  if (!has_value_of_rule) return false;
+  // A client may have set the same value as the rule. That value stays the client's, unless the
+  // patch itself is renewing it.
+  return is_owned_by_nobody(write_.service(), key) || writes_recorded_key(claim);
+}
+
+// Returns the record with entries for the webhook's new values, and without the entries of
+// annotations that are gone.
+AddedAnnotations AnnotationPlan::updated_record() const {
+  // If an update has stripped the record, record() returns the record of the stored Service.
   AddedAnnotations record = write_.record();
-  for (const Claim& claim : claims) {
+  for (const Claim& claim : write_.wanted().claims()) {
     const auto& key = claim.annotation->key;
+    // The values of the built-in rules need no entry, but an existing entry is kept up to date.
     if (!needs_record_entry(claim) && !record.has(key)) continue;
     const std::string_view value = value_after(key);
     const bool is_value_recorded = !record.rule_of(key, value).empty();
-    if (!is_value_recorded && belongs_in_record(claim)) record.set(claim, value);
+    if (!is_value_recorded && is_value_ours(claim)) record.set(claim, value);
   }
   record.keep_if([&](std::string_view key) { return !value_after(key).empty(); });
-  std::string text = record.text();
+  return record;
+}
+
+// Returns the new text of the record, or nullopt if the patch leaves the record alone.
+std::optional<std::string> AnnotationPlan::record_to_write() const {
+  const auto text_in_request = write_.service().annotations().find(added_annotation);
+  const bool is_record_in_use = text_in_request.has_value() ||
+                                std::ranges::any_of(write_.wanted().claims(), needs_record_entry);
+  if (!is_record_in_use || !may_write_record()) return std::nullopt;
+  std::string text = updated_record().text();
   const std::size_t bytes = bytes_after_patch() + added_annotation.size() + text.size();
-  if (bytes > kube::total_annotation_limit_bytes || text == written_record.value_or(""))
+  if (bytes > kube::total_annotation_limit_bytes || text == text_in_request.value_or(""))
     return std::nullopt;
   return text;
 }
@@ -232,7 +247,7 @@ void AnnotationPlan::move_patches_into(Decision& decision) && {
   const kube::StringMap present = write_.service().annotations();
   AnnotationPatch sent(present);
   AnnotationPatch held_back(present);
-  if (auto record = new_record()) {
+  if (auto record = record_to_write()) {
     if (present.contains(added_annotation))
       sent.replace(added_annotation, *std::move(record));
     else

@@ -1,6 +1,8 @@
-// Plans what the rules would change in the annotations of a Service, and builds the patch. A claim
-// is an annotation that a rule gives the Service. The patch also updates the record: the annotation
-// tempo-admission.io/added, in which the webhook lists what it has added.
+// Plans the patch that gives a Service the annotations which the policy's rules want.
+//
+// A Claim is one annotation that one rule wants on the Service. The rule's value may be a template,
+// such as {{ label "team" }}, which is filled in from the Service. Only enforced rules really
+// patch. Rules that warn or audit are planned too, to show what they would do.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +12,7 @@
 #include <vector>
 
 #include "policy/model/service_rule.hpp"
+#include "policy/services/added_annotations.hpp"
 #include "policy/services/service_write.hpp"
 #include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -17,34 +20,36 @@
 
 namespace tempo_admission::policy {
 
-// Describes an annotation that the Service lacks, or whose value is replaced because the Service or
-// the rule has changed.
+// An Addition is a value that the patch writes, because the annotation is missing or outdated.
 struct Addition {
   Claim claim;
   std::string value;
-  std::optional<std::string_view> replaced = std::nullopt;
+  std::optional<std::string_view> replaced = std::nullopt;  // This is the outdated value, if any.
 };
 
-// Describes an annotation that will still differ from its rule after the patch.
+// A Deviation is an annotation that will still differ from its claim after the patch.
 struct Deviation {
   Claim claim;
-  std::optional<std::string_view> value;  // It is nullopt if the annotation stays absent.
-  Result<std::string> wanted;             // An error says why the template has no value.
+  // The value that the Service keeps, or nullopt if the annotation stays absent.
+  std::optional<std::string_view> value;
+  // The rule's value, or the reason why its template cannot be filled in.
+  Result<std::string> wanted;
 
   [[nodiscard]] bool template_failed() const { return !wanted.has_value(); }
 };
 
 // Says that all additions were given up, because the annotations would be too large with them.
 struct Overflow {
-  const ServiceRule* rule;
-  std::size_t bytes;
+  const ServiceRule* rule;  // This is the rule of the first addition.
+  std::size_t bytes;        // All annotations together would have had this size.
 };
 
-// Returns the value as it may be shown. A value from a file is replaced by the file's name.
+// Returns the value as a message may show it. A rule can read its value from a file. Such a value
+// may be secret, so the file's name is shown instead.
 [[nodiscard]] std::string redacted_value(const Claim& claim, std::string_view value);
 
-// Sorts the claims that a Service does not meet into additions and deviations. It borrows the
-// write.
+// Sorts the unmet claims of a Service into additions and deviations. The plan borrows `write`,
+// which has the Service of the request and the claims on it.
 class AnnotationPlan {
  public:
   explicit AnnotationPlan(ServiceWrite& write);
@@ -58,8 +63,8 @@ class AnnotationPlan {
   // annotation counts as added even if its rule only warns or audits.
   [[nodiscard]] std::string_view value_after(std::string_view key) const;
 
-  // Sets `decision.patch` to the changes of the enforced rules, and `decision.would_patch` to those
-  // of the rules that only warn or audit.
+  // Sets `decision.patch` to the additions of the enforced rules, and `decision.would_patch` to the
+  // additions of the other rules.
   void move_patches_into(Decision& decision) &&;
 
  private:
@@ -70,10 +75,13 @@ class AnnotationPlan {
   void drop_scraping_without_port();
   void drop_what_does_not_fit();
   [[nodiscard]] std::size_t bytes_after_patch() const;
-  [[nodiscard]] std::optional<std::string> new_record() const;
-  [[nodiscard]] bool may_write_record() const;
+
+  // The patch also updates the record, an annotation in which the webhook lists what it has added.
   [[nodiscard]] bool writes_recorded_key(const Claim& claim) const;
-  [[nodiscard]] bool belongs_in_record(const Claim& claim) const;
+  [[nodiscard]] bool may_write_record() const;
+  [[nodiscard]] bool is_value_ours(const Claim& claim) const;
+  [[nodiscard]] AddedAnnotations updated_record() const;
+  [[nodiscard]] std::optional<std::string> record_to_write() const;
 
   ServiceWrite& write_;
   std::vector<Addition> additions_;

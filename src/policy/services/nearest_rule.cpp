@@ -149,6 +149,7 @@ std::optional<std::string> miss_of_nearest_rule(const Review& review) {
 
 }  // namespace
 
+// Returns the answer for the Service in the request, or nullopt if there is nothing to explain.
 std::optional<std::string> why_no_rule_selects(const Policy& policy, const Question& question) {
   const kube::AdmissionRequest& request = question.request;
   if (!request.is_core("Service") || !request.sub_resource.empty() ||
@@ -156,6 +157,7 @@ std::optional<std::string> why_no_rule_selects(const Policy& policy, const Quest
     return std::nullopt;
   const Review review{question, in_namespace(policy, question).model()};
   const bool is_exempted = is_exempt(review.model.exempt, request);
+  // If some rules do select the Service, only an opt-out is left to explain.
   if (const WantedAnnotations wanted(review, request.object);
       !is_exempted && !wanted.selecting_rules().empty())
     return skipped_by_annotation(wanted, request.object);

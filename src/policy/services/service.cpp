@@ -86,27 +86,30 @@ class ServiceJudge {
         lint_faults_(lint_annotations(write.service(), write.stored())) {}
 
   void judge() {
-    // Two options make a rule's claims mandatory: `exact` forbids another value, and `required` a
-    // missing key. These checks mark an annotation as handled, so that it is not reported twice.
+    // Two options make a rule's claims mandatory: `exact` forbids another value, and `required`
+    // forbids a missing key. These checks come first, because they can override the ordinary report
+    // of an annotation.
     for (const Claim& claim : write_.wanted().claims())
-      if (claim.is_exact) refuse_other_value(claim);
+      if (claim.is_exact) refuse_newly_wrong_value(claim);
     for (const Claim& claim : write_.wanted().mandatory_claims()) check_presence(claim);
     // A deviation is an annotation that will still differ from its claim after the patch.
     for (const Deviation& deviation : plan_.deviations())
-      if (!is_handled(deviation.claim)) report_deviation(deviation);
+      if (gets_ordinary_report(deviation.claim)) report_deviation(deviation);
     if (const auto& overflow = plan_.overflow()) report_too_large(*overflow);
     check_memberlist();
     report_lint_faults();
     // An addition is a value that the patch writes, or would write if its rule were enforced.
     for (const Addition& addition : plan_.additions())
-      if (!is_handled(addition.claim)) report_if_unapplied(addition);
+      if (gets_ordinary_report(addition.claim)) report_if_unapplied(addition);
   }
 
  private:
-  void mark_handled(const Claim& claim) { handled_.push_back(claim.annotation); }
+  void skip_ordinary_report(const Claim& claim) {
+    without_ordinary_report_.push_back(claim.annotation);
+  }
 
-  [[nodiscard]] bool is_handled(const Claim& claim) const {
-    return std::ranges::count(handled_, claim.annotation) > 0;
+  [[nodiscard]] bool gets_ordinary_report(const Claim& claim) const {
+    return std::ranges::count(without_ordinary_report_, claim.annotation) == 0;
   }
 
   [[nodiscard]] bool is_validating() const {
@@ -138,14 +141,15 @@ class ServiceJudge {
     return write_.service().annotations().find(claim.annotation->key);
   }
 
-  // Reports an error if the value differs from that of an `exact` rule, unless it did so before.
-  void refuse_other_value(const Claim& claim) {
+  // Reports an error if the Service has another value than an `exact` rule wants. If the stored
+  // Service had the same wrong value, the difference is old and is left to the ordinary report.
+  void refuse_newly_wrong_value(const Claim& claim) {
     const auto value = final_value(claim);
     const auto wanted = write_.wanted().value_of(claim);
     if (!value || wanted == *value || write_.already_differed(claim, *value)) return;
     add_finding(
         as_error(refused_value(write_, {.claim = claim, .value = value, .wanted = wanted})));
-    mark_handled(claim);
+    skip_ordinary_report(claim);
   }
 
   // Returns whether any rule plans to add the claim's key. An enforced claim can rely only on
@@ -157,21 +161,13 @@ class ServiceJudge {
     });
   }
 
-  // Reports a mandatory annotation that is newly missing: as an error under `required`, and as a
-  // warning under `exact` alone.
-  void check_presence(const Claim& claim) {
-    if (write_.service().annotations().contains(claim.annotation->key) ||
-        write_.already_lacked(claim))
-      return;
+  // Reports a mandatory annotation that is still missing in the validating phase. The finding is an
+  // error under `required`, and a warning under `exact` alone.
+  void report_missing_mandatory(const Claim& claim) {
     const bool is_planned = is_key_planned(claim);
-    if (!is_validating()) {
-      // Another webhook may still add the key, so the finding waits for the validating phase.
-      if (!is_planned) mark_handled(claim);
-      return;
-    }
-    // Without `required`, the usual report of an unapplied addition is enough.
+    // If a warning is enough, the ordinary report of the planned addition gives that warning.
     if (is_planned && !claim.rule->required) return;
-    mark_handled(claim);
+    skip_ordinary_report(claim);
     const auto wanted = write_.wanted().value_of(claim);
     Finding finding = is_planned && wanted.has_value()
                           ? unapplied_addition(write_, {.claim = claim, .value = *wanted},
@@ -180,19 +176,31 @@ class ServiceJudge {
     add_finding(claim.rule->required ? as_error(std::move(finding)) : std::move(finding));
   }
 
-  // Returns whether a user has corrected prometheus.io/port from 3100 to 3200. The rule's value is
-  // a template, such as {{ port "http-metrics" }}. A named targetPort hides the pods' port, so the
-  // template guesses the Service's own, 3100. The pods may have moved to 3200, so the user's value
-  // is trusted.
+  // Checks that the Service has a mandatory annotation.
+  void check_presence(const Claim& claim) {
+    const bool is_newly_missing = !write_.service().annotations().contains(claim.annotation->key) &&
+                                  !write_.already_lacked(claim);
+    if (!is_newly_missing) return;
+    if (is_validating()) return report_missing_mandatory(claim);
+    // If this webhook cannot add the key, another mutating webhook still may. So the mutating phase
+    // says nothing about the key, and leaves the finding to the validating phase.
+    if (!is_key_planned(claim)) skip_ordinary_report(claim);
+  }
+
+  // Returns whether a user has corrected prometheus.io/port from 3100 to 3200. That annotation must
+  // have the pods' port, which is 3100 in Tempo's older charts and 3200 in newer ones. If the
+  // Service's targetPort is a name, the rule can only guess that the pods use the Service's port.
+  // The user then knows better.
   [[nodiscard]] bool corrects_guessed_port(const Deviation& deviation) {
-    const auto is_guess = [](const kube::ServicePort& port) {
+    const bool has_3200_for_3100 = deviation.claim.annotation->key == scraped_port_key &&
+                                   deviation.wanted == "3100" && deviation.value == "3200";
+    if (!has_3200_for_3100) return false;
+    if (write_.author_of(scraped_port_key) == kube::Author::webhook) return false;
+    // If the rule itself gave 3200 before this update, the value is a leftover and no correction.
+    if (write_.is_from_template(deviation.claim, "3200")) return false;
+    return std::ranges::any_of(write_.wanted().ports(), [](const kube::ServicePort& port) {
       return port.port == 3100 && !port.target_name.empty();
-    };
-    return deviation.claim.annotation->key == scraped_port_key && deviation.wanted == "3100" &&
-           deviation.value == "3200" &&
-           write_.author_of(scraped_port_key) != kube::Author::webhook &&
-           !write_.is_from_template(deviation.claim, "3200") &&
-           std::ranges::any_of(write_.wanted().ports(), is_guess);
+    });
   }
 
   // Returns whether to warn of a value that differs from the rule's.
@@ -202,28 +210,38 @@ class ServiceJudge {
     // because the cloud might replace the balancer, so the writer has to be told.
     if (!deviation.claim.may_add && !write_.is_live_load_balancer()) return false;
     const std::string& key = deviation.claim.annotation->key;
-    // An unreadable value gets a finding from the lint instead.
+    // report_lint_faults() reports a malformed value, so a second warning is not needed.
     const bool is_unreadable = std::ranges::any_of(lint_faults_, [&](const AnnotationFault& fault) {
       return fault.key == key && fault.info == &code::annotation_bad_value;
     });
     return !is_unreadable && !corrects_guessed_port(deviation);
   }
 
+  // Makes the ordinary report of a deviation. A rule's value can be a template, such as
+  // {{ label "team" }}, which fails if the Service lacks that label.
   void report_deviation(const Deviation& deviation) {
     const Claim& claim = deviation.claim;
     const std::optional<std::string_view>& value = deviation.value;
     if (!value) {
-      // The annotation is absent because its template cannot be filled in. That matters only if the
-      // rule may add annotations in this operation.
+      // The annotation is absent because its template has failed. That matters only if the rule may
+      // add annotations in this operation.
       if (claim.may_add) add_unmet_claim(unresolved_template(write_, deviation), claim, value);
-    } else if (claim.is_exact || (!deviation.template_failed() && is_worth_a_warning(deviation))) {
-      add_unmet_claim(different_value(write_, deviation), claim, value);
-    } else if (deviation.template_failed() && write_.may_change_with_service(claim, *value)) {
-      // The webhook should keep this value in step with the Service, and no longer can.
-      add_finding(unresolved_template(write_, deviation));
+      return;
     }
+    // An `exact` rule does not refuse an old difference, but always reports it.
+    if (claim.is_exact) return add_unmet_claim(different_value(write_, deviation), claim, value);
+    if (deviation.template_failed()) {
+      // The failure matters only if the webhook is meant to keep this value up to date.
+      if (write_.may_change_with_service(claim, *value))
+        add_finding(unresolved_template(write_, deviation));
+      return;
+    }
+    if (is_worth_a_warning(deviation))
+      add_unmet_claim(different_value(write_, deviation), claim, value);
   }
 
+  // Makes the ordinary report of an addition. An addition is not applied if its rule only warns or
+  // audits, or if the mutating webhook did not run.
   void report_if_unapplied(const Addition& addition) {
     // The patch is about to make this addition, so there is nothing to report.
     if (!is_validating() && addition.claim.is_enforced()) return;
@@ -284,6 +302,7 @@ class ServiceJudge {
     }
   }
 
+  // Reports annotations that make Prometheus scrape Tempo's gossip port.
   void check_memberlist() {
     const auto port = plan_.value_after(scraped_port_key);
     const auto scrape = plan_.value_after(kube::scrape_annotation);
@@ -309,11 +328,12 @@ class ServiceJudge {
   const AnnotationPlan& plan_;
   Decision& decision_;
   std::vector<AnnotationFault> lint_faults_;
-  std::vector<const AnnotationRule*> handled_;
+  std::vector<const AnnotationRule*> without_ordinary_report_;
 };
 
 }  // namespace
 
+// Adds to the decision the rules that select the Service, their findings and their patch.
 void judge_service(const Review& review, Decision& decision) {
   const kube::AdmissionRequest& request = review.request;
   const bool is_write =

@@ -1,6 +1,5 @@
-// Answers questions about the rules for Services, such as which annotations no rule wants any more.
-// A claim is an annotation that a rule gives a Service, and the record is an annotation that lists
-// what the webhook has added.
+// The policy has rules that add annotations to Services. This file answers questions about those
+// rules for other parts of the program, such as the command `scan`, which inspects a cluster.
 #include "tempo_admission/policy/service_annotations.hpp"
 
 #include <algorithm>
@@ -25,6 +24,7 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Returns whether a rule's annotation is prometheus.io/scrape: "true".
 bool asks_for_scrapes(const AnnotationRule& annotation) {
   const auto* value = std::get_if<ValueTemplate>(&annotation.value);
   return annotation.key == kube::scrape_annotation && value != nullptr &&
@@ -33,72 +33,85 @@ bool asks_for_scrapes(const AnnotationRule& annotation) {
 
 }  // namespace
 
-// Returns the keys that the webhook once added to the Service, and that no rule claims now.
+// Returns whether the object is recognized as a part of Tempo. The name label usually says so.
+bool is_recognized(const Policy& policy, const kube::Object& object) {
+  if (object.labels().find("app.kubernetes.io/name") == "tempo") return true;
+  // A selector that asks for that label can accept more: other names, and the objects of the charts
+  // that the policy lists under `recognize`.
+  return std::ranges::any_of(policy.model().services, [&](const ServiceRule& rule) {
+    const bool asks_for_name_label = rule.filter.asks_for_tempo;
+    return asks_for_name_label && unmet_requirement(rule.filter, object.labels()) == nullptr;
+  });
+}
+
+// The webhook lists the values that it has added to a Service in one more annotation, the record.
+// Returns whether the text of a record lists this key with this value.
+bool is_recorded(std::string_view record, std::string_view key, std::string_view value) {
+  return !AddedAnnotations(record).rule_of(key, value).empty();
+}
+
+// The webhook never removes an annotation. Returns the keys that it once added to the request's
+// Service, and that no rule wants any more.
 std::vector<std::string> leftover_annotations(const Policy& policy, const Question& question) {
   const kube::Object& service = question.request.object;
   std::vector<std::string> keys;
   if (is_exempt(policy.model().exempt, question.request)) return keys;
   const AddedAnnotations record(service.annotations().find(added_annotation).value_or(""));
   const WantedAnnotations wanted({question, policy.model()}, service);
-  const auto is_left_over = [&](std::string_view key) {
-    return std::ranges::none_of(wanted.claims(),
-                                [&](const Claim& claim) { return claim.annotation->key == key; }) &&
-           author_of_annotation(service, key) == kube::Author::webhook;
+  const auto is_left_by_some_webhook = [&](std::string_view key) {
+    const bool is_wanted = std::ranges::any_of(
+        wanted.claims(), [&](const Claim& claim) { return claim.annotation->key == key; });
+    return !is_wanted && author_of_annotation(service, key) == kube::Author::webhook;
   };
-  // The built-in rules write no record, so their annotations are recognized by the prefix
-  // prometheus.io/. They are listed in two cases: they still cause scrapes, or every rule is off,
-  // as when the user is cleaning up.
+  // The record tells this webhook's values from those of other webhooks. But the built-in rules
+  // write no record, so their annotations are known only by the prefix prometheus.io/. They are
+  // listed in two cases: they still cause scrapes, or every rule is off, as during a cleanup.
   const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
-                                is_left_over(kube::scrape_annotation);
-  const bool annotates_nothing = std::ranges::all_of(
+                                is_left_by_some_webhook(kube::scrape_annotation);
+  const bool is_every_rule_off = std::ranges::all_of(
       policy.model().services, [](const ServiceRule& rule) { return rule.mode == Mode::off; });
-  const auto is_built_in = [&](std::string_view key) {
-    return (is_still_scraped || annotates_nothing) && key.starts_with("prometheus.io/") &&
+  const auto counts_as_built_in = [&](std::string_view key) {
+    return (is_still_scraped || is_every_rule_off) && key.starts_with("prometheus.io/") &&
            is_recognized(policy, service);
   };
   for (const auto& [key, value] : service.annotations().entries()) {
-    const bool is_ours = !record.rule_of(key, value.string_or_empty()).empty() || is_built_in(key);
-    if (is_ours && is_left_over(key)) keys.emplace_back(key);
+    const bool is_in_record = !record.rule_of(key, value.string_or_empty()).empty();
+    const bool is_ours = is_in_record || counts_as_built_in(key);
+    if (is_ours && is_left_by_some_webhook(key)) keys.emplace_back(key);
   }
   return keys;
 }
 
+// A rule can read an annotation's value from a file, usually of a mounted Secret. With the option
+// `exact`, the rule refuses any other value, so a Service cannot be checked without that file.
+// Returns the names of all such files, so that a command knows whether to fetch the Secret.
 std::vector<std::string> files_of_exact_values(const Policy& policy) {
   std::vector<std::string> files;
   for (const ServiceRule& rule : policy.model().services)
     for (const AnnotationRule& annotation : rule.annotations) {
-      const auto* injected = std::get_if<InjectedValue>(&annotation.value);
-      if (rule.is_exact && injected != nullptr && !is_one_of(injected->file, files))
-        files.push_back(injected->file);
+      const auto* from_file = std::get_if<InjectedValue>(&annotation.value);
+      if (rule.is_exact && from_file != nullptr && !is_one_of(from_file->file, files))
+        files.push_back(from_file->file);
     }
   return files;
 }
 
-bool is_recognized(const Policy& policy, const kube::Object& object) {
-  return object.labels().find("app.kubernetes.io/name") == "tempo" ||
-         std::ranges::any_of(policy.model().services, [&](const ServiceRule& rule) {
-           return rule.filter.asks_for_tempo &&
-                  unmet_requirement(rule.filter, object.labels()) == nullptr;
-         });
-}
-
-// Returns whether the policy would have the workload's Service scraped. Which rule applies depends
-// on the Service's ports, which are unknown here. So the answer is false if any rule for scrapes
-// skips the workload, or selects it but is off.
+// Returns whether the rules are likely to tell Prometheus to scrape the Service of this workload.
+// The workload stands in for its Service, because charts give both the same name and labels.
 bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload) {
-  bool is_selected = false;
+  bool is_scraped = false;
   for (const ServiceRule& rule : policy.model().services) {
     if (std::ranges::none_of(rule.annotations, asks_for_scrapes)) continue;
     const Mismatch cause = mismatch(rule.filter, workload.object, workload);
-    if (cause == Mismatch::skipped || (cause == Mismatch::none && rule.mode == Mode::off))
-      return false;
-    is_selected |= cause == Mismatch::none;
+    const bool is_selected = cause == Mismatch::none;
+    // The rule would select the workload, but the user has excluded it with `skipWhenLabel`.
+    const bool is_excluded = cause == Mismatch::skipped;
+    // The Service's ports decide which rule applies, and they are unknown here. So if the user has
+    // opted out of any one rule, that rule is assumed to be the rule for this Service.
+    if (is_excluded || (is_selected && rule.mode == Mode::off)) return false;
+    is_scraped |= is_selected;
   }
-  return is_selected;
-}
-
-bool is_recorded(std::string_view record, std::string_view key, std::string_view value) {
-  return !AddedAnnotations(record).rule_of(key, value).empty();
+  return is_scraped;
 }
 
 }  // namespace tempo_admission::policy

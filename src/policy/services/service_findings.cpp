@@ -30,7 +30,7 @@ namespace tempo_admission::policy {
 namespace {
 
 // Returns the start of a message. It names the Service, because one `helm upgrade` prints the
-// warnings of many.
+// warnings of many Services.
 std::string service_and_key(const ServiceWrite& write, const Claim& claim) {
   const std::string_view name = write.review().request.name;
   return "Service " + std::string(name.empty() ? write.service().generate_name() : name) + ": " +
@@ -84,12 +84,15 @@ Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& cla
     hint = "fix it where the Service is written";
     return finding;
   }
+  // A wrong value in a manifest would come back with the next deployment, so the hint then names
+  // the manifest first.
   const bool may_be_in_manifest =
       !write.stored().present() || write.author_of(claim.annotation->key) == kube::Author::client;
   const std::string_view advice =
       may_be_in_manifest ? "fix it where the Service is written; if it is not written there, " : "";
   hint = std::string(advice) + "run: " + annotation_repair_command(write, claim, wanted).text();
-  // The step marks where the advice ends and the command begins.
+  // `step` tells reports where in the hint the command begins, and whether the command relies on
+  // the webhook.
   finding.step = Step{.start = advice.size(), .needs_webhook = webhook_adds_value};
   return finding;
 }

@@ -4,7 +4,7 @@
 // A Claim is one annotation that one rule wants on the Service. An Addition is a value that the
 // webhook plans to write for a claim. A Deviation is a claim that stays unmet: the Service keeps
 // another value, or the rule's value is a template, such as {{ label "team" }}, that cannot be
-// filled in.
+// filled in. A ServiceWrite is the creation or update of the Service that is under review.
 #pragma once
 
 #include <string>
@@ -19,7 +19,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns a finding about one annotation, or about all of them if the key is empty.
+// Returns a finding about one annotation, or about all annotations if the key is empty. `info` is
+// the kind of finding, with its code and its default severity.
 [[nodiscard]] Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info,
                                          std::string_view key, std::string message,
                                          std::string hint);

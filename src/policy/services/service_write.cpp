@@ -26,7 +26,7 @@ bool ServiceWrite::is_asked_by_scan() const {
 
 // Returns whether a command inspects an existing Service, which nobody is writing. Besides `scan`,
 // that is the command `check` on the output of `kubectl get`, which has a resourceVersion.
-bool ServiceWrite::is_read_from_cluster() const {
+bool ServiceWrite::is_only_inspected() const {
   if (is_asked_by_scan()) return true;
   const bool is_asked_by_api_server = review_.has_writer();
   return !is_asked_by_api_server && !is_update() &&
@@ -37,7 +37,7 @@ bool ServiceWrite::is_read_from_cluster() const {
 // balancer whose annotations change, so an edited rule must not change them.
 bool ServiceWrite::is_live_load_balancer() const {
   return is_load_balancer(service()) &&
-         (is_read_from_cluster() || !becomes_load_balancer(review_.request));
+         (is_only_inspected() || !becomes_load_balancer(review_.request));
 }
 
 // Returns the record: the annotation in which the webhook lists the values that it has added, and
@@ -63,15 +63,16 @@ WantedAnnotations& ServiceWrite::wanted_of_stored() {
 }
 
 // A rule's value can be a template, such as {{ port "http-metrics" }}. Returns whether the stored
-// Service has `value`, and a template gives that Service the same value. For an enforced claim, the
-// templates of rules that only warn or audit do not count, because such rules write nothing.
+// annotation has `value`, and looks filled in from a template. For example, the annotation is
+// "3200", and so is the stored Service's port http-metrics.
 bool ServiceWrite::is_from_template(const Claim& claim, std::string_view value) {
   const auto& key = claim.annotation->key;
   if (!claim.depends_on_service() || stored().annotations().find(key) != value) return false;
   return std::ranges::any_of(wanted_of_stored().claims(), [&](const Claim& stored_claim) {
+    // A rule that only warns or audits has written nothing, so an enforced claim ignores that rule.
+    if (claim.is_enforced() && !stored_claim.is_enforced()) return false;
     return stored_claim.annotation->key == key && stored_claim.depends_on_service() &&
-           wanted_of_stored().value_of(stored_claim) == value &&
-           (stored_claim.is_enforced() || !claim.is_enforced());
+           wanted_of_stored().value_of(stored_claim) == value;
   });
 }
 
@@ -90,7 +91,8 @@ bool ServiceWrite::next_update_may_replace(const Claim& claim) const {
          author_of(claim.annotation->key) != kube::Author::client;
 }
 
-// A recorded rule that this policy lacks may belong to another installation of the webhook.
+// Returns whether a rule from the record is a rule of this policy. Any other rule may belong to a
+// second installation of the webhook, whose values must be left alone.
 bool ServiceWrite::policy_has_rule(std::string_view name) const {
   return std::ranges::count(review_.model.services, name, &ServiceRule::name) > 0;
 }
@@ -98,34 +100,51 @@ bool ServiceWrite::policy_has_rule(std::string_view name) const {
 // Returns whether a rule of this policy added the value, and an edit of the rule may change it.
 bool ServiceWrite::may_change_with_rule(const Claim& claim, std::string_view value) const {
   const auto& key = claim.annotation->key;
-  // The stored value stays on a live load balancer, and if the rule is for other operations.
+  // A live load balancer keeps its value. So does any Service if the rule is for other operations.
   if (must_keep_stored_value(claim)) return false;
   if (author_of(key) != kube::Author::webhook) return false;
-  if (is_read_from_cluster() && !next_update_may_replace(claim)) return false;
+  if (is_only_inspected() && !next_update_may_replace(claim)) return false;
   // Some webhook wrote the value, and the record tells whether this webhook did.
   const AddedAnnotations added = record();
-  if (added.has(key)) return policy_has_rule(added.rule_of(key, value));
+  if (added.has(key)) {
+    // The name is empty if the record has another value for the key: somebody has overwritten ours.
+    const std::string_view recorded_rule = added.rule_of(key, value);
+    return policy_has_rule(recorded_rule);
+  }
   // The rules that ship with the program write no record, and are known by their fixed values.
   return is_update() && value_of_built_in_rule(claim) == value;
 }
 
-// A backup has the values that the webhook once added, and their record. After a restore, a client
-// owns those values, and they may be outdated. Returns whether to replace such a value.
-bool ServiceWrite::may_renew_restored_value(const Claim& claim, std::string_view value) {
-  // A writer can forge the record, so an enforced rule trusts it for patching but not for
-  // validating.
-  if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
-  const auto& key = claim.annotation->key;
+// A backup has the values that the webhook once added, and their record. After a restore, those
+// values may be outdated, but managedFields name the restoring client as their author. So this
+// function does not ask for the author. It returns whether the record alone permits replacing
+// `value` with the claim's value.
+bool ServiceWrite::may_renew_recorded_value(const Claim& claim, std::string_view value) {
+  if (!may_rely_on_record_alone(claim)) return false;
   const AddedAnnotations added = record();
-  const std::string_view recorded_rule = added.rule_of(key, value);
-  if (recorded_rule.empty() || is_asked_by_scan()) return false;
-  if (is_read_from_cluster() && !next_update_may_replace(claim)) return false;
+  const std::string_view recorded_rule = added.rule_of(claim.annotation->key, value);
+  const bool is_value_recorded = !recorded_rule.empty();
+  if (!is_value_recorded) return false;
+  if (claim.is_exact) return exact_rule_may_renew(claim, value);
   // An ordinary rule tolerates other values, and renews a value only when the Service is created.
-  if (!claim.is_exact) return !is_update() && policy_has_rule(recorded_rule);
-  // A rule with the option `exact` would refuse the outdated value, so it renews in updates too.
+  return !is_update() && policy_has_rule(recorded_rule);
+}
+
+bool ServiceWrite::may_rely_on_record_alone(const Claim& claim) const {
+  // In the validating phase, an enforced rule has had its chance to patch. The value is then judged
+  // as it is, whatever the record says, because any writer can forge the record.
+  if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
+  // `scan` only pretends to create the Service, so nothing is being restored.
+  if (is_asked_by_scan()) return false;
+  return !is_only_inspected() || next_update_may_replace(claim);
+}
+
+// A rule with the option `exact` refuses any value but its own. Renewing an outdated value saves
+// the write from that refusal, so such a rule renews in updates too.
+bool ServiceWrite::exact_rule_may_renew(const Claim& claim, std::string_view value) {
   const bool would_change_load_balancer =
       is_live_load_balancer() &&
-      wanted_.value_of(claim) != stored().annotations().find(key).value_or("");
+      wanted_.value_of(claim) != stored().annotations().find(claim.annotation->key).value_or("");
   if (would_change_load_balancer) return false;
   // A difference that the stored Service had too is not refused, and so needs no renewal.
   return !already_differed(claim, value);

@@ -18,7 +18,9 @@
 
 namespace tempo_admission::policy {
 
-// Answers questions about one creation or update of a Service. It borrows the review.
+// Answers questions about one creation or update of a Service. The commands `check` and `scan` use
+// the class too, and present each Service as a creation. The class borrows the Review, which has
+// the admission request and the policy.
 class ServiceWrite {
  public:
   explicit ServiceWrite(const Review& review)
@@ -34,28 +36,32 @@ class ServiceWrite {
   // Returns whether the Service has a load balancer already. A cloud may replace or expose a load
   // balancer whose annotations change.
   [[nodiscard]] bool is_live_load_balancer() const;
-  // Returns whether the stored value wins over the rule's value. It does if the rule may add
-  // nothing in this operation, as a rule for CREATE during an update, and on a live load balancer.
+  // Returns whether the stored value wins over the rule's value.
   [[nodiscard]] bool must_keep_stored_value(const Claim& claim) const {
-    return !claim.may_add || is_live_load_balancer();
+    // For example, a rule that is only for CREATE may write no new value in an update.
+    const bool is_rule_for_other_operation = !claim.may_add;
+    return is_rule_for_other_operation || is_live_load_balancer();
   }
 
   // Returns the record, an annotation that lists what the webhook has added.
   [[nodiscard]] AddedAnnotations record() const;
+  // Tells from managedFields whether a client or some webhook wrote the annotation.
   [[nodiscard]] kube::Author author_of(std::string_view key) const;
-  // Returns whether the stored Service has `value`, and a template gives that Service the same.
+  // Returns whether the stored annotation has `value`, and looks filled in from a rule's template.
+  // For example, the annotation is "3200", and so is the stored Service's port http-metrics.
   [[nodiscard]] bool is_from_template(const Claim& claim, std::string_view value);
 
-  // The next three functions are the reasons to replace `value` with the claim's value.
+  // In the next three functions, `value` is the Service's value, which differs from the claim's.
+  // Each function tests one reason to replace that value.
 
   // Returns whether the webhook filled in the value from a template, and may fill it in again, for
   // example after the Service's port has changed.
   [[nodiscard]] bool may_change_with_service(const Claim& claim, std::string_view value);
   // Returns whether a rule of this policy added the value, and an edit of the rule may change it.
   [[nodiscard]] bool may_change_with_rule(const Claim& claim, std::string_view value) const;
-  // Returns whether the value is an outdated value of the webhook's that a client has brought back,
-  // as from a backup, and may be replaced although the client now owns the field.
-  [[nodiscard]] bool may_renew_restored_value(const Claim& claim, std::string_view value);
+  // Returns whether the record lists the value, and that alone permits replacing it. This is for a
+  // restore from a backup, after which a client owns the values that the webhook once added.
+  [[nodiscard]] bool may_renew_recorded_value(const Claim& claim, std::string_view value);
 
   // The next three functions tell whether a fault is old, because an old fault must not block an
   // update. Nothing is old if the write creates the Service, or turns it into a load balancer.
@@ -70,11 +76,18 @@ class ServiceWrite {
  private:
   // Returns the claims on the stored Service.
   [[nodiscard]] WantedAnnotations& wanted_of_stored();
-  // Returns true if nobody writes the Service, and a command such as `scan` only inspects it.
-  [[nodiscard]] bool is_read_from_cluster() const;
+  // Returns whether the command `scan` has listed the Service in a cluster.
+  [[nodiscard]] bool is_asked_by_scan() const;
+  // Returns whether the Service exists already, and nobody is writing it. That is always so for
+  // `scan`. It is also so when the command `check` reads the output of `kubectl get`.
+  [[nodiscard]] bool is_only_inspected() const;
   // Returns whether the next update of an inspected Service could give it the claim's value.
   [[nodiscard]] bool next_update_may_replace(const Claim& claim) const;
-  [[nodiscard]] bool is_asked_by_scan() const;
+
+  // These two are parts of may_renew_recorded_value().
+  [[nodiscard]] bool may_rely_on_record_alone(const Claim& claim) const;
+  [[nodiscard]] bool exact_rule_may_renew(const Claim& claim, std::string_view value);
+
   [[nodiscard]] bool is_update() const { return stored().present(); }
   [[nodiscard]] bool policy_has_rule(std::string_view name) const;
   [[nodiscard]] bool creates_service_or_load_balancer() const;

@@ -25,6 +25,7 @@
 
 namespace tempo_admission::policy {
 
+// Returns whether the value is a template that reads the Service, such as "{{ namespace }}".
 bool Claim::depends_on_service() const {
   const auto* value = std::get_if<ValueTemplate>(&annotation->value);
   return value != nullptr && !value->literal();
@@ -37,6 +38,8 @@ WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& s
   for (const auto& rule : model.services) {
     if (!is_selected_by(rule)) continue;
     const bool is_mandatory = rule.makes_demands();
+    // A rule matters in this request if it may add an annotation, refuse the Service, or put back
+    // an annotation that an update drops.
     const bool has_work = may_add(rule) || is_mandatory || may_put_back(rule);
     if (!has_work) continue;
     selecting_rules_.push_back(&rule);
@@ -118,6 +121,7 @@ void WantedAnnotations::add_if_key_is_free(const Claim& claim) {
   claims_.push_back(claim);
 }
 
+// Returns the claim's value for this Service, or the reason why its template cannot be filled in.
 Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
   const auto& [key, source] = *claim.annotation;
   // An injected value comes from a file. If that file has not been read, the Service's present

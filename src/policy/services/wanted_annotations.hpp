@@ -26,7 +26,7 @@ inline constexpr std::string_view scraped_port_key = "prometheus.io/port";
 
 // A claim is one annotation that one rule wants on the Service.
 struct Claim {
-  const AnnotationRule* annotation;
+  const AnnotationRule* annotation;  // This has the key and the value as the policy gives them.
   const ServiceRule* rule;
   std::size_t rule_index;  // This is an index into WantedAnnotations::selecting_rules().
   bool is_exact = false;   // The rule's option `exact` applies to this annotation.
@@ -39,8 +39,8 @@ struct Claim {
   [[nodiscard]] bool depends_on_service() const;
 };
 
-// Collects the claims on `service`, which is the request's new or stored object. It borrows its
-// arguments.
+// Collects the claims on one Service. `review` has the admission request and the policy, and
+// `service` is the request's new or stored object. The class borrows both.
 class WantedAnnotations {
  public:
   WantedAnnotations(const Review& review, const kube::Object& service);
@@ -59,6 +59,7 @@ class WantedAnnotations {
   // Returns the claim's value for this Service. The error says what the Service lacks to fill in
   // the template, such as a label.
   [[nodiscard]] Result<std::string> value_of(const Claim& claim);
+  // Returns the Service's ports, which are parsed on the first call.
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
  private:
