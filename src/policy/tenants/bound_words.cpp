@@ -1,4 +1,5 @@
-// Writes the parts of a message about a value that breaks a bound: the min or max of a limit.
+// A limit of the policy can give a field of Tempo a min and a max, which are called its "bounds".
+// These functions write parts of the message for a team whose value breaks a bound.
 #include "policy/tenants/bound_words.hpp"
 
 #include <algorithm>
@@ -24,10 +25,21 @@
 #include "tempo_admission/tempo/field.hpp"
 
 namespace tempo_admission::policy {
+namespace {
 
-// Returns `number` in the bound's unit, such as "12MB" for 12000000 and the bound "5MB". It rounds
-// to three decimals, away from the bound, so that the two never look equal. `text` is the number's
-// usual wording. Its first word is replaced, or it is returned whole if the conversion fails.
+// Returns "12.05" for 12050, and "12" for 12000.
+std::string thousandths_as_decimal(std::uint64_t thousandths) {
+  // Adding 1000 pads the decimals to three digits. Trailing zeros and a lone dot are then removed.
+  std::string decimals = '.' + std::to_string(1000 + (thousandths % 1000)).substr(1);
+  decimals.erase(decimals.find_last_not_of(".0") + 1);
+  return std::to_string(thousandths / 1000) + decimals;
+}
+
+}  // namespace
+
+// Rewrites `text`, which starts with `number`, in the unit of the bound. For the bound "5MB", the
+// text "12000000 (the default)" becomes "12MB (the default)". Returns `text` unchanged if the bound
+// has no single unit, or if the number is too small or too large for that unit.
 std::string in_unit_of(const tempo::FieldValue& bound, long double number,
                        const std::string& text) {
   // The bound "5MB" has the unit_count 5, the unit "MB" and the bound_number 5000000.
@@ -38,20 +50,21 @@ std::string in_unit_of(const tempo::FieldValue& bound, long double number,
   const long double bound_number = number_in(bound).value_or(0);
   if (unit_count <= 0 || bound_number <= 0 || unit.empty() || !std::ranges::all_of(unit, is_letter))
     return text;
-  const long double thousandths = number * 1000 / std::round(bound_number / unit_count);
+  const long double size_of_unit = std::round(bound_number / unit_count);
+  const long double thousandths = number * 1000 / size_of_unit;
   constexpr long double max_thousandths = 1e15;
   if (std::isnan(thousandths) || thousandths < 1 || thousandths > max_thousandths) return text;
+  // The number is rounded away from the bound, so that the two never look equal.
   const long double rounded =
       number > bound_number ? std::ceil(thousandths) : std::floor(thousandths);
-  const auto whole_thousandths = static_cast<std::uint64_t>(rounded);
-  // Adding 1000 pads the decimals to three digits. Trailing zeros and a lone dot are then removed.
-  std::string decimals = '.' + std::to_string(1000 + (whole_thousandths % 1000)).substr(1);
-  decimals.erase(decimals.find_last_not_of(".0") + 1);
-  return (rounded == thousandths ? "" : "about ") + std::to_string(whole_thousandths / 1000) +
-         decimals + std::string(unit) + text.substr(std::min(text.find(' '), text.size()));
+  const std::string after_number = text.substr(std::min(text.find(' '), text.size()));
+  return (rounded == thousandths ? "" : "about ") +
+         thousandths_as_decimal(static_cast<std::uint64_t>(rounded)) + std::string(unit) +
+         after_number;
 }
 
-// Returns the value as a user must write it in Tempo's files, such as 5000000 for "5MB".
+// Returns a value of the policy as a user must write it in a tenant's entry in Tempo's overrides
+// file. Sizes have no unit there, so "5MB" becomes "5000000". Durations keep their unit.
 std::string as_in_entry(const tempo::FieldValue& value) {
   const auto* integer = std::get_if<std::int64_t>(&value.value);
   return integer == nullptr || value.unit == tempo::FieldValue::Unit::duration
@@ -59,6 +72,9 @@ std::string as_in_entry(const tempo::FieldValue& value) {
              : std::to_string(*integer);
 }
 
+// Extends the message about a broken bound, to explain why the same value may pass elsewhere or has
+// passed before. The limit may be only for some namespaces, or the tenant may have had a temporary
+// exception from the limit.
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault) {
   if (!is_about_bound(fault)) return;
   if (!limit.namespaces.empty()) fault.message += " in this namespace";
@@ -69,6 +85,8 @@ void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic&
   if (last_day) fault.message += "; its exception ended on " + text_of_day(*last_day);
 }
 
+// Describes what the limit demands, without quoting the user's file. For the subject "the
+// retention", the demand may read "the retention must be at least 10d".
 BrokenLimit broken_limit(const Limit& limit, std::string_view subject, std::string_view field) {
   std::vector<std::string> demands;
   if (limit.min) demands.push_back("at least " + limit.min->text);

@@ -22,8 +22,9 @@ namespace tempo_admission::policy {
 // file. Sizes have no unit there, so "5MB" becomes "5000000".
 [[nodiscard]] std::string as_in_entry(const tempo::FieldValue& value);
 
-// Extends the message of a finding about `min` or `max`. The addition says if the bound is only for
-// some namespaces, and if an exception for this tenant has ended.
+// Extends the message of `fault`, if that finding is about a bound. Appends "in this namespace" if
+// the limit is only for some namespaces. If the tenant had a temporary exception from the limit,
+// also appends the day on which the exception ended.
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault);
 
 // Describes a broken limit without quoting the user's file. The result has three parts:

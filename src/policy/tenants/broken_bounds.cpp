@@ -1,5 +1,6 @@
-// Keeps only the finding about the strictest bound (a limit's min or max) when a value breaks
-// several. A dropped finding still counts against the "effort", the budget of work for a request.
+// A limit of the policy can give a tenant's field a min and a max, which are called its "bounds".
+// One value can break several bounds: a rate of 50MB is above both a max of 20MB and a max of 10MB.
+// Only the strictest bound is reported, because a correction to 20MB would be refused again.
 #include "policy/tenants/broken_bounds.hpp"
 
 #include <algorithm>
@@ -16,7 +17,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns null if the finding is about neither bound.
+// Returns a pointer to the member of Limit that the finding is about, or null if the finding is
+// about neither bound. A value that means "unlimited" breaks the max.
 Bound bound_broken_by(const Diagnostic& fault) {
   if (fault.code == code::tenants_below_minimum.code) return &Limit::min;
   const bool is_too_high =
@@ -30,13 +32,15 @@ bool is_about_bound(const Diagnostic& fault) {
   return bound_broken_by(fault) != nullptr;
 }
 
+// Keeps one finding for each field (`path`) and code: the finding with the strictest bound.
 void BrokenBounds::add(const Limit& limit, Diagnostic fault) {
   const auto rival = std::ranges::find_if(strictest_, [&](const BrokenBound& kept) {
     return kept.limit->path == limit.path && kept.fault.code == fault.code;
   });
   if (rival == strictest_.end())
     return strictest_.push_back({.limit = &limit, .fault = std::move(fault)});
-  // One of the two findings is dropped here, so the cost of having built it is charged now.
+  // Every finding that was built is charged to `effort_`, the request's budget of work. The caller
+  // pays only for the kept findings, and one of these two is about to be dropped.
   effort_.spend(steps_of(for_finding), "describing what is wrong");
   if (is_stricter(limit, *rival->limit, bound_broken_by(fault)))
     *rival = {.limit = &limit, .fault = std::move(fault)};

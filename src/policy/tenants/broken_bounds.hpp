@@ -1,6 +1,6 @@
-// Chooses among the findings about the `min` and `max` of one tenant's fields. If a value breaks
-// several bounds, only the strictest is reported, because a correction that met only a wider bound
-// would be refused again.
+// A limit of the policy can give a tenant's field a min and a max, which are called its "bounds".
+// One value can break several bounds: a rate of 50MB is above both a max of 20MB and a max of 10MB.
+// Only the strictest bound is reported, because a correction to 20MB would be refused again.
 #pragma once
 
 #include <vector>
@@ -11,8 +11,10 @@
 
 namespace tempo_admission::policy {
 
+// Returns whether the finding says that a value breaks a min or a max.
 [[nodiscard]] bool is_about_bound(const Diagnostic& fault);
 
+// A finding, and the limit whose bound the value breaks.
 struct BrokenBound {
   const Limit* limit;
   Diagnostic fault;
@@ -24,9 +26,11 @@ class BrokenBounds {
  public:
   explicit BrokenBounds(Effort& effort) : effort_(effort) {}
 
-  // Adds a finding, for which is_about_bound() must be true. Of two findings with the same field
-  // and code, one is dropped and its cost is charged to the effort. The caller charges for the kept
-  // findings, and learns then whether the budget has run out.
+  // Adds a finding, for which is_about_bound() must be true. If an earlier finding has the same
+  // field and the same code, only the finding with the stricter bound is kept.
+  //
+  // Building a finding costs work. This function charges the effort for a dropped finding, and the
+  // caller charges for the kept findings.
   void add(const Limit& limit, Diagnostic fault);
 
   // Returns one finding for each field and code. Among equal bounds, the first that was added wins.

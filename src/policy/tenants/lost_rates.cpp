@@ -24,7 +24,8 @@ namespace {
 constexpr std::array rate_fields = {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes"};
 
 // Returns whether the tenant's entry certainly lacks one of the two fields. may_be_set() is true if
-// a reference such as ${LIMITS} could still supply the field.
+// a reference such as ${LIMITS} could still supply the field. A null entry is a different fault:
+// Tempo crashes on it.
 bool omits_a_rate(const tempo::Tenant& tenant) {
   return !tenant.is_null && std::ranges::any_of(rate_fields, [&](std::string_view path) {
     return tenant.field(path) == nullptr && !may_be_set(tenant, path);
@@ -47,6 +48,8 @@ bool is_wholly_loaded(const tempo::OverridesJudgement& file) {
 
 }  // namespace
 
+// Compares the parsed file before and after the update. Returns the tenants of `after` that are
+// newly blocked by an omitted field.
 std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after) {
   std::set<const tempo::Tenant*> losing_tenants;
@@ -64,6 +67,7 @@ std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
   return losing_tenants;
 }
 
+// Returns the error for a tenant that loses its rate.
 Diagnostic lost_rate(const tempo::Tenant& tenant) {
   const FindingInfo& info = code::overrides_no_rate_limit;
   Diagnostic finding = diagnostic(

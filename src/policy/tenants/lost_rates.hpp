@@ -1,4 +1,6 @@
-// Finds the tenants that an update leaves without a rate, so that Tempo refuses all their spans.
+// A tenant's entry in Tempo's overrides file inherits no defaults. If the entry omits the ingestion
+// rate or the burst size, Tempo takes that field as 0, and refuses all spans of the tenant. These
+// functions find the tenants to which an update of the file does this by accident.
 #pragma once
 
 #include <set>
@@ -9,8 +11,10 @@
 
 namespace tempo_admission::policy {
 
-// Returns the tenants of `after` that omit their rate or burst size, unless their entry in `before`
-// already omitted one or set it to 0. A written 0 is taken as intended, so it does not count.
+// Compares the parsed overrides file before and after an update. Returns the tenants of `after`
+// that omit one of the two fields. Two kinds of tenants are left out:
+// - a tenant that was blocked in `before` already;
+// - a tenant that `after` blocks on purpose, with an explicit 0 in the other field.
 [[nodiscard]] std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after);
 
