@@ -1,5 +1,10 @@
-// The owners of a namespace can confirm an intended loss of traces in a ConfigMap there. This file
-// reads its entries of KEY=VALUE words as suppressions, and writes the command that adds one.
+// The webhook can refuse a change that makes Tempo lose traces. If the loss is intended, the owners
+// of the namespace can confirm it in a ConfigMap. Each value of that ConfigMap is one "entry":
+//
+//   code=change/loses-traces newValue=14d until=2027-01-05
+//
+// This file turns each entry into a Suppression, which tells the policy to allow the matching
+// finding. It also writes the kubectl command that adds entries.
 #include "tempo_admission/policy/owner_confirmations.hpp"
 
 #include <re2/re2.h>
@@ -39,6 +44,8 @@ constexpr std::size_t max_owner_entries = 32;  // Expired entries do not count.
 constexpr std::size_t max_owner_entry_bytes = 4096;
 constexpr std::chrono::days longest_confirmation{31};
 
+// Splits the text at each of the separator characters, and drops empty parts. Without separators,
+// the whole text is one part.
 std::vector<std::string> parts_between(std::string_view separators, std::string_view text) {
   std::vector<std::string> parts;
   while (!text.empty()) {
@@ -61,14 +68,15 @@ std::string without_quoted_reason(std::string_view entry) {
 }
 
 // Splits an entry into its keys and values. An unknown key is an error, because a misspelled
-// `tenants` or `release` would change what is confirmed. All words of the reason are dropped,
-// because the webhook's answer must not quote a stored ConfigMap.
+// `tenants` or `release` would change what is confirmed.
 Result<EntryValues> values_in_entry(std::string_view text) {
   EntryValues values;
   std::string key;
   for (const std::string& word : parts_between(" \t\r\n", without_quoted_reason(text))) {
     const auto equals = word.find('=');
     if (equals != word.npos) key = word.substr(0, equals);
+    // An unquoted reason goes on until the next KEY=. All its words are dropped, because the
+    // webhook's answer must not quote a stored ConfigMap.
     if (key == "reason") continue;
     if (equals == word.npos) return failure("with a word that is not KEY=VALUE");
     if (!is_one_of(key, {"code", "release", "configMap", "tenants", "path", "oldValue", "newValue",
@@ -80,8 +88,8 @@ Result<EntryValues> values_in_entry(std::string_view text) {
   return values;
 }
 
-// Parses one entry, which may have expired. An error quotes nothing, and is worded to follow "an
-// entry" or a count of entries.
+// Parses one entry, which may have expired. An error continues a sentence, as in "an entry without
+// newValue", and quotes nothing from the entry.
 Result<Suppression> read_owners_entry(std::string_view text, std::chrono::sys_seconds now) {
   if (text.size() > max_owner_entry_bytes) return failure("with more than 4 KiB");
   auto parsed = values_in_entry(text);
@@ -107,7 +115,7 @@ Result<Suppression> read_owners_entry(std::string_view text, std::chrono::sys_se
                      .release = values["release"]};
 }
 
-// Returns each key of the ConfigMap with its entry, or with the reason why that is ignored.
+// Returns each key of the ConfigMap with its parsed entry, or with the reason to ignore the entry.
 std::vector<std::pair<std::string_view, Result<Suppression>>> entries_in(
     const kube::Object& config_map, std::chrono::sys_seconds now) {
   std::vector<std::pair<std::string_view, Result<Suppression>>> entries;
@@ -127,23 +135,27 @@ std::string key_for_entry(std::string_view entry) {
 
 }  // namespace
 
+// Returns whether the policy lets owners confirm, and the webhook may fetch their ConfigMap.
 bool owners_may_confirm(const Policy& policy, const Question& question) {
   return policy.model().owners_confirm && question.fetched.is_allowed &&
          kube::is_dns_subdomain(question.request.namespace_name);
 }
 
+// Returns a copy of the namespace's policy in which the valid entries are suppressions.
 Policy with_owner_confirmations(const Policy& policy, const Question& question) {
   const FetchedObject stored(question.fetched, confirmations_config_map);
   if (!owners_may_confirm(policy, question) || !question.now || !stored.object().present())
     return policy;
   auto model = std::make_shared<Model>(in_namespace(policy, question).model());
+  // Faulty and expired entries are noted, so that a refusal can say why they did not help.
   IgnoredConfirmations& ignored = model->ignored_confirmations;
   for (auto& [key, entry] : entries_in(stored.object(), *question.now)) {
     if (!entry)
       ++ignored.by_fault[entry.error().message];
+    else if (entry->has_expired(question.now))
+      ignored.expired.push_back(*std::move(entry));
     else
-      (entry->has_expired(question.now) ? ignored.expired : model->suppressions)
-          .push_back(*std::move(entry));
+      model->suppressions.push_back(*std::move(entry));
   }
   return Policy(std::move(model));
 }

@@ -1,11 +1,10 @@
 // To tell whether a change loses traces, Tempo's retention and storage are compared before and
 // after the change. A Setup describes one side: Tempo's version, its containers, and the texts of
-// tempo.yaml and of the overrides file, which has the settings of each tenant. ParsedSetup parses
-// those texts, and extracts what it can even from a faulty file. A file is:
+// two files. These files are tempo.yaml and the overrides file, which has the settings of each
+// tenant. ParsedSetup parses the texts, and extracts what it can even from a faulty file.
 //
-// - "decoded" if Tempo knows every field and the values have the right types;
-// - "refused" if Tempo would not load it. Tempo's validation can refuse a decoded file too;
-// - "unreadable" if it is so broken that its settings cannot be extracted.
+// Tempo loads a file in two steps. It first decodes the fields, and then validates their values.
+// Either step can refuse the file.
 #pragma once
 
 #include <algorithm>
@@ -46,8 +45,8 @@ class ParsedSetup {
     // accepts the legacy format of overrides, and takes ${NAME} for an environment variable.
     // given_to() adds the cache and the budget to those options.
     parse_options_ = work.given_to(lenient_process(chosen, model));
-    version_ = chosen.version;
-    other_versions_ = chosen.others;  // If the version is uncertain, these may run as well.
+    best_fitting_version_ = chosen.version;  // read_config() may find a better fit.
+    other_versions_ = chosen.others;         // If the version is uncertain, these may run as well.
     for (const Text* text : config_texts()) read_config(*text, stage);
     const auto& texts = setup.texts;
     const auto overrides_text = std::ranges::find(texts, TextFormat::overrides, &Text::format);
@@ -60,12 +59,13 @@ class ParsedSetup {
   // settings are incomplete and must not be compared.
   [[nodiscard]] bool is_too_large() const { return is_too_large_; }
 
+  // Returns whether a file is so broken that its settings cannot be extracted.
   [[nodiscard]] bool is_unreadable() const {
     return has_unreadable_config_ || (overrides_ && !is_readable(*overrides_));
   }
 
   // Returns whether Tempo certainly refuses one of the files. Validating a tempo.yaml costs several
-  // times as much as decoding it, so a decoded tempo.yaml is validated only here, on demand.
+  // times as much as decoding it, so the constructor has left the validation to this function.
   [[nodiscard]] bool is_refused() const {
     const auto is_refused_text = [this](const Text* text) {
       return refuses(*text, other_versions_);
@@ -81,8 +81,10 @@ class ParsedSetup {
     return runs(tempo::module::compactor | tempo::module::backend_worker);
   }
 
+  // Returns whether this Tempo runs any of these components.
   [[nodiscard]] bool runs(tempo::Modules modules) const {
-    return effective_config({.version = version_, .layers = config_layers_}, setup_).runs(modules);
+    return effective_config({.version = best_fitting_version_, .layers = config_layers_}, setup_)
+        .runs(modules);
   }
 
   // Returns the parsed overrides file, or null if the setup has none.
@@ -93,44 +95,63 @@ class ParsedSetup {
   // Returns the retention and storage that these files give with the containers of `setup`, whose
   // flags and variables may differ. The result borrows from this object and from `setup`.
   [[nodiscard]] RetentionAndStorage state_in(const Setup& setup) const {
-    tempo::ConfigSources files{.version = version_, .layers = config_layers_};
+    tempo::ConfigSources files{.version = best_fitting_version_, .layers = config_layers_};
     if (overrides_ && is_readable(*overrides_)) files.overrides = &*overrides_;
+    // This text tells the user why a setting is unknown. It says "earlier" because callers compare
+    // nothing if the file after the change is unreadable.
     if (has_unreadable_config_) files.why_no_layers = "the earlier tempo.yaml cannot be read";
     return retention_and_storage(std::move(files), setup);
   }
 
  private:
-  // Returns the texts to read as tempo.yaml: one whole file, or else the parts of it that are
-  // known. A setup has several whole files if it comes from Helm values and the chart's version is
-  // unknown. Each file is then what one possible version of the chart renders, with the oldest
-  // first.
+  [[nodiscard]] tempo::Version version_of_setup() const { return parse_options_.version; }
+
+  // Returns the settings in a text of tempo.yaml, which is parsed on the first call.
+  tempo::ConfigContents& contents_of(const Text& text) {
+    const auto [entry, is_new] = contents_.try_emplace(&text);
+    if (is_new)
+      entry->second = tempo::config_contents(text.bytes, {parse_options_}, other_versions_);
+    return entry->second;
+  }
+
+  // Decodes and validates a tempo.yaml. Returns whether the setup's version and all
+  // `other_versions` refuse it. No diagnostics are requested, because wording them is most of the
+  // work.
+  [[nodiscard]] bool refuses(const Text& text,
+                             const std::vector<tempo::Version>& other_versions) const {
+    tempo::ConfigSettings settings{parse_options_};
+    settings.max_diagnostics = 0;
+    return tempo::judge_config_of_any(text.bytes, settings, other_versions).tempo_accepts == false;
+  }
+
+  // Returns whether Tempo certainly fails to decode a tempo.yaml. `is_decoded` alone does not tell:
+  // it is also false for an empty file, and for a file whose shape depends on an unknown ${NAME}.
+  [[nodiscard]] bool fails_to_decode(const Text& text) {
+    return !contents_of(text).is_decoded && refuses(text, other_versions_);
+  }
+
+  // Returns the texts to read as tempo.yaml: one whole file, or else the known parts of the file.
   [[nodiscard]] std::vector<const Text*> config_texts() {
     std::vector<const Text*> whole;
     std::vector<const Text*> parts;
     for (const Text& text : setup_.texts)
       if (text.format == TextFormat::config) (text.is_whole ? whole : parts).push_back(&text);
     if (whole.empty()) return parts;
+    // Helm values for an unknown version of the chart give several whole files: one for each
+    // possible version, with the oldest first.
     return {whole.size() == 1 ? whole.front() : newest_suitable(whole)};
   }
 
-  // Returns the newest whole file that suits this Tempo, or the newest of all if none does.
+  // Returns the newest file whose fields suit this version of Tempo, or else the newest of all.
   [[nodiscard]] const Text* newest_suitable(const std::vector<const Text*>& whole) {
     const auto suitable = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
       // A chart for Tempo 3 renders no settings for Tempo 2's compactor. Its file therefore does
       // not suit Tempo 2, even though 2.8 to 2.10 would load the file.
-      if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
-      return contents_of(*text).is_decoded || !refuses(*text, other_versions_);
+      if (version_of_setup() < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0)
+        return false;
+      return !fails_to_decode(*text);
     });
     return suitable == whole.rend() ? whole.back() : *suitable;
-  }
-
-  // Validates a tempo.yaml, and returns whether the setup's version and all `other_versions` refuse
-  // it. No diagnostics are requested, because wording them is most of the work.
-  [[nodiscard]] bool refuses(const Text& text,
-                             const std::vector<tempo::Version>& other_versions) const {
-    tempo::ConfigSettings settings{parse_options_};
-    settings.max_diagnostics = 0;
-    return tempo::judge_config_of_any(text.bytes, settings, other_versions).tempo_accepts == false;
   }
 
   // Charges the budget in advance for comparing the retentions, and for looking up each tenant in
@@ -147,26 +168,19 @@ class ParsedSetup {
                     std::ranges::any_of(contents_, is_beyond_limits);
   }
 
-  // Returns the settings in a text of tempo.yaml, which is parsed on the first call.
-  tempo::ConfigContents& contents_of(const Text& text) {
-    const auto [entry, is_new] = contents_.try_emplace(&text);
-    if (is_new)
-      entry->second = tempo::config_contents(text.bytes, {parse_options_}, other_versions_);
-    return entry->second;
-  }
-
   [[nodiscard]] std::vector<tempo::Version> older_minor_versions() const {
     std::vector<tempo::Version> older(tempo::known_versions.begin(), tempo::known_versions.end());
-    std::erase_if(
-        older, [&](tempo::Version version) { return version >= minor_of(parse_options_.version); });
+    std::erase_if(older,
+                  [&](tempo::Version version) { return version >= minor_of(version_of_setup()); });
     return older;
   }
 
   // Adds the settings in one text of tempo.yaml to `config_layers_`, unless the text is unreadable.
+  // The layers together make up Tempo's configuration.
   void read_config(const Text& text, Is stage) {
     tempo::ConfigContents& contents = contents_of(text);
     if (contents.is_decoded) configs_to_validate_.push_back(&text);
-    bool is_refused = !contents.is_decoded && refuses(text, other_versions_);
+    bool is_refused = fails_to_decode(text);
     if (is_refused && stage == Is::running) {
       // Pods of an older version may still run with this text.
       const std::vector<tempo::Version> older = older_minor_versions();
@@ -180,14 +194,14 @@ class ParsedSetup {
       has_unreadable_config_ = true;
       return;
     }
-    version_ = contents.version;
+    best_fitting_version_ = contents.version;
     config_layers_.push_back(layer_of(contents, &text));
   }
 
   const Setup& setup_;
   tempo::TempoProcess parse_options_;
   std::vector<tempo::Version> other_versions_;
-  tempo::Version version_;  // This version fits tempo.yaml best.
+  tempo::Version best_fitting_version_;
   std::map<const Text*, tempo::ConfigContents> contents_;
   std::vector<const Text*> configs_to_validate_;
   std::vector<tempo::ConfigLayer> config_layers_;

@@ -1,5 +1,8 @@
-// This file finds the policy's rule for a rollout, which is the write of a workload or of a
-// resource of tempo-operator, and answers what its review needs to know of the policy.
+// A rollout is the write of an object that runs Tempo: a workload, or a resource of tempo-operator.
+// These functions tell the review of a rollout what the policy asks for.
+//
+// A Model is the contents of a policy. It has rules for Services (`services`), for Tempo's files
+// (`texts`) and for rollouts (`rollouts`).
 #include "tempo_admission/policy/rollouts.hpp"
 
 #include <algorithm>
@@ -23,9 +26,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the rule selects the new or the stored object. The stored one counts, because an
-// update could otherwise escape the rule by removing a label.
-bool is_under(const RolloutRule& rule, const kube::AdmissionRequest& request) {
+// The stored object counts too, because an update could otherwise escape the rule by removing a
+// label.
+bool selects_new_or_stored(const RolloutRule& rule, const kube::AdmissionRequest& request) {
   return rule.mode != Mode::off && rule.group == request.kind.group &&
          covers(rule.filter, request.operation) &&
          (selects(rule.filter, request.object, request) ||
@@ -34,6 +37,7 @@ bool is_under(const RolloutRule& rule, const kube::AdmissionRequest& request) {
 
 }  // namespace
 
+// Returns the name of the object's installation, which Helm calls a release.
 std::string_view release_of(const kube::AdmissionRequest& request) {
   const auto label = request.object.labels().find(instance_label);
   // Core objects such as ConfigMaps, and labelled workloads, name their release in the label. Any
@@ -41,9 +45,12 @@ std::string_view release_of(const kube::AdmissionRequest& request) {
   const bool is_by_label =
       request.kind.group.empty() || (label && request.kind.group == workload_group);
   const std::string_view name = is_by_label ? label.value_or("") : request.name;
+  // Messages quote the name, so a malformed name is dropped.
   return kube::check_label_value(name) || kube::is_dns_subdomain(name) ? name : "";
 }
 
+// Returns whether the writer of a workload is told of faults in the ConfigMaps that the workload
+// mounts. The webhook must be allowed to fetch them, and a rule for workloads must warn or enforce.
 bool reviews_mounted_files(const Model& model, const Question& question) {
   return question.fetched.is_allowed && std::ranges::any_of(model.rollouts, [](const auto& rule) {
            return rule.group == workload_group && rule.mode >= Mode::warn;
@@ -58,6 +65,7 @@ const RolloutKind* rollout_kind_of(const kube::AdmissionRequest& request) {
   return match == rollout_kinds.end() ? nullptr : match;
 }
 
+// Returns the number and mode of the first rule that selects the request.
 std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& question) {
   const Model& model = policy.model();
   const kube::AdmissionRequest& request = question.request;
@@ -68,13 +76,14 @@ std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& qu
   // Rules are numbered in this order: those for Services, for files, and for rollouts.
   std::size_t index = model.services.size() + model.texts.size();
   for (const RolloutRule& rule : model.rollouts) {
-    if (is_under(rule, request)) return RuleHit{.rule = index, .mode = rule.mode};
+    if (selects_new_or_stored(rule, request)) return RuleHit{.rule = index, .mode = rule.mode};
     ++index;
   }
   return std::nullopt;
 }
 
-// A rule with a ratchet tolerates an error that the stored object has too.
+// Returns whether the finding's rule has a ratchet: the rule then tolerates an error that the
+// stored object has too. Only a rule for files can turn its ratchet off.
 bool has_ratchet_for(const Policy& policy, const Finding& finding) {
   const auto& rules = policy.model().texts;
   const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
@@ -85,6 +94,7 @@ bool has_strict_updates(const Policy& policy) {
   return policy.model().has_strict_updates;
 }
 
+// Returns whether the policy restricts the retention or any other setting of Tempo's.
 bool has_limits(const Policy& policy) {
   const Model& model = policy.model();
   return !model.retention.empty() || std::ranges::any_of(model.texts, [](const TextRule& rule) {
@@ -98,6 +108,8 @@ bool checks_secrets(const Policy& policy) {
   });
 }
 
+// Returns the bounds for checking the files of one request: on the size of the YAML, and on the
+// work, which is counted in steps.
 Budget budget_of(const Policy& policy) {
   return {.limits = policy.model().text_limits, .steps = policy.model().text_steps};
 }

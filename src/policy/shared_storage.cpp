@@ -1,5 +1,7 @@
-// This file checks two Tempos that share a bucket, where the one with the shorter retention deletes
-// the other's traces. In a `pair`, `before` is the other Tempo and `after` the one being checked.
+// Two Tempos may share one bucket. Each applies its own retention to all traces there, so a Tempo
+// that keeps 7 days deletes the traces of a Tempo that keeps 30. This file finds such pairs.
+//
+// A Setup has the files, containers and version of one Tempo. A Model is the contents of a policy.
 #include "tempo_admission/policy/shared_storage.hpp"
 
 #include <algorithm>
@@ -31,6 +33,14 @@
 namespace tempo_admission::policy {
 namespace {
 
+// Parses the files of a Tempo that may be running already. If its version refuses tempo.yaml, older
+// versions are tried too, because old pods may still run with the file.
+ParsedSetup parse_as_running(const Model& model, const Setup& setup) {
+  return {model, setup, ParsedSetup::Is::running};
+}
+
+// Returns whether the traces go to an object store whose whole address is known. A setting is
+// unknown if it comes from an unknown environment variable, for example.
 bool names_known_bucket(const RetentionAndStorage& state) {
   if (!is_one_of(state.backend.text, {"s3", "gcs", "azure"}) || !state.backend.is_known() ||
       !state.endpoint.is_known() || has_unusable_endpoint(state))
@@ -42,20 +52,22 @@ bool names_known_bucket(const RetentionAndStorage& state) {
   });
 }
 
-// Returns whether a container that is not scaled to 0 deletes old traces. If no container is known,
-// one is assumed to do so. The overrides do not matter here, so they are not parsed.
+// Returns whether this Tempo runs a component that deletes old traces, such as the compactor. If no
+// container is known, the answer is assumed to be yes.
 bool has_pod_that_deletes(const Model& model, Setup setup) {
   if (setup.containers.empty()) return true;
   std::erase_if(setup.containers,
                 [](const TempoContainer& container) { return container.replicas == 0; });
+  // Only tempo.yaml matters here, so the other files need not be parsed.
   std::erase_if(setup.texts, [](const Text& text) { return text.format != TextFormat::config; });
-  return !setup.containers.empty() &&
-         ParsedSetup(model, setup, ParsedSetup::Is::running).deletes_traces();
+  return !setup.containers.empty() && parse_as_running(model, setup).deletes_traces();
 }
 
-// Lists the retention of tenants without overrides, and then that of each tenant with overrides.
+// Returns all retentions as one text, so that callers can skip two Tempos whose texts are equal.
+// The default retention comes first. Each tenant with a block of overrides then adds a line.
 std::string retentions_as_text(const RetentionAndStorage& state) {
-  std::string text = std::to_string(state.retention_with(nullptr).number);
+  const Setting& default_retention = state.retention_with(nullptr);
+  std::string text = std::to_string(default_retention.number);
   for (const TenantBlock& block : state.blocks)
     text.append("\n")
         .append(block.tenant)
@@ -64,19 +76,20 @@ std::string retentions_as_text(const RetentionAndStorage& state) {
   return text;
 }
 
-// Returns a loss wherever the checked Tempo certainly has a shorter retention than the other one.
-// If the other one never deletes, that is no loss: it leaves the deleting to the checked Tempo, as
-// in a migration.
+// Returns a loss wherever the checked Tempo certainly has a shorter retention than the other Tempo.
+// The effect is that of shortening one Tempo's retention, so the code for changes is reused:
+// `pair.before` is the other Tempo, and `pair.after` is the checked Tempo.
 std::vector<Loss> losses_to_other(const Model& model, const Change& pair,
                                   std::string_view other_name) {
-  const ParsedSetup keeping(model, pair.before, ParsedSetup::Is::running);
-  const ParsedSetup deleting(model, pair.after, ParsedSetup::Is::running);
-  const RetentionAndStorage longer = keeping.state();
-  const RetentionAndStorage shorter = deleting.state();
-  std::vector<LossCause> causes = loss_causes_between(longer, shorter);
+  const ParsedSetup other = parse_as_running(model, pair.before);
+  const ParsedSetup checked = parse_as_running(model, pair.after);
+  const RetentionAndStorage other_state = other.state();
+  const RetentionAndStorage checked_state = checked.state();
+  std::vector<LossCause> causes = loss_causes_between(other_state, checked_state);
   std::erase_if(causes, [](const LossCause& cause) {
-    return cause.kind != LossCause::Kind::retention || !cause.is_certain() ||
-           cause.before->number == for_ever;
+    if (cause.kind != LossCause::Kind::retention || !cause.is_certain()) return true;
+    // If the other Tempo never deletes, it leaves that job to the checked Tempo, as in a migration.
+    return cause.before->number == for_ever;
   });
   const ChangeContext context{.namespace_name = pair.namespace_name,
                               .writer = pair.writer,
@@ -85,9 +98,12 @@ std::vector<Loss> losses_to_other(const Model& model, const Change& pair,
   std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {
     Diagnostic& description = loss.finding.what;
+    // `loss.text` is the source text to which the finding's line number refers. losses_of() sets it
+    // only for a value that is written in tempo.yaml, and otherwise names just the kind of file.
     if (loss.text == nullptr) loss.text = pair.after.text(loss.file);
     description.message.insert(
         0, "this Tempo keeps less than " + std::string(other_name) + " on the same storage: ");
+    // No credential from Tempo's files may reach the output.
     tempo::redact(description.message);
     tempo::redact(description.hint);
     tempo::redact(loss.finding.confirmation);
@@ -97,14 +113,17 @@ std::vector<Loss> losses_to_other(const Model& model, const Change& pair,
 
 }  // namespace
 
+// Returns where a Tempo keeps its traces, so that callers can pair the Tempos with equal addresses.
+// Returns nullopt if too little is known for a comparison.
 std::optional<Store> store_of(const Policy& policy, const Setup& setup,
                               std::string_view namespace_name) {
-  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::running);
+  const ParsedSetup files = parse_as_running(policy.model(), setup);
   if (files.is_unreadable()) return std::nullopt;
   const RetentionAndStorage state = files.state();
-  // `more_blocks` is unknown if some tenants' overrides could not be read.
-  if (!names_known_bucket(state) || !state.more_blocks.is_known()) return std::nullopt;
+  const bool are_all_tenants_known = state.more_blocks.is_known();
+  if (!names_known_bucket(state) || !are_all_tenants_known) return std::nullopt;
   const std::string host = host_of_store(state, namespace_name);
+  // The scope says whether the host means the same server everywhere, or only within one cluster.
   const HostScope scope = scope_of_host(host);
   if (scope == HostScope::unknown) return std::nullopt;
   std::string address = state.backend.text + '\n' + host;
@@ -115,6 +134,8 @@ std::optional<Store> store_of(const Policy& policy, const Setup& setup,
                .retentions = retentions_as_text(state)};
 }
 
+// Checks a change after which a Tempo starts to delete from a shared bucket. The policy's
+// `loss_mode` says whether changes are checked for losses, and can differ between namespaces.
 std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
                                     std::string_view other_name) {
   const Model& model = in_namespace(policy, pair.namespace_name).model();
@@ -122,6 +143,8 @@ std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
                                       : losses_to_other(model, pair, other_name);
 }
 
+// Checks two Tempos as they are, and reports the first loss as an ordinary finding about their
+// manifests. No change is involved, so `loss_mode` does not apply.
 std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,
                                         std::string_view other_name) {
   const std::vector<Loss> losses = losses_to_other(policy.model(), pair, other_name);

@@ -39,7 +39,8 @@ bool has_error(const std::vector<Finding>& findings) {
       findings, [](const Finding& finding) { return finding.what.severity == Severity::error; });
 }
 
-// Returns the data keys of those rules for declared tenants that have selected the ConfigMap.
+// Returns the ConfigMap's keys that may hold the declaration, such as tenants.yaml. The keys come
+// from the policy's rules for declarations. A rule counts only if it has selected the ConfigMap.
 std::set<std::string> keys_of_declaration(const Policy& policy, const Decision& decision) {
   std::set<std::string> keys;
   for (const TextRule& rule : policy.model().texts) {
@@ -87,8 +88,7 @@ StoredDeclaration read_checked_declaration(const Policy& policy, const Decision&
             .objects = std::move(objects)};
 
   // The declaration is unusable. The caller still gets whatever can be read of the objects as they
-  // are written, so that it can revoke access. If no rule has led to a file, the usual key is
-  // tried.
+  // are written, so that it can revoke access. If no rule names a file, the usual key is tried.
   if (parts.empty())
     for (const ConfigMapText& file : files.texts("tenants.yaml"))
       parts.push_back({.key = file.key, .text = file.text()});
