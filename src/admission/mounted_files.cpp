@@ -296,7 +296,8 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
     // Record the name of the ConfigMap that holds tempo.yaml.
     const auto config =
         std::ranges::find(installation.files, Content::config, &discovery::TempoFile::kind);
-    if (config != installation.files.end()) verdict.with_config = config_map_in(config->object);
+    if (config != installation.files.end())
+      verdict.tempo_config_map_name = config_map_in(config->object);
   }
   for (const check::CheckResult& result : run.results)
     add_findings(result, run.installations, verdict);

@@ -79,12 +79,12 @@ struct MountedVerdict {
   std::set<std::string> secrets = {};
 
   // This is the name of the ConfigMap with tempo.yaml, or "" if no tempo.yaml was read.
-  std::string with_config = {};
+  std::string tempo_config_map_name = {};
   // Each Tempo of the pod has a setup: its version, flags and files. The setups serve the check for
   // lost traces, and their files must never be quoted.
   std::vector<policy::Setup> setups = {};
 
-  [[nodiscard]] bool has_read_tempo_yaml() const { return !with_config.empty(); }
+  [[nodiscard]] bool has_read_tempo_yaml() const { return !tempo_config_map_name.empty(); }
   [[nodiscard]] bool runs_tempo() const { return !setups.empty(); }
   [[nodiscard]] bool loads_all_files() const {
     return stop_tempo.empty() && unread.empty() && secrets.empty();

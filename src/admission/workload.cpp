@@ -350,7 +350,7 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   MountedFiles files(rollout);
   MountedVerdict new_verdict = files.judge(after);
-  const std::string& tempo_config_map_name = new_verdict.with_config;
+  const std::string& tempo_config_map_name = new_verdict.tempo_config_map_name;
   const auto tempo_config_map = files.read(tempo_config_map_name);
 
   // The pods may expect a new tempo.yaml that is "unstored", for example because its ConfigMap was

@@ -68,8 +68,8 @@ bool is_refused_default(const MountedBreach& breach) {
 // Returns whether both workloads read the same tempo.yaml, and the stored workload can run with
 // that file. Then only the image or a variable can have changed one of the file's settings.
 bool keeps_working_config(const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
-  const std::string& old_config_map = old_verdict.with_config;
-  const std::string& new_config_map = new_verdict.with_config;
+  const std::string& old_config_map = old_verdict.tempo_config_map_name;
+  const std::string& new_config_map = new_verdict.tempo_config_map_name;
   const bool had_fatal_finding = !old_verdict.stop_tempo.empty();
   return !new_config_map.empty() && old_config_map == new_config_map && !had_fatal_finding;
 }

@@ -153,7 +153,7 @@ class ReleaseWarnings {
   [[nodiscard]] bool is_new_workload() const { return !rollout_.request.old_object.present(); }
 
   [[nodiscard]] bool is_first_install() {
-    const std::string& config_map_name = new_verdict_.with_config;
+    const std::string& config_map_name = new_verdict_.tempo_config_map_name;
     const auto config_map = files_.read(config_map_name);
     return config_map && is_just_created(*config_map, rollout_.question);
   }
@@ -166,7 +166,8 @@ class ReleaseWarnings {
   }
 
   [[nodiscard]] bool keeps_tempo_yaml() const {
-    const bool mounts_same_config_map = old_verdict_.with_config == new_verdict_.with_config;
+    const bool mounts_same_config_map =
+        old_verdict_.tempo_config_map_name == new_verdict_.tempo_config_map_name;
     return !rolls_for_new_file() && mounts_same_config_map;
   }
 

@@ -122,14 +122,14 @@ std::optional<Store> store_of(const Policy& policy, const Setup& setup,
   const RetentionAndStorage state = files.state();
   const bool are_all_tenants_known = state.more_blocks.is_known();
   if (!names_known_bucket(state) || !are_all_tenants_known) return std::nullopt;
-  const std::string host = host_of_store(state, namespace_name);
+  const std::string host = normalized_endpoint(state, namespace_name);
   // The scope says whether the host means the same server everywhere, or only within one cluster.
-  const HostScope scope = scope_of_host(host);
-  if (scope == HostScope::unknown) return std::nullopt;
+  const EndpointScope scope = scope_of_endpoint(host);
+  if (scope == EndpointScope::unknown) return std::nullopt;
   std::string address = state.backend.text + '\n' + host;
   for (const Setting& part : state.address) address += '\n' + part.text;
   return Store{.address = std::move(address),
-               .is_global = scope == HostScope::global,
+               .is_global = scope == EndpointScope::global,
                .is_deleted_from = has_pod_that_deletes(policy.model(), setup),
                .retentions = retentions_as_text(state)};
 }

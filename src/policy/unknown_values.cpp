@@ -86,7 +86,7 @@ std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field) {
 
 // Some files cannot be evaluated at all, such as the templates of a user's own Helm chart. Returns
 // whether a line of such a file may be about a setting that can lose traces.
-bool may_decide_loss(std::string_view line) {
+bool may_affect_stored_traces(std::string_view line) {
   // The added space lets " prefix:" match at the start of the line too.
   const std::string words = ' ' + lower_case(line);
   const auto is_in_line = [&](std::string_view word) { return words.find(word) != words.npos; };
@@ -121,7 +121,7 @@ bool UnknownValue::is_understood() const {
 
 // Returns whether the value is among this tenant's overrides, as overrides.shop.ingestion is for
 // the tenant shop.
-bool UnknownValue::is_in_block_of(std::string_view tenant) const {
+bool UnknownValue::is_in_overrides_of(std::string_view tenant) const {
   const auto is_its_block = [&](std::string_view parent_key, std::string_view key) {
     return is_one_of(parent_key, keys_of_limits) && key == tenant;
   };

@@ -19,7 +19,7 @@ namespace tempo_admission::policy {
 // Some files cannot be evaluated at all, such as the templates of a user's own Helm chart. Returns
 // whether a line of such a file mentions retention, storage or multitenancy. An edit of that line
 // may then lose stored traces.
-[[nodiscard]] bool may_decide_loss(std::string_view line);
+[[nodiscard]] bool may_affect_stored_traces(std::string_view line);
 
 // An UnknownValue is a Helm value whose path is known, but whose content is not. The class tells
 // from the path which of Tempo's per-tenant limits is in doubt.
@@ -36,7 +36,7 @@ class UnknownValue {
   [[nodiscard]] bool is_understood() const;
   // Returns whether the value belongs to this tenant, as "overrides.shop.ingestion" belongs to the
   // tenant shop.
-  [[nodiscard]] bool is_in_block_of(std::string_view tenant) const;
+  [[nodiscard]] bool is_in_overrides_of(std::string_view tenant) const;
 
  private:
   std::vector<std::string_view> keys_;  // This is the path, split into its keys.

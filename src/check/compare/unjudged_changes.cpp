@@ -24,7 +24,7 @@ std::vector<std::string> deciding_lines(std::string_view text) {
   std::vector<std::string> lines;
   while (!text.empty()) {
     std::string line = lower_case(without_blanks_around(take_line(text)));
-    if (policy::may_decide_loss(line)) lines.push_back(std::move(line));
+    if (policy::may_affect_stored_traces(line)) lines.push_back(std::move(line));
   }
   return lines;
 }

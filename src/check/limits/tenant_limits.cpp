@@ -47,7 +47,7 @@ struct UnknownLimits {
                               std::span<const tempo::Tenant> tenants) const {
     return are_all || std::ranges::any_of(values, [&](const policy::UnknownValue& value) {
              const auto has_it = [&](const tempo::Tenant& one) {
-               return value.is_in_block_of(one.name);
+               return value.is_in_overrides_of(one.name);
              };
              return value.sets(path) &&
                     (block ? has_it(*block) : std::ranges::none_of(tenants, has_it));

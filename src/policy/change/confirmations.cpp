@@ -60,7 +60,7 @@ bool spells_new_value(const std::string& text, const LossCause& cause) {
   // A retention may be a Go duration, such as "48h".
   if (has_known_new_retention(cause) && parse_go_duration(text) == cause.after->number) return true;
   // Any value may be written as the refusal offers it, such as "2d".
-  if (text == new_value_of(cause)) return true;
+  if (text == suggested_new_value(cause)) return true;
   // For a move of the storage, the refusal offers a digest of the whole new place. A digest of only
   // the cause's setting, such as the bucket, is accepted too.
   return text == new_value_of_setting(cause);
@@ -165,7 +165,7 @@ std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& e
 void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry) {
   const LossCause& first = causes.front();
   const auto hides_old_value = [](const LossCause& cause) { return cause.hidden.before; };
-  entry.new_value = new_value_of(first);
+  entry.new_value = suggested_new_value(first);
   if (first.kind == LossCause::Kind::retention && first.is_certain() &&
       std::ranges::none_of(causes, hides_old_value))
     entry.old_value = retention_text(*first.before);

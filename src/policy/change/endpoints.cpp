@@ -36,7 +36,7 @@ bool has_unusable_endpoint(const RetentionAndStorage& state) {
 // in the namespace "ns", both "minio" and "minio.ns.svc" become "minio.ns". If the namespace is not
 // known, "minio" becomes "minio.". Source: "DNS for Services and Pods" in the documentation of
 // Kubernetes.
-std::string host_of_store(const RetentionAndStorage& state, std::string_view namespace_name) {
+std::string normalized_endpoint(const RetentionAndStorage& state, std::string_view namespace_name) {
   if (state.backend.text != "s3" || !state.endpoint.is_known()) return state.endpoint.text;
   std::string endpoint = lower_case(state.endpoint.text);
   cut_ending(endpoint, "/");
@@ -48,21 +48,21 @@ std::string host_of_store(const RetentionAndStorage& state, std::string_view nam
   return (is_amazon_s3(host) ? "s3.amazonaws.com" : host) + endpoint.substr(colon);
 }
 
-// Returns whether a result of host_of_store() means the same server everywhere, or only within one
-// cluster.
-HostScope scope_of_host(std::string_view endpoint) {
+// Returns whether a result of normalized_endpoint() means the same server everywhere, or only
+// within one cluster.
+EndpointScope scope_of_endpoint(std::string_view endpoint) {
   // Without an endpoint, Tempo uses the cloud provider's public store.
-  if (endpoint.empty()) return HostScope::global;
+  if (endpoint.empty()) return EndpointScope::global;
   const std::string_view host = endpoint.substr(0, endpoint.rfind(':'));
   // A final dot marks a Service in an unknown namespace. A loopback address differs for each pod.
   if (host.empty() || host.ends_with('.') || host.starts_with("localhost") ||
       host.starts_with("127."))
-    return HostScope::unknown;
+    return EndpointScope::unknown;
   const std::string_view domain = host.substr(host.rfind('.') + 1);
   // The three private forms are SERVICE.NAMESPACE, an IP address and a private domain.
   const bool is_private = std::ranges::count(host, '.') < 2 || is_digit(domain.front()) ||
                           is_one_of(domain, {"internal", "lan", "local"});
-  return is_private ? HostScope::cluster : HostScope::global;
+  return is_private ? EndpointScope::cluster : EndpointScope::global;
 }
 
 }  // namespace tempo_admission::policy

@@ -20,17 +20,17 @@ namespace tempo_admission::policy {
 // Returns the endpoint in a form that can be compared. If Tempo runs in the namespace "ns", both
 // "minio:9000" and "minio.ns.svc:9000" become "minio.ns:9000". `namespace_name` is empty if Tempo's
 // namespace is not known. Only S3 endpoints are rewritten.
-[[nodiscard]] std::string host_of_store(const RetentionAndStorage& state,
-                                        std::string_view namespace_name);
+[[nodiscard]] std::string normalized_endpoint(const RetentionAndStorage& state,
+                                              std::string_view namespace_name);
 
 // Suppose that two Tempos have equal endpoints. The scope says whether they reach the same store.
-enum class HostScope : std::uint8_t {
+enum class EndpointScope : std::uint8_t {
   unknown,  // There is no telling, as for "localhost" or a Service in an unknown namespace.
   cluster,  // They do if they run in the same cluster, as for "minio.ns:9000".
   global    // They do wherever they run, as for "s3.amazonaws.com".
 };
 
-// Returns the scope of `endpoint`, which must be a result of host_of_store().
-[[nodiscard]] HostScope scope_of_host(std::string_view endpoint);
+// Returns the scope of `endpoint`, which must be a result of normalized_endpoint().
+[[nodiscard]] EndpointScope scope_of_endpoint(std::string_view endpoint);
 
 }  // namespace tempo_admission::policy

@@ -168,8 +168,8 @@ class Comparison {
   // Returns whether the endpoint names another host. The repair of an endpoint with which Tempo
   // could not start does not count.
   [[nodiscard]] bool names_other_host() const {
-    return !has_unusable_endpoint(before_) &&
-           host_of_store(before_, namespace_name_) != host_of_store(after_, namespace_name_);
+    return !has_unusable_endpoint(before_) && normalized_endpoint(before_, namespace_name_) !=
+                                                  normalized_endpoint(after_, namespace_name_);
   }
 
   // A bundled store is an object store that is installed and removed with Tempo, such as MinIO.

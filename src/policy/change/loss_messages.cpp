@@ -338,7 +338,7 @@ std::string new_value_of_setting(const LossCause& cause) {
 }
 
 // Returns the `newValue` that the finding suggests to the user.
-std::string new_value_of(const LossCause& cause) {
+std::string suggested_new_value(const LossCause& cause) {
   const bool storage_moves = !cause.new_place.empty();
   if (!storage_moves) return new_value_of_setting(cause);
   // A digest of the bucket alone would confirm the move too, but with any prefix or endpoint. A

@@ -25,7 +25,7 @@ namespace tempo_admission::policy {
 // unless the storage moves. A move may change the bucket, prefix and endpoint at once, and a digest
 // of the bucket alone would permit any prefix. So a move gets one digest of the whole new place,
 // such as "place-123456".
-[[nodiscard]] std::string new_value_of(const LossCause& cause);
+[[nodiscard]] std::string suggested_new_value(const LossCause& cause);
 
 // Returns a text such as "14d", "unlimited" or "unknown".
 [[nodiscard]] std::string retention_text(const Setting& retention);

@@ -97,7 +97,7 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .why_uncertain = cause.missing,
           .kind = kind_for_grouping(cause),
           .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
-          .new_value = cause.hidden.after ? "" : new_value_of(cause),
+          .new_value = cause.hidden.after ? "" : suggested_new_value(cause),
           .is_caused_by_entry = is_caused_by_entry(cause),
           .rests_on_neighbour = cause.rests_on_neighbour(),
           .hides_confirmation = hides_confirmation(cause),

@@ -62,7 +62,7 @@ std::string short_form_of(const Limit& limit) {
   if (!limit.allowed_fields.empty())
     return "allowedFields " + first_few(limit.allowed_fields, shown_names);
   return limit.path + (limit.min ? " min " + limit.min->text : "") +
-         (limit.max ? " max " + limit.max->text : "") + scope_of(limit);
+         (limit.max ? " max " + limit.max->text : "") + for_whom_and_how_long(limit);
 }
 
 // Says where the rules check one kind of file: tempo.yaml, or the file of per-tenant overrides.
@@ -359,7 +359,7 @@ class EffectList {
       add_rows(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
                has_ended ? having_ended : refusing,
                (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' +
-                   joined(descriptions, " or ") + scope_of(limit) + coverage.words +
+                   joined(descriptions, " or ") + for_whom_and_how_long(limit) + coverage.words +
                    weakening.words);
     // The new rows that are in force also carry the limit in short form.
     for (PolicyEffect& row : std::span(effects_).subspan(first_new_row))

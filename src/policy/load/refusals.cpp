@@ -43,7 +43,7 @@ std::string changers_of(const Users& users) {
 }  // namespace
 
 // Returns words that say for whom and for how long the limit holds, such as ", for shop".
-std::string scope_of(const Limit& limit) {
+std::string for_whom_and_how_long(const Limit& limit) {
   std::string text;
   if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
   if (!limit.except.empty()) text += ", except for " + first_few(limit.except, shown_names);

@@ -31,7 +31,7 @@ struct Refusal {
 
 // A Limit restricts one of Tempo's settings. Returns words that say for whom and for how long, such
 // as ", for shop, until 2027-01-31". Returns "" for an ordinary limit on all tenants.
-[[nodiscard]] std::string scope_of(const Limit& limit);
+[[nodiscard]] std::string for_whom_and_how_long(const Limit& limit);
 
 // Returns a refusal for each demand of the limit, such as its min, its max or its pattern.
 [[nodiscard]] std::vector<Refusal> refusals_of(const Limit& limit);

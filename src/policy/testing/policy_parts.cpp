@@ -127,7 +127,7 @@ bool stands_for_allowed_fields(const Limit& limit) {
 // demand: `what` the demand refuses ("above 50MB"), and with which `finding`.
 std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
   if (stands_for_allowed_fields(limit)) return "allowedFields";
-  return limit.path + ' ' + refusal.what + scope_of(limit) +
+  return limit.path + ' ' + refusal.what + for_whom_and_how_long(limit) +
          (limit.namespaces.empty() ? "" : ", in " + first_few(limit.namespaces, shown_names));
 }
 
