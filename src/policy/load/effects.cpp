@@ -51,10 +51,15 @@ constexpr Verbs refusing{"ignores", "records", "warns of", "refuses"};
 constexpr Verbs adding{"does not add", "records that it would add", "warns that it would add",
                        "adds"};
 constexpr Verbs only_checking{"ignores", "checks", "checks", "checks"};
-// A temporary limit is always off after its end date, so it needs only the verb for off.
-constexpr Verbs having_ended{"has ended: the exception for"};
 
 const std::vector<kube::Operation> writes{kube::Operation::create, kube::Operation::update};
+
+// An empty list of globs matches every name.
+const Globs every_namespace = Globs();
+
+Globs star_if_empty(const Globs& globs) {
+  return globs.empty() ? Globs{"*"} : globs;
+}
 
 // Returns a text such as "ingestion.rate_limit_bytes max 50MB, for shop". A limit with
 // `allowed_fields` has no path or bounds; it forbids every field that it does not list.
@@ -65,10 +70,17 @@ std::string short_form_of(const Limit& limit) {
          (limit.max ? " max " + limit.max->text : "") + for_whom_and_how_long(limit);
 }
 
-// Says where the rules check one kind of file: tempo.yaml, or the file of per-tenant overrides.
+// Some checks, such as the check for lost traces, run only where a text rule reads Tempo's files.
+// A coverage says where that is, so that the row of such a check does not promise too much.
 struct FileCoverage {
-  Globs namespaces = {};   // An empty list stands for all namespaces.
-  std::string words = {};  // These words end a row, as ", in tempo.yaml" does.
+  Globs namespaces = every_namespace;
+  bool is_partial = false;     // A rule may skip some updates even in these namespaces.
+  std::string only_file = {};  // If this is set, the row says that it is about this file only.
+
+  [[nodiscard]] std::string row_suffix() const {
+    const std::string in_file = only_file.empty() ? "" : ", in " + only_file;
+    return in_file + (is_partial ? ", only where a rule selects the file" : "");
+  }
 
   friend bool operator==(const FileCoverage&, const FileCoverage&) = default;
 };
@@ -80,43 +92,45 @@ bool leaves_updates_out(const ObjectFilter& filter) {
          filter.selector.requirements.size() > 1 || !covers(filter, kube::Operation::update);
 }
 
-// Returns the namespaces in which some rule checks files of this format, or nullopt if none does.
+// Returns where the rules check files of this format, or nullopt if no rule does.
 std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
-  Globs checked;
-  Globs partly_checked;  // In these namespaces, a rule checks only some updates.
+  Globs fully_checked;
+  Globs partly_checked;
   for (const TextRule& rule : model.texts) {
     if (rule.format != format || rule.mode == Mode::off) continue;
-    const ObjectFilter& filter = rule.filter;
-    std::ranges::copy(filter.namespaces.empty() ? Globs{"*"} : filter.namespaces,
-                      std::back_inserter(leaves_updates_out(filter) ? partly_checked : checked));
+    Globs& checked = leaves_updates_out(rule.filter) ? partly_checked : fully_checked;
+    std::ranges::copy(star_if_empty(rule.filter.namespaces), std::back_inserter(checked));
   }
-  if (is_one_of("*", checked)) return FileCoverage();
-  checked.insert(checked.end(), partly_checked.begin(), partly_checked.end());
-  if (checked.empty()) return std::nullopt;
-  return FileCoverage{
-      .namespaces = is_one_of("*", checked) ? Globs() : checked,
-      .words = partly_checked.empty() ? "" : ", only where a rule selects the file"};
+  if (fully_checked.empty() && partly_checked.empty()) return std::nullopt;
+  if (is_one_of("*", fully_checked))
+    return FileCoverage{.namespaces = every_namespace, .is_partial = false};
+  if (is_one_of("*", partly_checked))
+    return FileCoverage{.namespaces = every_namespace, .is_partial = true};
+  Globs namespaces = std::move(fully_checked);
+  namespaces.insert(namespaces.end(), partly_checked.begin(), partly_checked.end());
+  return FileCoverage{.namespaces = std::move(namespaces), .is_partial = !partly_checked.empty()};
 }
 
-// Returns one coverage for the overrides file and one for tempo.yaml. Equal coverages are merged,
-// and a file that no rule checks is left out.
+// Tempo has two files: the tenants' overrides, and tempo.yaml. Returns a coverage for each checked
+// file, or a single coverage if both files are checked alike.
 std::vector<FileCoverage> coverages_of_files(const Model& model) {
-  const auto tenants = coverage_of(TextFormat::overrides, model);
-  const auto config = coverage_of(TextFormat::config, model);
-  if (tenants && tenants == config) return {*tenants};
+  auto overrides = coverage_of(TextFormat::overrides, model);
+  auto config = coverage_of(TextFormat::config, model);
+  if (overrides && overrides == config) return {*overrides};
   std::vector<FileCoverage> coverages;
-  if (tenants)
-    coverages.push_back(
-        {.namespaces = tenants->namespaces, .words = ", in the tenants" + tenants->words});
-  if (config)
-    coverages.push_back(
-        {.namespaces = config->namespaces, .words = ", in tempo.yaml" + config->words});
+  if (overrides) {
+    overrides->only_file = "the tenants";
+    coverages.push_back(*overrides);
+  }
+  if (config) {
+    config->only_file = "tempo.yaml";
+    coverages.push_back(*config);
+  }
   return coverages;
 }
 
-// Returns globs for the names that match both lists, or nullopt if there are none. An empty list
-// matches every name. If two globs overlap only in part, as "a*" and "*b" do, the one from `inner`
-// is used as an approximation.
+// Returns globs for the names that match both lists, or nullopt if there are none. Two globs may
+// overlap only in part, as "a*" and "*b" do. The glob from `inner` then stands for the overlap.
 std::optional<Globs> common_globs(const Globs& outer, const Globs& inner) {
   if (outer.empty() || inner.empty()) return outer.empty() ? inner : outer;
   Globs common;
@@ -191,8 +205,7 @@ class EffectList {
     // `rule_names` lists the rules for Services first, and then the text rules.
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
       add_text_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
-    // The checks of retention and of lost traces belong to no rule. They run wherever some text
-    // rule checks a file.
+    // The checks of retention and of lost traces belong to no rule.
     const std::vector<FileCoverage> coverages = coverages_of_files(model_);
     for (const Limit& limit : model_.retention)
       for (const FileCoverage& coverage : coverages)
@@ -215,11 +228,11 @@ class EffectList {
     return is_error(info) ? Mode::enforce : Mode::warn;
   }
 
-  // Adds one row for each mode that applies among the namespaces. An empty list stands for all.
+  // Adds one row for each mode that applies among the namespaces.
   void add_rows(const std::string& name, Mode mode, const Globs& namespaces, const Verbs& verbs,
                 const std::string& description) {
     NamespacesByMode namespaces_by_mode;
-    for (const std::string& glob : namespaces.empty() ? Globs{"*"} : namespaces) {
+    for (const std::string& glob : star_if_empty(namespaces)) {
       const Globs& exempt = model_.exempt.namespaces;
       const bool is_glob_exempt = !exempt.empty() && includes(exempt, {glob});
       split_by_mode(glob, is_glob_exempt ? Mode::off : mode, ceilings_, namespaces_by_mode);
@@ -288,7 +301,7 @@ class EffectList {
     for (const Limit& limit : rule.limits) {
       // A limit binds the defaults if it sets a max or a list of allowed values for all tenants.
       if (!binds_defaults(limit)) continue;
-      // An exception only replaces the min or max of a general limit, which is listed itself.
+      // An exception adjusts another limit on the same field, so the field is listed already.
       if (limit.is_exception) continue;
       const auto namespaces = common_globs(rule.filter.namespaces, limit.namespaces);
       const Mode mode = under_ceiling(limit.mode, rule.mode);
@@ -296,6 +309,8 @@ class EffectList {
     }
     const FindingInfo& breach = code::configmap_defaults_above_limit;
     const auto coverage = coverage_of(TextFormat::config, model_);
+    // Unlike a tenant's breach, a breach by the defaults only warns until the policy makes it an
+    // error. weakening_of() does not know this default severity.
     const Mode ceiling = coverage ? ceiling_by_severity(breach) : Mode::off;
     for (const auto& [mode_and_namespaces, fields] : fields_by_row) {
       const auto& [mode, namespaces] = mode_and_namespaces;
@@ -304,7 +319,7 @@ class EffectList {
                        {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
       add_rows(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
                "defaults beyond the limit on " + first_few(fields, shown_names) +
-                   (coverage ? coverage->words : ", because no rule checks tempo.yaml") +
+                   (coverage ? coverage->row_suffix() : ", because no rule checks tempo.yaml") +
                    weakening.words);
     }
   }
@@ -345,23 +360,23 @@ class EffectList {
   // limit in the policy's section `retention`, which belongs to no rule.
   void add_limit(const std::string& name, const Rule* rule, const FileCoverage& coverage,
                  const Limit& limit) {
-    const auto namespaces = common_globs(coverage.namespaces, limit.namespaces);
+    const auto checked_namespaces = common_globs(coverage.namespaces, limit.namespaces);
     const bool has_ended = is_past(limit.until, now_);
     const Mode written_mode = rule != nullptr ? under_ceiling(limit.mode, rule->mode) : limit.mode;
-    // The limit is off if none of its namespaces is checked, or if its end date has passed.
-    const Mode mode = !namespaces || has_ended ? Mode::off : written_mode;
+    const Mode mode = !checked_namespaces || has_ended ? Mode::off : written_mode;
     const RefusalScope scope{.filter = rule != nullptr ? &rule->filter : nullptr,
-                             .namespaces = namespaces.value_or(limit.namespaces),
+                             .namespaces = checked_namespaces.value_or(limit.namespaces),
                              .tenants = limit.tenants,
                              .path = limit.path};
+    // The summary calls a limit with an end date an "exception". Only the verb for off is needed.
+    constexpr Verbs having_ended{"has ended: the exception for"};
     const std::size_t first_new_row = effects_.size();
     for (const auto& [weakening, descriptions] : grouped(refusals_of(limit), scope))
       add_rows(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
                has_ended ? having_ended : refusing,
                (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' +
-                   joined(descriptions, " or ") + for_whom_and_how_long(limit) + coverage.words +
-                   weakening.words);
-    // The new rows that are in force also carry the limit in short form.
+                   joined(descriptions, " or ") + for_whom_and_how_long(limit) +
+                   coverage.row_suffix() + weakening.words);
     for (PolicyEffect& row : std::span(effects_).subspan(first_new_row))
       if (row.mode != Mode::off) row.limit = short_form_of(limit);
   }
@@ -378,27 +393,25 @@ class EffectList {
              refusing,
              std::string("an update that loses traces") +
                  (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") +
-                 coverage.words + loss_weakening.words);
+                 coverage.row_suffix() + loss_weakening.words);
     if (!is_error(code::change_not_known)) return;
     const Weakening unknown_weakening = weakening_for(code::change_not_known);
-    add_rows("losses", under_ceiling(mode, unknown_weakening.ceiling), coverage.namespaces,
-             refusing,
-             "an update whose effect is not known" + coverage.words + unknown_weakening.words);
+    add_rows(
+        "losses", under_ceiling(mode, unknown_weakening.ceiling), coverage.namespaces, refusing,
+        "an update whose effect is not known" + coverage.row_suffix() + unknown_weakening.words);
   }
 
   // Adds the rows of the built-in rule for workloads, or for the Tempo Operator's resources.
   void add_rollouts(const std::string& name, const std::string& description) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
     const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
-    // An update of such an object can also lose traces. The rows "losses" give the mode for that,
-    // and they are off in a policy without text rules.
-    const Mode mode_of_loss_rows = model_.texts.empty() ? Mode::off : model_.loss_mode;
-    // A rule in off or audit stays silent even about a loss. If the rows "losses" promise more,
-    // this row corrects them: "ignores a bad TempoStack ..., and also its losses".
-    const bool is_silent = mode == Mode::off || mode == Mode::audit;
-    const bool corrects_loss_rows = is_silent && mode < mode_of_loss_rows;
-    add_rows("rollouts/" + name, mode, /*namespaces=*/Globs(), refusing,
-             description + (corrects_loss_rows ? ", and also its losses" : ""));
+    // Without text rules, the summary shows the check for lost traces as off.
+    const Mode loss_mode = model_.texts.empty() ? Mode::off : model_.loss_mode;
+    // An update of such an object can lose traces too. In warn and enforce, this rule leaves the
+    // loss to `loss_mode`. In off and audit, the rule caps `loss_mode`, and the row says so.
+    const bool weakens_losses = (mode == Mode::off || mode == Mode::audit) && mode < loss_mode;
+    add_rows("rollouts/" + name, mode, every_namespace, refusing,
+             description + (weakens_losses ? ", and also its losses" : ""));
   }
 
   const Model& model_;
