@@ -27,18 +27,14 @@ namespace {
 // An outcome is what one piece of evidence does to a finding.
 enum class Outcome : std::uint8_t {
   unchanged,
-  // The finding is raised to an error if the policy refuses writes that lose traces.
-  may_raise,
-  // The finding is lowered to a warning, unless the policy refuses even uncertain losses of traces.
-  may_lower,
-  // The finding becomes a warning, and no longer claims that Tempo would stop.
-  warns,
-  // The finding becomes a warning that is marked as old. It still says whether Tempo would stop.
-  old,
-  old_if_error,    // An error is treated as `old`, and a warning is unchanged.
-  old_if_warning,  // A warning is treated as `old`, and an error is unchanged.
-  dropped,         // The finding is not reported.
-  unenforced       // The finding keeps its severity, but its mode is at most warn.
+  may_raise,  // The finding becomes an error if the policy refuses losses of traces.
+  may_lower,  // The finding becomes a warning, unless the policy refuses even uncertain losses.
+  warns,      // The finding becomes a warning.
+  old,        // The finding is excused: it becomes a warning about a fault "already present".
+  old_if_error,
+  old_if_warning,
+  dropped,    // The finding is not reported.
+  unenforced  // The finding keeps its severity, but its mode is at most warn.
 };
 
 // A row has the outcomes of one kind of evidence in four situations. A policy is "strict" if it
@@ -68,8 +64,8 @@ constexpr auto evidence_table = [] {
       {Evidence::workload,          unchanged,   warns,       unchanged,   warns},
       // A retention was worked out with the help of a file in another stored ConfigMap.
       {Evidence::stored_file,       unchanged,   warns,       unchanged,   warns},
-      // Tempo's two files are in two ConfigMaps. Only the other ConfigMap, the "neighbour", reveals
-      // the loss of traces, and the neighbour may be the next to change.
+      // A loss of traces shows only with the "neighbour": the ConfigMap with Tempo's other file.
+      // The neighbour may change next, so by default only a strict policy's real write is refused.
       {Evidence::neighbour,         may_lower,   may_lower,   unchanged,   warns},
       // The write may lose traces, and the neighbour that would tell was not read.
       {Evidence::unread_neighbour,  unchanged,   unchanged,   may_raise,   unchanged},
@@ -84,9 +80,9 @@ constexpr auto evidence_table = [] {
 
       // The stored object has the same fault, and the rule tolerates old faults.
       in_all_situations(Evidence::old, old),
-      // The stored object has the same fault, but a warning about it is worth repeating.
+      // The write does not worsen a fault, such as a nearly full ConfigMap. An error is excused.
       in_all_situations(Evidence::no_worse, old_if_error),
-      // The write edits a tenant that had the fault, and so must correct that tenant's errors.
+      // The write edits a tenant and leaves its fault in place. Only a warning is excused.
       in_all_situations(Evidence::kept_by_edit, old_if_warning),
       // The stored Service has the same fault in its annotations.
       in_all_situations(Evidence::old_annotation, warns),
@@ -145,14 +141,19 @@ bool is_error_in_policy(const Model& model, const Diagnostic& problem) {
   return severity_in_policy(model, problem, problem.severity) == Severity::error;
 }
 
-// Marks a finding whose fault the stored object already had, so that the answer to the user can
-// tell old faults from new faults.
-void mark_as_old(const Model& model, Finding& finding) {
+bool counts_as_old(const Outcomes& outcomes, Severity severity) {
+  return outcomes.has(Outcome::old) ||
+         outcomes.has(severity == Severity::error ? Outcome::old_if_error
+                                                  : Outcome::old_if_warning);
+}
+
+void make_old_warning(const Model& model, Finding& finding) {
   Diagnostic& problem = finding.what;
   finding.evidence.add(Evidence::old);
   problem.is_old = true;
   // A "tolerated" problem is an error that passes only because it is old.
   problem.is_tolerated |= is_error_in_policy(model, problem);
+  problem.severity = Severity::warning;
 }
 
 // Returns "ingestion.rate_limit_bytes" for the path "shop.ingestion.rate_limit_bytes".
@@ -174,16 +175,16 @@ FindingCollector FindingCollector::for_rollout(Mode mode) const {
   return collector;
 }
 
-// A finding starts with the mode of its rule. This returns its mode if the write is a rollout.
+// Chooses between the mode of the finding's rule and the mode for rollouts.
 Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
-  if (!rollout_mode_) return finding.mode;
+  const Mode rule_mode = finding.mode;
+  if (!rollout_mode_) return rule_mode;
   // The new pods would not run, however mild the rule for the faulty file is.
   if (finding.what.stops_tempo()) return *rollout_mode_;
-  // A loss of traces gets the same verdict in a pod's flag as in a ConfigMap. The exceptions are
-  // rollouts in the modes audit and off, which must never be refused.
-  if (is_about_loss(finding.what) && *rollout_mode_ >= Mode::warn) return finding.mode;
-  // The milder of the two modes applies, so that a rule in the mode audit refuses no rollout.
-  return under_ceiling(finding.mode, *rollout_mode_);
+  // A loss of traces keeps its rule's mode, and so can be refused even if rollouts only warn.
+  if (is_about_loss(finding.what) && *rollout_mode_ >= Mode::warn) return rule_mode;
+  // In all other cases, the milder of the two modes applies.
+  return under_ceiling(rule_mode, *rollout_mode_);
 }
 
 Mode FindingCollector::mode_of(Mode rule_mode, EvidenceSet evidence) const {
@@ -200,16 +201,15 @@ bool FindingCollector::is_error(const FindingInfo& info) const {
   return is_error_in_policy(model_, diagnostic(info, Position(), /*message=*/""));
 }
 
-// A finding can have several outcomes. This reduces them to one answer: the finding is lowered to a
-// warning, is raised to an error, or keeps its severity. Lowering wins over raising.
-// `old_if_error` and `old_if_warning` depend on the resulting severity, and are applied afterwards.
+// Returns which way the evidence moves a severity: down (`warn`), up (`confirm`), or not at all
+// (`by_severity`). Down wins over up.
 Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
   const auto refuses_losses = [this] { return is_error(code::change_loses_traces); };
   const auto refuses_uncertain_losses = [this] { return is_error(code::change_not_known); };
   const Outcomes outcomes(evidence, model_, write_);
   if (outcomes.has(Outcome::old) || outcomes.has(Outcome::warns)) return Enforcement::warn;
   if (outcomes.has(Outcome::may_lower) && !refuses_uncertain_losses()) return Enforcement::warn;
-  // `confirm` makes the finding an error, until a user confirms the write by adding a suppression.
+  // The finding is an error until a user confirms the write by adding a suppression.
   if (outcomes.has(Outcome::may_raise) && refuses_losses()) return Enforcement::confirm;
   return Enforcement::by_severity;
 }
@@ -233,14 +233,13 @@ Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) co
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
   const Outcomes outcomes(finding.evidence, model_, write_);
-  const Severity severity = severity_of(problem, finding.evidence);
-  const bool counts_as_old =
-      outcomes.has(Outcome::old) ||
-      outcomes.has(severity == Severity::error ? Outcome::old_if_error : Outcome::old_if_warning);
-  if (counts_as_old) mark_as_old(model_, finding);
   finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
-  problem.severity = counts_as_old ? Severity::warning : severity;
-  // Besides setting the severity, this call withdraws the claim that Tempo would stop.
+  const Severity severity = severity_of(problem, finding.evidence);
+  if (counts_as_old(outcomes, severity))
+    make_old_warning(model_, finding);
+  else
+    problem.severity = severity;
+  // The severity is right by now. This call also clears the flags that say that Tempo would stop.
   if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
 }
 
