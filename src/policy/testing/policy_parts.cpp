@@ -147,20 +147,20 @@ void remove_item(auto& list, std::size_t index) {
   list.erase(list.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
-// A rule for Services patches annotations in, and with `required` refuses a Service that still
-// lacks one. Returns whether a test could provoke that refusal. A test can if the rule skips an
-// operation, or builds a value from the Service's name or labels.
+// Returns whether a Service can still lack an annotation after the rule has patched it. If not, no
+// test can make the rule's `required` refuse a Service.
 bool can_lack_annotation(const ServiceRule& rule) {
-  const auto reads_service = [](const AnnotationRule& annotation) {
+  // A template has no value if it uses a missing label, or the name of a Service with generateName.
+  const auto may_have_no_value = [](const AnnotationRule& annotation) {
     using enum ValueTemplate::Piece::Kind;
     const auto* value = std::get_if<ValueTemplate>(&annotation.value);
     return value != nullptr && std::ranges::any_of(value->pieces, [](const auto& piece) {
              return piece.kind == label || piece.kind == name;
            });
   };
-  return !covers(rule.filter, kube::Operation::create) ||
-         !covers(rule.filter, kube::Operation::update) ||
-         std::ranges::any_of(rule.annotations, reads_service);
+  const bool skips_some_writes = !covers(rule.filter, kube::Operation::create) ||
+                                 !covers(rule.filter, kube::Operation::update);
+  return skips_some_writes || std::ranges::any_of(rule.annotations, may_have_no_value);
 }
 
 bool have_same_value(const AnnotationRule& left, const AnnotationRule& right) {
@@ -173,8 +173,7 @@ bool have_same_value(const AnnotationRule& left, const AnnotationRule& right) {
 // Collects the parts of one policy, each with a function that removes it.
 //
 // Each part has a mode: off < audit < warn < enforce. Parts that are off are left out. A "ceiling"
-// is a cap on a mode, such as a namespace's mode, and under_ceiling() returns the weaker of the
-// two.
+// is a cap on a mode. For example, a namespace can cap all rules at warn.
 class PartList {
  public:
   PartList(const Policy& policy, const Model& preset, std::chrono::sys_seconds now)
@@ -197,8 +196,8 @@ class PartList {
   }
 
  private:
-  // Adds a part. An enforced part is covered if its removal fails a test. In a weaker mode, a part
-  // neither refuses nor patches, so it is covered if its removal changes a test's result at all.
+  // Adds a part. With `can_fail_test`, the part is covered only if its removal fails a test.
+  // Otherwise any change in a test's findings or in its list of matching rules is enough.
   void add(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back({.name = std::move(name),
@@ -206,10 +205,8 @@ class PartList {
                       .can_fail_test = mode == Mode::enforce});
   }
 
-  // Adds a whole rule as a part. The part is covered as soon as the rule selects the object of a
-  // test. No test has to fail without the rule, because each of the rule's demands is a separate
-  // part.
-  void add_covered_by_selection(std::string name, Mode mode, std::function<void(Model&)> remove) {
+  // Adds a whole rule as a part. Any test covers this part if the rule matches the test's object.
+  void add_covered_by_any_match(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back(
         {.name = std::move(name), .remove = std::move(remove), .can_fail_test = false});
@@ -236,7 +233,7 @@ class PartList {
     const auto inherited = std::ranges::find(preset_.services, rule.name, &Rule::name);
     const bool is_new_rule = inherited == preset_.services.end();
     if (is_new_rule)
-      add_covered_by_selection(name, mode_of(rule), [rule_index](Model& model) {
+      add_covered_by_any_match(name, mode_of(rule), [rule_index](Model& model) {
         model.services[rule_index].mode = Mode::off;
       });
     const std::size_t first_part = parts_.size();
@@ -285,10 +282,11 @@ class PartList {
       const auto remove_rule = [rule_index](Model& model) {
         model.texts[rule_index].mode = Mode::off;
       };
+      // Some test must fail without the rule. The parts for limits already ask for such a test.
       if (rule.limits.empty())
         add(name, mode_of(rule), remove_rule);
       else
-        add_covered_by_selection(name, mode_of(rule), remove_rule);
+        add_covered_by_any_match(name, mode_of(rule), remove_rule);
     }
     add_limits(name + ": ", mode_of(rule), rule.limits,
                [rule_index](Model& model) -> auto& { return model.texts[rule_index].limits; });
