@@ -43,7 +43,7 @@ std::optional<long double> amount_at(std::string_view path, const TenantFields& 
 
 // Returns whether the field has a placeholder such as ${RATE}, which Tempo fills in from its
 // environment.
-bool has_placeholder_at(const std::string& path, const TenantFields& fields) {
+bool has_placeholder_at(std::string_view path, const TenantFields& fields) {
   return !fields.placeholders_of(path).empty();
 }
 
