@@ -4,9 +4,9 @@
 // together with the stored files that it mounts. A new workload has no old setup, and is checked
 // only for a retention that its pods would not read.
 //
-// A LossCause is one setting whose change may lose traces. Its "evidence" is a set of marks from
-// which the policy (`Model`) later decides whether to refuse or to warn. A Loss is the finding that
-// the user sees. A setup is "too large" if reading it exceeds a request's budget of work.
+// A LossCause is one setting whose change may lose traces. A Loss is the finding that the user
+// sees. This file only records facts about each cause, as "evidence"; the policy (`Model`) decides
+// whether to refuse. A setup is "too large" if reading it exceeds a request's budget of work.
 #include "tempo_admission/policy/workload_change.hpp"
 
 #include <algorithm>
@@ -31,7 +31,6 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/kube/json_value.hpp"
-#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/loss.hpp"
@@ -57,8 +56,8 @@ RetentionAndStorage as_meant(RetentionAndStorage state) {
   return state;
 }
 
-// An uncertain loss is only a warning by default, even under a "strict" policy, which is a policy
-// with strictUpdates. With this evidence, a strict policy treats the loss like a certain loss.
+// An uncertain loss normally only warns. With this evidence, a policy with strictUpdates treats the
+// loss as certain.
 constexpr Evidence as_certain_if_strict = Evidence::unverifiable;
 
 // This class detects a retention that the running module does not read, by comparing the state that
@@ -133,14 +132,12 @@ bool is_edit_of_pod_flag(const LossCause& cause) {
          is_set_by_pod_flag(*cause.after);
 }
 
-// Turns the causes into findings, after adding the evidence that can lower them to warnings.
+// Turns the causes into findings. Each finding records that it is about a workload, and whether it
+// rests on incomplete knowledge.
 std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& context,
                                      std::vector<LossCause> causes) {
   for (LossCause& cause : causes) {
-    // A dry run only warns, because it has not stored the new ConfigMaps.
     cause.evidence.add(Evidence::workload);
-    // An object that was not seen may make an uncertain loss harmless. So a policy that is not
-    // strict only warns, whatever severity it sets. This evidence has no effect on a strict policy.
     if (!cause.is_certain()) cause.evidence.add(Evidence::incomplete);
   }
   return losses_of(model, context, std::move(causes));
@@ -157,6 +154,7 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   drop_causes_without_effect(after, causes);
   for (LossCause& cause : causes) {
     hide_contents_of_stored_files(cause);
+    // No review of a ConfigMap sees a flag, so this is the only chance to refuse the edit.
     if (is_edit_of_pod_flag(cause)) cause.evidence.add(as_certain_if_strict);
   }
   return losses_in_workload(model, context, std::move(causes));
@@ -171,10 +169,10 @@ void add_lost_rate(const Model& model, const ChangeContext& context, const Parse
   if (before.tenants() == nullptr || after.tenants() == nullptr) return;
   // Only the distributor applies rate limits.
   if (!after.runs(tempo::module::distributor)) return;
-  // The finding is only for a policy that refuses such an outage until a user confirms it.
-  const bool outage_needs_confirmation =
-      collector.enforcement_of({Evidence::outage, Evidence::workload}) == Enforcement::confirm;
-  if (!outage_needs_confirmation) return;
+  // The new ConfigMap already got a warning when it was created. Only a refusal adds anything here.
+  constexpr Enforcement refused_until_confirmed = Enforcement::confirm;
+  if (collector.enforcement_of({Evidence::outage, Evidence::workload}) != refused_until_confirmed)
+    return;
   for (const tempo::Tenant* tenant :
        tenants_that_lose_their_rate(*before.tenants(), *after.tenants())) {
     Diagnostic problem = lost_rate(*tenant);
@@ -202,9 +200,8 @@ void add_unread_retention(const Model& model, const ChangeContext& context,
   problem.hint = "store the tempo.yaml for this version of Tempo first";
 }
 
-// Parses the files that a workload mounts. Both the old and the new workload mount files that are
-// already in the cluster, where pods of an older Tempo may still run with them. With Is::running, a
-// tempo.yaml that the workload's version refuses is read as an older version reads it.
+// Parses the stored files that a workload mounts. During an upgrade, even the new workload may
+// mount a tempo.yaml for the Tempo that still runs. Is::running therefore tries older versions too.
 ParsedSetup parse_mounted_setup(const Model& model, const Setup& setup, SharedWork work) {
   return ParsedSetup(model, setup, ParsedSetup::Is::running, work);
 }
@@ -318,7 +315,7 @@ std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& ques
 // Checks a single setup for a retention that is not read. The finding gets the code of `info`.
 std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,
                                                  const FindingInfo& info, SharedWork work) {
-  // With Is::planned, tempo.yaml is not retried with older versions of Tempo.
+  // The question is what this very version does with tempo.yaml. Is::planned tries no older one.
   const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned, work);
   const UnreadRetention unread(files);
   if (!unread.cause()) return std::nullopt;

@@ -20,9 +20,9 @@ struct Store {
   // Two Tempos with the same bucket and prefix have equal addresses, however they spell them. The
   // address is only compared, and never shown.
   std::string address;
-  // The address names the same server in every cluster, unlike the name of a Service.
+  // True if the address means the same server in every cluster. False for the name of a Service.
   bool is_global = false;
-  // This Tempo runs a component that deletes old traces from the store.
+  // True if this Tempo runs a component that deletes old traces from the store.
   bool is_deleted_from = false;
   // The retentions of all tenants, as text. Two Tempos with equal texts cannot harm each other.
   std::string retentions;
@@ -34,17 +34,18 @@ struct Store {
 [[nodiscard]] std::optional<Store> store_of(const Policy& policy, const Setup& setup,
                                             std::string_view namespace_name);
 
-// Checks a change after which a Tempo starts to delete from a shared store. Returns what the other
-// Tempo on that store loses. Returns nothing if the policy does not check changes for losses.
+// Compares two Tempos on one store. Returns a finding if the checked Tempo deletes traces that the
+// other Tempo wants to keep.
 //
-// `pair` holds two different Tempos: `pair.after` is the Tempo being checked, and `pair.before` is
-// the other Tempo. Messages call the other Tempo `other_name`.
-[[nodiscard]] std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
-                                                  std::string_view other_name);
-
-// Checks two Tempos as they are, with the same parameters as above. Returns the finding
-// manifest/shared-storage if the checked Tempo deletes traces that the other Tempo wants to keep.
+// The type Change serves only as a pair here: `pair.after` is the checked Tempo, and `pair.before`
+// is the other Tempo. Messages call the other Tempo `other_name`.
 [[nodiscard]] std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,
                                                       std::string_view other_name);
+
+// Makes the same comparison, but returns each loss in a form that a user can confirm as intended.
+// Call this if the checked Tempo is about to start deleting from the store. Returns nothing if the
+// policy turns off the check for lost traces.
+[[nodiscard]] std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
+                                                  std::string_view other_name);
 
 }  // namespace tempo_admission::policy
