@@ -29,20 +29,24 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns the file that the rule checks in the reviewed ConfigMap. An ObjectFile has the file's
-// text, a caching parser (`readings`), and the version of Tempo to parse the text for.
-ObjectFile file_on(Side side, const ConfigMapUnderRule& config_map) {
-  if (side == Side::written) {
-    const auto written_tempo_version = &ConfigMapUnderRule::new_version;
-    return file_under(&config_map, config_map.readings.after, written_tempo_version);
-  }
-  // A stored ConfigMap counts as having no file if the rule did not select it.
-  if (!config_map.was_selected) return ObjectFile();
-  const auto stored_tempo_version = &ConfigMapUnderRule::stored_version;
-  return file_under(&config_map, config_map.readings.before, stored_tempo_version);
+// Returns the file that the rule checks in the ConfigMap of the request. An ObjectFile has a text,
+// a caching parser (`readings`), and the version of Tempo to parse the text for.
+ObjectFile file_as_written(const ConfigMapUnderRule& config_map) {
+  constexpr auto member_with_tempo_version = &ConfigMapUnderRule::new_version;
+  return file_under(&config_map, config_map.readings.after, member_with_tempo_version);
 }
 
-// Returns the neighbour's file. The write does not touch that file, so it serves for both sides.
+// A stored ConfigMap counts as having no file if the rule did not select it.
+ObjectFile file_as_stored(const ConfigMapUnderRule& config_map) {
+  if (!config_map.was_selected) return ObjectFile();
+  constexpr auto member_with_tempo_version = &ConfigMapUnderRule::stored_version;
+  return file_under(&config_map, config_map.readings.before, member_with_tempo_version);
+}
+
+ObjectFile file_on(Side side, const ConfigMapUnderRule& config_map) {
+  return side == Side::written ? file_as_written(config_map) : file_as_stored(config_map);
+}
+
 ObjectFile file_of_neighbour(const ConfigMapUnderRule& config_map) {
   // The second argument only tells whether this review expands ${VARIABLES} in files.
   NeighbourFile& file = neighbour_file(config_map.review, config_map.readings.after);
@@ -52,17 +56,22 @@ ObjectFile file_of_neighbour(const ConfigMapUnderRule& config_map) {
           .text = file.text};
 }
 
+// Parsing goes through a view of both of Tempo's files. Either file of the pair may be left empty.
+using ConfigAndOverrides = ObjectFiles;
+
 // Returns the parsed tempo.yaml, or null if it is missing, unreadable or rejected by Tempo. The
 // result belongs to `file.readings`, which lasts for the whole review.
 const ReadConfig* config_in(const ObjectFile& file) {
-  const ObjectFiles files = ObjectFiles(file, ObjectFile());
+  const ConfigAndOverrides files(/*config=*/file, /*tenants=*/ObjectFile());
   return files.has_config() && !files.is_refused() ? files.config() : nullptr;
 }
 
-// Returns the entries of an overrides file. The result outlives the temporary ObjectFiles: it
-// belongs to `file.readings`, or is a static empty list if there is no file.
+// Returns the entries of an overrides file. The result belongs to `file.readings`, or is a static
+// empty list if there is no file.
 const std::vector<tempo::Tenant>& entries_in(const ObjectFile& file) {
-  return ObjectFiles(ObjectFile(), file).tenants().tenants;
+  const ConfigAndOverrides files(/*config=*/ObjectFile(), /*tenants=*/file);
+  const auto& parsed_overrides = files.tenants();
+  return parsed_overrides.tenants;
 }
 
 // Returns the options for parsing a file of the setup. lenient_process() accepts variables and the
@@ -116,7 +125,8 @@ const std::vector<tempo::Tenant>& TempoStates::entries_of_setup(
 const ReadConfig* TempoStates::config(Side side) {
   if (under_config_rule_ != nullptr) return config_in(file_on(side, *under_config_rule_));
   const ConfigMapUnderRule& config_map = *under_tenant_rule_;
-  // A ConfigMap that is new to the rule has no state before the write.
+  // The stored tempo.yaml is used to excuse a bad default as old. No default is old for a ConfigMap
+  // that the rule sees for the first time.
   if (side == Side::stored && !config_map.was_selected) return nullptr;
   const bool is_config_in_neighbour = has_config_elsewhere(config_map.review);
   if (!is_config_in_neighbour) return config_of_setup(config_map);
@@ -134,12 +144,12 @@ const std::vector<tempo::Tenant>& TempoStates::entries(Side side) {
   return entries_of_setup(config_map);
 }
 
-// Findings are reported at the key of tempo.yaml if a rule checks that file in the reviewed
-// ConfigMap, and else at the key of the overrides file.
+// Returns the ConfigMap's key at which findings are reported.
 std::string TempoStates::key() const {
-  const ConfigMapUnderRule& under_reporting_rule = subject();
-  const ObjectFile file = file_on(Side::written, under_reporting_rule);
-  return file.text != nullptr ? file.text->key : under_reporting_rule.rule.keys.front();
+  // subject() is `under_config_rule_`, or `under_tenant_rule_` if no rule checks tempo.yaml.
+  const ConfigMapUnderRule& config_map = subject();
+  const ObjectFile file = file_as_written(config_map);
+  return file.text != nullptr ? file.text->key : config_map.rule.keys.front();
 }
 
 }  // namespace tempo_admission::policy
