@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
+#include <list>
 #include <span>
 #include <string>
 #include <string_view>
@@ -66,8 +67,8 @@ class LimitSearchBudget {
   }
 
   // The policy's suppressions are searched once for each demand of a limit, such as `min` or `max`.
-  bool pay_to_search_suppressions(std::uint64_t cost_per_search) {
-    return pay(steps_of(base_cost + (limit_demands.size() * cost_per_search)));
+  bool pay_to_search_suppressions(std::uint64_t cpu_instructions_per_search) {
+    return pay(steps_of(base_cost + (limit_demands.size() * cpu_instructions_per_search)));
   }
 
   // Each bound or allowed value of the limits may be compared with every other.
@@ -80,11 +81,14 @@ class LimitSearchBudget {
   }
 
  private:
-  // These reuse the measured costs of other work, from comparison_cost.hpp, as estimates.
+  // Collecting a limit is priced like comparing one tenant, and the base like making one finding.
   static constexpr std::uint64_t cost_per_collected_limit = for_tenant;
   static constexpr std::uint64_t base_cost = for_finding;
 
-  bool pay(std::uint64_t steps) { return effort_.spend(steps, /*doing=*/comparing); }
+  bool pay(std::uint64_t steps) {
+    constexpr std::string_view activity_in_error_message = comparing;
+    return effort_.spend(steps, activity_in_error_message);
+  }
 
   Effort& effort_;
 };
@@ -102,16 +106,18 @@ std::vector<Limit> BindingLimits::collect_limits_of_file() const {
     return is_one_of(key, current_rule.keys);
   };
   std::vector<Limit> collected;
+  // limits_here() keeps the limits that hold in this namespace today, and applies their exceptions.
+  const auto collect = [&](const std::vector<Limit>& limits) {
+    std::ranges::move(config_map_.limits_here(limits), std::back_inserter(collected));
+  };
   for (const TextRule& rule : config_map_.review.rules) {
     const bool checks_file = rule.format == current_rule.format &&
                              std::ranges::any_of(rule.keys, is_key_of_current_rule) &&
                              is_for_request(rule, config_map_.review) &&
                              selects(rule.filter, config_map_.request.object, config_map_.request);
-    if (checks_file && rule.mode >= current_rule.mode)
-      std::ranges::move(config_map_.limits_here(rule.limits), std::back_inserter(collected));
+    if (checks_file && rule.mode >= current_rule.mode) collect(rule.limits);
   }
-  std::ranges::move(config_map_.limits_here(config_map_.model.retention),
-                    std::back_inserter(collected));
+  collect(config_map_.model.retention);
   std::erase_if(collected, [&](const Limit& limit) { return limit.mode < current_rule.mode; });
   // If the budget runs out here, the caller notices at its next payment.
   LimitSearchBudget(config_map_).pay_to_collect(collected);
@@ -138,10 +144,7 @@ Limit BindingLimits::refusing_form_of(Limit limit, std::string_view tenant,
 }
 
 // Returns the tenant's limits on the field at `path`, or no limits if the budget runs out. The
-// result has each limit in two forms:
-// - The `refusing` form justifies a large change, because it forces the user to make that change.
-// - The `written` form is needed for a change from 0, which exceeds every percentage. Such a change
-//   may go up to a `max`, even if that `max` is waived.
+// result has each limit twice: as it is `written` in the policy, and in its `refusing` form.
 FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
   if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
   LimitSearchBudget budget(config_map_);
@@ -150,13 +153,14 @@ FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path
   for (const Limit& limit : *limits_of_file_)
     if (is_limit_about(limit, path) && is_for(limit, tenant)) limits.written.push_back(&limit);
 
-  const std::uint64_t cost_per_search = config_map_.findings.collector().instructions();
-  // The result has only pointers, so the refusing forms are stored until the next call.
-  refusing_form_storage_.clear();
+  // The result points into this list until the next call. A list keeps its elements in place.
+  std::list<Limit>& refusing_forms = refusing_form_storage_;
+  refusing_forms.clear();
+  const std::uint64_t cpu_instructions_per_search = config_map_.findings.collector().instructions();
   for (const Limit* limit : limits.written) {
-    if (!budget.pay_to_search_suppressions(cost_per_search)) return FieldLimits();
-    refusing_form_storage_.push_back(refusing_form_of(*limit, tenant.name, path));
-    limits.refusing.push_back(&refusing_form_storage_.back());
+    if (!budget.pay_to_search_suppressions(cpu_instructions_per_search)) return FieldLimits();
+    refusing_forms.push_back(refusing_form_of(*limit, tenant.name, path));
+    limits.refusing.push_back(&refusing_forms.back());
   }
 
   // The caller goes on to compare the limits' values, which is paid for in advance.

@@ -4,6 +4,7 @@
 // tenant might lose traces.
 #include "policy/judge/tenant_rules/own_tenants.hpp"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,26 +24,29 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A budget of work bounds each review. This charges it for matching one tenant's name and for
-// searching the policy's suppressions, and returns whether the budget suffices.
+// Charges the review's budget of work for checking one tenant's name, and returns whether the
+// budget suffices. The budget counts steps, and steps_of() converts CPU instructions to steps.
 bool pay_for_name_check(const ConfigMapUnderRule& config_map, std::optional<std::string_view> owner,
                         std::string_view tenant) {
-  const auto cost_of_matching =
+  const std::uint64_t steps_to_match_name =
       steps_for_names(config_map.rule, owner, {TenantName{.name = tenant, .position = Position()}});
-  const auto cost_of_searching =
-      steps_of(for_finding + config_map.findings.collector().instructions());
+  constexpr std::uint64_t instructions_per_finding = for_finding;
+  const std::uint64_t instructions_to_search_suppressions =
+      config_map.findings.collector().instructions();
+  const std::uint64_t steps = steps_to_match_name + steps_of(instructions_per_finding +
+                                                             instructions_to_search_suppressions);
   Effort& budget = config_map.readings.after.effort();
-  return budget.spend(cost_of_matching + cost_of_searching, /*doing=*/comparing);
+  return budget.spend(steps, /*doing=*/comparing);
 }
 
 }  // namespace
 
-// Outside a cluster, the input may name no namespace, and is then reviewed in an assumed namespace.
-// Such a guess must not decide who owns a tenant, so the result is nullopt.
+// Returns the value of {{ namespace }}, or nullopt if an offline check was given no namespace.
 std::optional<std::string_view> owning_namespace(const Review& review) {
-  const bool is_manifest_without_namespace = review.terms.assumes_namespace;
-  if (is_manifest_without_namespace) return std::nullopt;
-  return review.known_namespace();  // This is nullopt for a plain file without a namespace.
+  // A manifest without a namespace gets a default, and known_namespace() would return that default.
+  // Such a guess must not decide who owns a tenant.
+  if (review.terms.assumes_namespace) return std::nullopt;
+  return review.known_namespace();
 }
 
 void warn_of_unknown_owner(ConfigMapUnderRule& config_map) {
@@ -64,7 +68,7 @@ bool is_foreign_entry(const ConfigMapUnderRule& config_map, std::string_view ten
   if (rule.names.allow_by_namespace.empty() || !config_map.was_selected || !config_map.is_selected)
     return false;
   const auto owner = owning_namespace(config_map.review);
-  // Without budget the safe answer is no, which spares nobody a confirmation.
+  // If the budget runs out, the entry counts as the team's own, and keeps its usual protection.
   if (!pay_for_name_check(config_map, owner, tenant)) return false;
   const bool is_wildcard = tenant == "*";
   const bool is_allowed = is_wildcard ? rule.names.wildcard != WildcardTenant::forbidden

@@ -1,8 +1,10 @@
 // Checks two updates that could get around a rule's protection of tenants without touching a file:
-// a new ownerReference, and `immutable: true`.
+// a new ownerReference, and `immutable: true`. A ConfigMapUnderRule is one rule's check of one
+// request. Its `findings` collect problems during the check, and its `decision` is the result.
 #include "policy/judge/tenant_rules/owners_and_immutability.hpp"
 
 #include <algorithm>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -50,9 +52,9 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
                              .rule = config_map.rule,
                              .request = request,
                              .readings = config_map.readings};
-  deleted.was_selected = true;
-  // This runs the rule's usual checks on the pretended deletion.
-  kind_of(deleted.rule.format).check(deleted);
+  deleted.was_selected = true;  // The rule selects the old object, as in the real request.
+  const auto run_usual_checks = kind_of(deleted.rule.format).check;
+  run_usual_checks(deleted);
   add_unless_known(deleted.findings, "a new ownerReference lets Kubernetes delete this ConfigMap: ",
                    config_map.decision);
 }
@@ -61,15 +63,20 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
 // `allowedChangers`, as for a change of the tenants.
 void check_freeze(ConfigMapUnderRule& config_map) {
   TenantFindings findings(config_map.review.collector(), config_map.rule);
-  findings.note_all(config_map.rule.keys.front(), check_changer(config_map.rule, config_map.request,
-                                                                config_map.review.terms.asker));
+  // The user is checked only if the request comes from the API server. An offline check has none.
+  const auto source_of_request = config_map.review.terms.asker;
+  auto refusals = check_changer(config_map.rule, config_map.request, source_of_request);
+  // A finding needs a data key as its location, even if it concerns the whole ConfigMap.
+  const std::string& reported_key = config_map.rule.keys.front();
+  findings.note_all(reported_key, std::move(refusals));
   add_unless_known(findings, "immutable: true blocks all later changes: ", config_map.decision);
 }
 
 }  // namespace
 
 void check_owners_and_immutability(ConfigMapUnderRule& config_map) {
-  if (!config_map.was_selected) return;
+  const bool rule_selects_old_object = config_map.was_selected;
+  if (!rule_selects_old_object) return;  // The rule has no stored tenants to protect.
   if (judges_deletion(config_map.rule) && gains_owner(config_map.request))
     check_new_owner(config_map);
   if (becomes_immutable(config_map.request)) check_freeze(config_map);

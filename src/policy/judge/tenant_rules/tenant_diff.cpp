@@ -29,6 +29,7 @@
 #include "policy/tenants/tenant_changes.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
 
@@ -100,24 +101,26 @@ class KeyComparison {
         stored_forms_(config_map.stored_texts(key)) {}
 
   TenantDiff run() {
-    if (!new_forms_.empty()) compare_forms();
-    // An update deselects the ConfigMap if the rule no longer selects it, as after the removal of a
-    // label. To the rule, the stored file is then removed, just as if its key were deleted.
-    if (is_deleted_or_deselected() || new_forms_.empty())
-      for (const auto& stored_text : stored_forms_) add_removal(stored_text);
-    if (is_deselected()) {
-      // Tempo mounts a ConfigMap whatever its labels are, so a file that stays is still in use.
-      const bool tenants_escape_rule = !new_forms_.empty() && concerns_tenants();
-      diff_.leaves_by_labels = tenants_escape_rule;
+    if (new_forms_.empty()) {
+      add_removal_of_all_forms();
+    } else if (is_deselected()) {
+      // The update keeps the file, but drops a label that the rule selects, for example. Tempo
+      // still reads the file, so edits count as usual. But the rule loses sight of every tenant, so
+      // the update also counts as the removal of the whole file.
+      compare_forms();
+      add_removal_of_all_forms();
+      diff_.leaves_by_labels = concerns_tenants();
     } else {
+      compare_forms();
       drop_lost_that_other_form_keeps();
     }
     return std::move(diff_);
   }
 
  private:
-  [[nodiscard]] bool is_deleted_or_deselected() const { return config_map_.is_removed(); }
   [[nodiscard]] bool is_deselected() const { return config_map_.is_left(); }
+  // If this is true, compare_forms() leaves out whatever the removal of the whole file records.
+  [[nodiscard]] bool whole_removal_follows() const { return is_deselected(); }
 
   [[nodiscard]] Effort& budget_for_new() const { return config_map_.readings.after.effort(); }
   [[nodiscard]] Effort& budget_for_stored() const { return config_map_.readings.before.effort(); }
@@ -132,6 +135,10 @@ class KeyComparison {
     return std::ranges::any_of(stored_forms_, [&](const ConfigMapText& stored_text) {
       return may_hold_tenants(config_map_.read_stored(stored_text));
     });
+  }
+
+  void add_removal_of_all_forms() {
+    for (const auto& stored_text : stored_forms_) add_removal(stored_text);
   }
 
   // Records that the rule loses a stored form with all its tenants. If some of their names cannot
@@ -180,8 +187,7 @@ class KeyComparison {
     }
   }
 
-  // Returns whether the new form `text` is unreadable, and was stored just like that. There must be
-  // a stored form.
+  // Returns whether `text` is unreadable, and equals the stored text under its own key.
   [[nodiscard]] bool is_unreadable_leftover(const ConfigMapText& text,
                                             const ParsedForm& parsed) const {
     return !is_readable(parsed) && read_as(text.key, stored_forms_)->is_same(text);
@@ -190,8 +196,7 @@ class KeyComparison {
   // Adds a FileDiff for a form that the request writes, and returns it to be filled in.
   FileDiff& add_write(const ConfigMapText& text) {
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = text.key});
-    // A deselection also counts as a removal, which already asks for a changer.
-    file.needs_changer = !is_deselected() && concerns_tenants();
+    file.needs_changer = !whole_removal_follows() && concerns_tenants();
     return file;
   }
 
@@ -204,9 +209,9 @@ class KeyComparison {
     if (is_same_content) {
       // The file is only packed or unpacked, so there is nothing to compare.
       add_write(text);
-    } else if (stored_text && !is_deselected() && is_unreadable_leftover(text, updated)) {
-      // The update deletes one form and leaves only an old, broken form. That is a removal, not a
-      // write. For a deselection, run() records the removal.
+    } else if (stored_text && !whole_removal_follows() && is_unreadable_leftover(text, updated)) {
+      // For example, the update deletes overrides.yaml (`stored_text`), and an old, broken
+      // overrides.yaml.gz (`text`) stays behind. That is a removal, not a write.
       add_removal(*stored_text);
     } else {
       FileDiff& file = add_write(text);
@@ -235,31 +240,30 @@ class KeyComparison {
     mark_all_lost(stored);
     const bool is_emptied = is_readable(updated) && updated.tenants.empty();
     if (!is_emptied)
-      file.unread = FileDiff::Unread::replaced;
-    else if (!is_deselected())  // For a deselection, run() records the removal.
-      file.unread = FileDiff::Unread::removed;
+      file.unread = FileDiff::Unread::replaced;  // The user is told that checks were skipped.
+    else if (!whole_removal_follows())
+      file.unread = FileDiff::Unread::removed;  // A protection against removal refuses this.
   }
 
   // Charges the budgets for the comparison, and returns whether they suffice.
   bool pay_for_comparison(const ParsedForm& stored, const ParsedForm& updated) {
-    const auto stored_steps = steps_for(stored);
-    const auto updated_steps = steps_for(updated);
-    // A rule that restricts no changes must not refuse a write for the cost of comparing, so the
-    // budget for the stored files pays for both forms.
-    if (!protects_tenants(config_map_.rule))
-      return budget_for_stored().spend(stored_steps + updated_steps, comparing);
+    if (protects_tenants(config_map_.rule)) return pay_from_both_budgets(stored, updated);
+    // This rule restricts no changes, so the cost of comparing must not refuse the request. The
+    // budget for the new files is therefore spared.
+    return budget_for_stored().spend(steps_for(stored) + steps_for(updated), comparing);
+  }
 
-    // A form is compared twice if the other side has two forms. The budget for the new files pays
-    // for such a repeat.
+  // A form is compared twice if the other side has two forms. The costs are divided as follows:
+  // - A new form's first comparison is free here. The caller of diff_tenants() has paid for it.
+  // - A stored form's first comparison is charged to the budget for the stored files.
+  // - Any second comparison is charged to the budget for the new files.
+  bool pay_from_both_budgets(const ParsedForm& stored, const ParsedForm& updated) {
     const bool repeats_stored = !compared_forms_.insert(&stored).second;
     const bool repeats_updated = !compared_forms_.insert(&updated).second;
     const auto steps_for_repeats =
-        (repeats_stored ? stored_steps : 0) + (repeats_updated ? updated_steps : 0);
+        (repeats_stored ? steps_for(stored) : 0) + (repeats_updated ? steps_for(updated) : 0);
     if (!budget_for_new().spend(steps_for_repeats, comparing)) return false;
-
-    // A form's first comparison is paid by its own side. The new form was paid for in advance.
-    if (repeats_stored) return true;
-    return budget_for_stored().spend(stored_steps, comparing);
+    return repeats_stored || budget_for_stored().spend(steps_for(stored), comparing);
   }
 
   // Pairs the stored and the new entries by tenant, and records what changes, moves and goes.
@@ -269,8 +273,7 @@ class KeyComparison {
     file.hides_tenants = updated.hides_tenants;
     record_changes_once(stored, &updated, file);
     add_moved_from_other_form(stored, file);
-    // For a deselection, run() records the removal of all tenants.
-    if (stored && !is_deselected()) list_removed_tenants(*stored, updated, file);
+    if (stored && !whole_removal_follows()) list_removed_tenants(*stored, updated, file);
   }
 
   void list_removed_tenants(const ParsedForm& stored, const ParsedForm& updated, FileDiff& file) {
@@ -324,10 +327,9 @@ class KeyComparison {
   TenantDiff diff_;
 };
 
-// Returns a FileDiff with only the entries that are new in `file`. Each entry comes with the
-// settings that applied to its tenant until now, so that the rule can restrict the change:
-// - A `moved` entry comes from another file, and is found in `removed_elsewhere`.
-// - The tenant of a first entry had no entry anywhere, and ran with the stored entry "*".
+// Returns the entries that are new in `file`, with the stored entries that applied until now:
+// - `moved` pairs a new entry with the tenant's stored entry in `removed_elsewhere`.
+// - `first_entries` is for tenants that had no entry at all. They ran with the stored entry "*".
 FileDiff additions_to(const FileDiff& file, const TenantsByName& removed_elsewhere) {
   FileDiff additions{.key = file.key};
   add_moved(file.pairs, removed_elsewhere, additions.moved);

@@ -20,9 +20,9 @@
 
 namespace tempo_admission::policy {
 
-// Describes the changes under one of the rule's keys. It points into the review's parsed files.
+// Describes the changes of one file. It points into the review's parsed files.
 struct TenantDiff {
-  // A FileDiff pairs the stored and the new entries of one form that is written or removed.
+  // Each changed form, plain or gzipped, gets a FileDiff with its stored and its new entries.
   std::vector<FileDiff> files;
   bool has_new_content = false;  // Merely packing or unpacking a file gives no new content.
   // This names the form that was too costly to compare, such as "overrides.yaml.gz", or is empty.
@@ -38,11 +38,10 @@ struct TenantDiff {
 // Compares the stored and the new file under the key, and charges the budget for that.
 [[nodiscard]] TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string& key);
 
-// A rule may restrict how much a tenant's settings change. A new entry has no stored entry in its
-// file to compare with, so this finds the settings that applied to the tenant until now. `diffs`
-// covers all of the rule's keys. The result has one FileDiff per file, with only the new entries:
-// - FileDiff::moved has the entries that come from a file under another key.
-// - FileDiff::first_entries has the entries of tenants that ran with the wildcard entry "*".
+// Returns each added entry together with the stored entry that applied to its tenant until now. A
+// rule can then restrict the change between the two. The stored entry is either the tenant's own
+// entry in another file, or the wildcard entry "*".
+// `diffs` covers all of the rule's files. The result has one FileDiff per changed form.
 [[nodiscard]] std::vector<FileDiff> added_tenants(const std::vector<TenantDiff>& diffs);
 
 // Returns the form that Tempo reads if it is configured with `form_key`, such as "overrides.yaml"
