@@ -82,8 +82,8 @@ bool is_outage(const MountedFinding& finding) {
                     code::config_kafka_partitions.code, code::config_metrics_window.code});
 }
 
-// The webhook's policy can limit a setting of the tenants, such as their ingestion rate. Returns
-// whether the finding says that Tempo's default for the setting breaks such a limit.
+// Returns whether a default for tenants, such as their ingestion rate, breaks a limit of the
+// webhook's policy. The default may be built into Tempo, or written in tempo.yaml.
 bool is_default_above_limit(const MountedFinding& finding) {
   return finding.code == code::configmap_defaults_above_limit.code;
 }
@@ -175,18 +175,19 @@ class ReleaseWarnings {
     return count_of_same_kind(finding, new_verdict_) > count_of_same_kind(finding, old_verdict_);
   }
 
-  // Returns whether the finding may come from this write. Comparing the two verdicts does not
-  // always tell: the previous tempo.yaml is gone, so the old workload was checked with the current
-  // file too. A mistake that came with the current file is therefore in both verdicts.
+  // Returns whether the finding may come from this write. The previous tempo.yaml is gone by now,
+  // so both verdicts use the current file. A new mistake in that file therefore looks old.
   [[nodiscard]] bool may_be_new(const MountedFinding& finding) const {
     // The new file may have caused the outage, which is worth the risk of repeating a warning.
     if (rolls_for_new_file() && is_outage(finding)) return true;
 
-    const bool old_tempo_cannot_start = !old_verdict_.stop_tempo.empty();
-    if (old_tempo_cannot_start) {
-      // The old verdict is then no basis for a comparison, so findings count as old. The exception
-      // is an upgrade that brings a new file, because the new Tempo may have higher defaults.
-      return rolls_for_new_file() && is_default_above_limit(finding);
+    // The old Tempo may reject the current file, as in an upgrade from Tempo 2 to 3. The old
+    // verdict is then incomplete, and a comparison would repeat old warnings.
+    const bool is_old_verdict_incomplete = !old_verdict_.stop_tempo.empty();
+    if (is_old_verdict_incomplete) {
+      // An upgrade can raise the built-in defaults, so a broken limit still gets its warning.
+      const bool looks_like_upgrade = rolls_for_new_file();
+      return looks_like_upgrade && is_default_above_limit(finding);
     }
 
     // The running pods may still listen on the port of an earlier tempo.yaml. So a probe can work
@@ -240,12 +241,12 @@ class ReleaseWarnings {
     return codes->second.contains(finding.code);
   }
 
-  // The defaults are in tempo.yaml, but the policy may attach the limit to a second ConfigMap,
-  // which has the tenants' overrides. The review of tempo.yaml fetched that second ConfigMap, so
-  // this replay needs it too.
+  // A limit may hold only for Tempos with a certain ConfigMap, such as "team-overrides". The review
+  // of tempo.yaml fetches that ConfigMap, so this replay gets the fetched ConfigMaps too.
   [[nodiscard]] bool was_default_above_limit_reported(const MountedFinding& finding) {
     policy::Fetched seen_by_review = rollout_.question.fetched;
-    // An install may store tempo.yaml first, and its review then found no other ConfigMap.
+    // A new workload's ConfigMaps may have been created in any order. To miss no warning, assume
+    // that tempo.yaml came first.
     if (is_new_workload())
       for (auto& [name, config_map] : seen_by_review.config_maps)
         config_map = {.failure = "it does not exist", .is_absent = true};
