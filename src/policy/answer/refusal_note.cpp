@@ -82,8 +82,8 @@ std::string selector_of_release(const kube::AdmissionRequest& request) {
   return std::string(instance_label) + '=' + std::string(release);
 }
 
-// This project's chart tempo-tenants can write two ConfigMaps: the declaration, and the tenants'
-// limits. Both then have this annotation.
+// The Helm chart tempo-tenants writes the declaration, and marks its ConfigMaps with this
+// annotation.
 bool is_of_tenants_chart(const kube::AdmissionRequest& request) {
   return request.object.annotations().contains("tempo-admission.io/limits");
 }
@@ -100,9 +100,8 @@ std::string note_on_revoking_without_helm(const kube::AdmissionRequest& request,
   const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
   const ShellCommand find_declaration = kubectl.with(
       {"get", "configmap", "-o", "name", "-l", selector + ",tempo-admission.io/tenants=true"});
-  // The failed upgrade may have removed the token from the list. That does not revoke the token,
-  // because the CronJob ignores removals while an upgrade is half applied. The user must then add
-  // an inactive list item with the token's name, most easily by copying another item.
+  // Deleting a token from the list does not revoke the token until an upgrade succeeds. So the
+  // words in parentheses tell the user how to list a deleted token again.
   return "\n  to revoke a token meanwhile, set only its status to inactive (if it is not listed, "
          "give its name to a copy of another token); the CronJob then ends it:\n    " +
          kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
@@ -114,21 +113,24 @@ bool updates_declared_access(const Question& question, const Decision& decision)
          std::ranges::count(decision.changes, TenantChange::What::access, &TenantChange::what) > 0;
 }
 
-// A user may answer a leak with a rotation, which gives the token a new password. Old errors
-// elsewhere in the declaration block a rotation. They do not block a mere revocation, if the
-// policy's rule has the option `ratchet`. Returns the advice to revoke, or "" if that would fail
-// too. Any refused change of access gets this advice, in case it is such a rotation.
-std::string note_on_revoking_despite_errors(const Policy& policy, const Question& question,
+// Returns whether the finding would refuse even an edit that only revokes a token.
+bool would_refuse_revocation(const Finding& finding, const Model& model) {
+  if (!denies(finding)) return false;
+  const bool is_user_forbidden_to_write = finding.what.cause == Cause::caller;
+  if (is_user_forbidden_to_write) return true;
+  // A rule with the option `ratchet` lets a revocation pass, even if the declaration has errors.
+  const auto rule = std::ranges::find(model.texts, finding.rule, &TextRule::name);
+  const bool lets_revocation_pass = rule != model.texts.end() && rule->ratchet;
+  return !lets_revocation_pass;
+}
+
+// A refused change of access may be a rotation, which gives a leaked token a new password. Returns
+// the advice to revoke the token instead, or "" if a revocation would be refused too.
+std::string note_on_revoking_despite_errors(const Model& model, const Question& question,
                                             const Decision& decision) {
   if (!updates_declared_access(question, decision)) return {};
-  const auto& rules = policy.model().texts;
-  const auto stops_revocation = [&](const Finding& finding) {
-    const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
-    const bool is_user_forbidden = finding.what.cause == Cause::caller;
-    const bool tolerates_old_errors = rule != rules.end() && rule->ratchet;
-    return denies(finding) && (is_user_forbidden || !tolerates_old_errors);
-  };
-  if (std::ranges::any_of(decision.findings, stops_revocation)) return {};
+  for (const Finding& finding : decision.findings)
+    if (would_refuse_revocation(finding, model)) return {};
   return "\n  to revoke a token meanwhile, set only its status to inactive: that passes despite "
          "old errors, and a rotation does not";
 }
@@ -173,7 +175,7 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   if (refuses_a_loss(decision) && changes_config(model, question, decision))
     note += "\n  then restart the pods that do not roll";
   const std::string chart_note = note_on_revoking_without_helm(question.request, decision);
-  return note + (chart_note.empty() ? note_on_revoking_despite_errors(policy, question, decision)
+  return note + (chart_note.empty() ? note_on_revoking_despite_errors(model, question, decision)
                                     : chart_note);
 }
 

@@ -31,34 +31,40 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the finding is worth a warning only when its file changes. For most findings, the
-// policy's rules already leave out what the stored object has too. These three kinds could
-// otherwise come back on every write.
-bool warns_once_per_file(const Finding& finding) {
-  const bool is_selected_by_no_rule = finding.evidence.has(Evidence::unlabelled);
+// The policy's rules select objects by their labels. An object without those labels still gets
+// warnings if its files look like Tempo's.
+bool is_in_unlabelled_object(const Finding& finding) {
+  return finding.evidence.has(Evidence::unlabelled);
+}
+
+// Returns whether an unchanged file could get this warning on every write. For other findings, the
+// rules themselves leave out what the stored object has too.
+bool may_repeat_on_every_write(const Finding& finding) {
   const bool depends_on_tempo_version = finding.what.is_of_some_versions;
-  return is_selected_by_no_rule || depends_on_tempo_version ||
+  return is_in_unlabelled_object(finding) || depends_on_tempo_version ||
          finding.what.code == code::configmap_plaintext_credential.code;
 }
 
-// Returns whether the write is allowed, and changes the finding's file or Tempo's version label.
-bool stores_a_new_file(const kube::AdmissionRequest& request, const Decision& decision,
-                       const Finding& finding) {
+// Returns whether the write changes the finding's file, or the label with Tempo's version.
+bool changes_file_or_version(const kube::AdmissionRequest& request, const Finding& finding) {
   const auto version_of = [](const kube::Object& object) {
     return object.labels().find(kube::version_label);
   };
-  return decision.allowed && (changes_key(request, finding.key) ||
-                              version_of(request.object) != version_of(request.old_object));
+  return changes_key(request, finding.key) ||
+         version_of(request.object) != version_of(request.old_object);
 }
 
-// A finding in tempo.yaml may hold only for some versions of Tempo. Returns whether it can wait for
-// the review of the workload, whose image tells the version. Findings in the overrides cannot wait,
-// because Tempo reloads that file without a rollout.
+// A finding may hold only for some versions of Tempo. Returns whether such a finding can wait for
+// the review of the workload, whose image tells the version.
 bool is_left_to_workload(const Model& model, const Question& question, const Finding& finding) {
+  if (!finding.what.is_of_some_versions) return false;
+  // The workload may lack the labels too, and then gets no review.
+  if (is_in_unlabelled_object(finding)) return false;
+  // Only a new tempo.yaml needs a rollout. Tempo reloads the tenants' overrides while it runs.
   const auto rule = std::ranges::find(model.texts, finding.rule, &TextRule::name);
-  return finding.what.is_of_some_versions && !finding.evidence.has(Evidence::unlabelled) &&
-         rule != model.texts.end() && rule->format == TextFormat::config &&
-         question.request.is_core("ConfigMap") && reviews_mounted_files(model, question);
+  const bool is_in_tempo_yaml = rule != model.texts.end() && rule->format == TextFormat::config;
+  return is_in_tempo_yaml && question.request.is_core("ConfigMap") &&
+         reviews_mounted_files(model, question);
 }
 
 // Returns the numbers of the unchanged lines that contain a ${VARIABLE}. `key` names the file in
@@ -101,9 +107,11 @@ std::vector<Finding> worth_a_warning(const Model& model, const Question& questio
   const bool holds_files = request.is_core("ConfigMap") || request.is_core("Secret");
   std::vector<Finding> kept;
   std::ranges::copy_if(decision.findings, std::back_inserter(kept), [&](const Finding& finding) {
-    const bool is_repeat = holds_files && warns_once_per_file(finding) &&
-                           !stores_a_new_file(request, decision, finding);
-    return !denies(finding) && !is_repeat && !is_left_to_workload(model, question, finding);
+    if (denies(finding) || is_left_to_workload(model, question, finding)) return false;
+    // Warn only once, when the change is stored. After a refusal, the retry gets the warning.
+    if (holds_files && may_repeat_on_every_write(finding))
+      return decision.allowed && changes_file_or_version(request, finding);
+    return true;
   });
   drop_unchanged_variables(request, kept);
   return kept;
@@ -123,16 +131,20 @@ std::vector<std::string> warnings_of_confirmed_losses(const Policy& policy,
 
 }  // namespace
 
-// Returns the warnings about the outcome of the write, and then the warnings about its findings. If
-// the write is refused for losing traces, `owners_command` may have a kubectl command. The
-// namespace's owners run that command to confirm the loss as intended.
+// Returns the warnings about the outcome of the write, and then the warnings about its findings.
+// `owners_command` is the kubectl command that confirms a refused loss of traces, or "".
 std::vector<std::string> warnings_for_writer(const Policy& policy, const Question& question,
                                              const Decision& decision,
                                              const std::string& owners_command) {
   const kube::AdmissionRequest& request = question.request;
   const std::string_view name =
       request.name.empty() ? request.object.generate_name() : request.name;
-  if (request.is_core("Service")) return caller_warnings(decision.findings, name);
+  const auto as_warning_texts = [&](const std::vector<Finding>& findings) {
+    return caller_warnings(findings, name);
+  };
+  // A Service holds none of Tempo's files, so the filters above do not apply.
+  if (request.is_core("Service")) return as_warning_texts(decision.findings);
+
   std::vector<std::string> warnings;
   if (decision.allowed) {
     // A Helm hook may try out a change on a copy of the ConfigMap. Such a copy loses no traces.
@@ -144,7 +156,7 @@ std::vector<std::string> warnings_for_writer(const Policy& policy, const Questio
     // warning.
     warnings = denial_as_warnings(decision.findings, request.name, owners_command);
   }
-  std::ranges::move(caller_warnings(worth_a_warning(policy.model(), question, decision), name),
+  std::ranges::move(as_warning_texts(worth_a_warning(policy.model(), question, decision)),
                     std::back_inserter(warnings));
   return warnings;
 }
