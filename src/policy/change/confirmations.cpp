@@ -3,7 +3,6 @@
 //   {code: change/loses-traces, tenants: ["shop"], oldValue: "30d", newValue: "14d"}
 // This file first matches such entries with causes, and then writes the entry that a refusal
 // offers. A cause is one setting whose change loses traces, with its values `before` and `after`.
-// Its `edited_tenant` names the tenant whose overrides are edited, and is empty for other edits.
 //
 // A name or a value is "hidden" if the webhook knows it only from a ConfigMap that it fetched. Any
 // pod can ask the webhook, so an offered entry must not show anything hidden.
@@ -55,14 +54,14 @@ bool has_known_new_retention(const LossCause& cause) {
   return cause.kind == LossCause::Kind::retention && cause.after->is_known();
 }
 
-// Returns whether `text` is one of the accepted ways to write the value after the change.
+// Returns whether `text` is one of the three accepted ways to write the value after the change.
 bool spells_new_value(const std::string& text, const LossCause& cause) {
   // A retention may be a Go duration, such as "48h".
   if (has_known_new_retention(cause) && parse_go_duration(text) == cause.after->number) return true;
-  // Any value may be written as the refusal offers it, such as "2d".
+  // Any value may be written as the refusal suggests, such as "2d".
   if (text == suggested_new_value(cause)) return true;
-  // For a move of the storage, the refusal offers a digest of the whole new place. A digest of only
-  // the cause's setting, such as the bucket, is accepted too.
+  // A suggestion can cover several settings, such as a bucket and its prefix. The value of the
+  // cause's own setting is enough.
   return text == new_value_of_setting(cause);
 }
 
@@ -74,24 +73,26 @@ bool has_value_of(const Suppression& entry, const LossCause& cause) {
   return confirms_any_value || spells_new_value(entry.new_value, cause);
 }
 
-// Returns whether the entry's list of tenants covers the cause.
+// Returns whether the entry's list of tenants covers the cause. `cause.tenant` loses the traces,
+// while `cause.edited_tenant` says whose overrides the user has edited. For example, "shop" can
+// lose traces by an edit of the wildcard tenant "*". An edit of tempo.yaml has no edited tenant.
 bool is_for_tenant(const Suppression& entry, const LossCause& cause) {
-  // An entry without a new value is general: its tenants are globs, and an empty list covers all.
-  if (entry.new_value.empty())
-    return entry.tenants.empty() ||
-           matches_any(entry.tenants, cause.tenant.substr(0, max_tenant_bytes));
-  // An entry with a new value lists the edited tenants by their exact names, so "*" means only the
-  // overrides of that name. An empty list covers only an edit elsewhere, as in tempo.yaml.
-  return entry.tenants.empty() ? cause.edited_tenant.empty()
-                               : is_one_of(cause.edited_tenant, entry.tenants);
+  const bool confirms_one_edit = !entry.new_value.empty();
+  if (confirms_one_edit)
+    return entry.tenants.empty() ? cause.edited_tenant.empty()
+                                 : is_one_of(cause.edited_tenant, entry.tenants);
+  // The entry permits any loss for the tenants that match its globs. Truncating the name bounds the
+  // work of matching.
+  return entry.tenants.empty() ||
+         matches_any(entry.tenants, cause.tenant.substr(0, max_tenant_bytes));
 }
 
 // Returns whether the entry confirms that the setting becomes a variable, such as ${RETENTION}. The
 // review of the ConfigMap cannot see the variable's value, and offers an entry with the new value
 // "unknown". The later review of the workload sees the value, and must accept the same entry.
 bool confirms_variable(const Suppression& entry, const LossCause& cause) {
-  const bool is_literal_in_pod_env = cause.after->is_from_literal;
-  return is_literal_in_pod_env && entry.code == code::change_not_known.code &&
+  const bool is_variable_with_known_value = cause.after->is_from_literal;
+  return is_variable_with_known_value && entry.code == code::change_not_known.code &&
          entry.new_value == "unknown";
 }
 
@@ -171,8 +172,8 @@ void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry)
     entry.old_value = retention_text(*first.before);
 }
 
-// Narrows the entry to the one field of tempo.yaml that changes. Only a new value such as "14d" or
-// "unknown" needs that, because it fits several fields. A value such as "single-tenant" does not.
+// A new value such as "14d" or "unknown" fits several fields of tempo.yaml. This narrows such an
+// entry to the one field that changes.
 void add_confirmed_field(std::span<const LossCause> causes, Suppression& entry) {
   const LossCause& first = causes.front();
   const auto has_same_field = [&](const LossCause& cause) {

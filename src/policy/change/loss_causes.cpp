@@ -5,8 +5,8 @@
 // ${BUCKET}, and the loss is then uncertain. In both a Setting and a LossCause, the member
 // `missing` gives the reason for such a doubt.
 //
-// A "block" is one tenant's part of the overrides file. The block "*" applies to every tenant
-// without a block of its own.
+// A "block" is one tenant's part of the overrides file. A tenant without a block uses the block
+// "*", or else the tenants' defaults in tempo.yaml.
 #include "policy/change/loss_causes.hpp"
 
 #include <algorithm>
@@ -48,6 +48,14 @@ void mark_uncertain(LossCause& cause, std::string_view reason) {
 
 bool is_known_to_be_unset(const Setting& setting) {
   return setting.is_known() && setting.text.empty();
+}
+
+// Returns the setting's value, or "$" if the value is unknown or comes from a variable. Only a
+// workload's review can resolve a variable, and a ConfigMap's review must get the same text.
+std::string_view text_without_variables(const Setting& setting) {
+  const bool is_resolved_variable = setting.is_from_literal;
+  if (!setting.is_known() || is_resolved_variable) return "$";
+  return setting.text;
 }
 
 // Compares two retentions, whose `number` is their length in nanoseconds.
@@ -142,9 +150,7 @@ class Comparison {
   }
 
   // Returns a text that identifies the new place of storage, with FIELD=VALUE for each changed
-  // setting. A user confirms an intended move with a digest of this text. The text must be the same
-  // whether or not a check sees the pod's flags and variables, so that one confirmation serves all
-  // checks.
+  // setting. A user confirms an intended move with a digest of this text.
   [[nodiscard]] std::string new_place() const {
     // The text is only hashed, so this word means nothing. Changing it would void confirmations.
     constexpr const char* same_backend_marker = "in";
@@ -152,11 +158,9 @@ class Comparison {
     std::string place = keeps_backend ? same_backend_marker : after_.backend.text;
     const auto add_to_place = [&](const Setting* old_setting, const Setting& new_setting) {
       if (keeps_backend && old_setting != nullptr && old_setting->is_same(new_setting)) return;
-      // A variable is always written as "$", even if a literal in the pod's `env` gives its value.
-      const bool is_plain_value = new_setting.is_known() && !new_setting.is_from_literal;
       place.append(new_setting.field)
           .append("=")
-          .append(is_plain_value ? new_setting.text : "$")
+          .append(text_without_variables(new_setting))
           .append("\n");
     };
     for (std::size_t i = 0; i < after_.address.size(); ++i)
@@ -234,7 +238,7 @@ class Comparison {
       compare_tenant(all_other_tenants, /*old_block=*/nullptr, /*new_block=*/nullptr);
     }
     compare_unseen_blocks();
-    compare_idle_module();
+    compare_other_deleting_module();
   }
 
   // Returns whether a cause points to this very setting already.
@@ -242,18 +246,19 @@ class Comparison {
     return std::ranges::find(causes_, &after, &LossCause::after) != causes_.end();
   }
 
-  // Either the compactor or the backend worker deletes old traces, and each of these modules has
-  // its own retention in tempo.yaml. Without the pod's flags, one module is assumed to run, and the
-  // other is called idle. If the idle module ran after all, its retention was the real one. So a
-  // cut from that retention is a possible loss.
-  void compare_idle_module() {
-    if (!before_.may_idle_module_run) return;
-    const Setting& before = *before_.of_idle_module;
-    // If the change settles which module runs, that module's retention takes over.
-    const Setting& of_running_module = after_.of_process;
-    const Setting& after = after_.may_idle_module_run ? *after_.of_idle_module : of_running_module;
-    if (!may_get_shorter(before, after) || is_reported(after)) return;
-    causes_.push_back(cause_in(Kind::retention, before, after));
+  // Either the compactor or the backend worker deletes old traces, and tempo.yaml can set a
+  // retention for each. Without the pod's flags, it is only a guess which module runs and which is
+  // idle. This compares the retention that applies if the guess is wrong.
+  void compare_other_deleting_module() {
+    const bool was_module_guessed = before_.may_idle_module_run;
+    if (!was_module_guessed) return;
+    const Setting& old_retention = *before_.of_idle_module;
+    const bool is_module_still_guessed = after_.may_idle_module_run;
+    const Setting& retention_of_running_module = after_.of_process;
+    const Setting& new_retention =
+        is_module_still_guessed ? *after_.of_idle_module : retention_of_running_module;
+    if (!may_get_shorter(old_retention, new_retention) || is_reported(new_retention)) return;
+    causes_.push_back(cause_in(Kind::retention, old_retention, new_retention));
     mark_uncertain(causes_.back(), "it is not known whether backend workers run");
   }
 
@@ -294,16 +299,18 @@ class Comparison {
   }
 
   // Some blocks may be out of sight, as when the overrides file is in another ConfigMap.
-  // `more_blocks` is a placeholder for them, which records the file's path and why they are unseen.
   void compare_unseen_blocks() {
-    // If the placeholder changes, other blocks may apply, with any retention.
-    if (add_if_changed(Kind::unseen_overrides, before_.more_blocks, after_.more_blocks)) return;
-    const std::string_view why_unseen = after_.more_blocks.missing;
+    // Each of these settings holds the path of the file with the unseen blocks. Another file may
+    // have any retentions.
+    const Setting& old_unseen_file = before_.more_blocks;
+    const Setting& new_unseen_file = after_.more_blocks;
+    if (add_if_changed(Kind::unseen_overrides, old_unseen_file, new_unseen_file)) return;
+    const std::string_view why_unseen = new_unseen_file.missing;
     const bool sees_all_blocks = why_unseen.empty();
     if (sees_all_blocks) return;
 
-    // An unseen block may set no retention. Its tenant then gets the retention of the compactor or
-    // backend worker, and not that of the default overrides.
+    // An unseen block may set no retention. A block inherits nothing from "*" or from the defaults,
+    // so the retention of the compactor or backend worker then applies.
     const TenantBlock without_retention;
     const Setting& before = before_.retention_with(&without_retention);
     const Setting& after = after_.retention_with(&without_retention);
@@ -326,9 +333,11 @@ std::set<LossCause::Subject> subjects_of(const std::vector<LossCause>& causes) {
   return subjects;
 }
 
-// Returns whether the cause affects the tenants without a block, and comes from tempo.yaml.
+// Returns whether the cause is a cut of the default retention in tempo.yaml.
 bool is_about_tenants_default(const LossCause& cause) {
-  return cause.affects == LossCause::Affects::others && cause.edited_tenant.empty();
+  const bool affects_tenants_without_block = cause.affects == LossCause::Affects::others;
+  const bool is_caused_by_block = !cause.edited_tenant.empty();
+  return affects_tenants_without_block && !is_caused_by_block;
 }
 
 }  // namespace

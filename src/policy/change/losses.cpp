@@ -1,7 +1,8 @@
 // One edit can lose the traces of many tenants, as when a default retention falls from 30d to 7d.
 // Each tenant or setting is then a LossCause. This file groups similar causes, and makes one
 // finding of each group. The finding offers a confirmation: a suppression that the user can add to
-// the policy to let an intended loss pass.
+// the policy to let an intended loss pass, such as
+//   {code: change/loses-traces, oldValue: "30d", newValue: "7d"}
 //
 // A cause is uncertain if the loss is only possible; its member `missing` then gives the reason. An
 // "entry" is one tenant's part of the overrides file. The entry "*" serves all other tenants.
@@ -61,9 +62,7 @@ bool hides_confirmation(const LossCause& cause) {
   return cause.hidden.after || hides_edited_tenant(cause);
 }
 
-// Returns whether an edit of an entry causes the loss. `edited_tenant` names that entry, which is
-// either the affected tenant's own or "*".
-bool is_caused_by_entry(const LossCause& cause) {
+bool edits_an_entry(const LossCause& cause) {
   return !cause.edited_tenant.empty();
 }
 
@@ -75,7 +74,7 @@ struct CauseGroupKey {
   LossCause::Kind kind;
   std::int64_t old_value;  // This is 0 if the value is hidden or the cause is uncertain.
   std::string new_value;   // This is empty if the value is hidden.
-  bool is_caused_by_entry;
+  bool edits_an_entry;
   // The loss shows only together with the "neighbour", the ConfigMap with Tempo's other file.
   bool rests_on_neighbour;
   bool hides_confirmation;
@@ -98,7 +97,7 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .kind = kind_for_grouping(cause),
           .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
           .new_value = cause.hidden.after ? "" : suggested_new_value(cause),
-          .is_caused_by_entry = is_caused_by_entry(cause),
+          .edits_an_entry = edits_an_entry(cause),
           .rests_on_neighbour = cause.rests_on_neighbour(),
           .hides_confirmation = hides_confirmation(cause),
           .hides_edited_tenant = hides_edited_tenant(cause),
@@ -137,14 +136,14 @@ void locate_loss(const LossCause& cause, Loss& loss) {
   const auto& new_setting = *cause.after;
   auto& position = loss.finding.what.position;
   const bool has_path_in_tempo_yaml = !new_setting.field.empty();
-  const bool is_from_entry = cause.kind == LossCause::Kind::retention && !has_path_in_tempo_yaml;
-  if (is_from_entry && new_setting.position.known()) {
-    // An entry spells out the new retention.
+  const bool is_per_tenant_retention =
+      cause.kind == LossCause::Kind::retention && !has_path_in_tempo_yaml;
+  if (is_per_tenant_retention && new_setting.position.known()) {
     loss.file = TextFormat::overrides;
     position = new_setting.position;
-  } else if (is_from_entry || is_caused_by_entry(cause)) {
-    // No line of the overrides file has the new value, as when the tenant's retention was deleted.
-    // The finding points at the whole entry ("block") that now applies to the tenant.
+  } else if (is_per_tenant_retention || edits_an_entry(cause)) {
+    // No line has the new value, as when the edit deletes the tenant's retention. So the finding
+    // points at the whole entry ("block").
     loss.file = TextFormat::overrides;
     position = cause.block_position;
   } else {
@@ -171,10 +170,11 @@ EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& c
     return std::tuple(is_refused_until_confirmed, may_be_refused, !cause.is_undo());
   };
   EvidenceSet evidence = std::ranges::max_element(group.causes, {}, strictness)->evidence;
-  // A suppression with a new value confirms this very change, and the user is still told of the
-  // loss. A suppression without a new value simply turns the finding off.
-  if (group.confirmed_by != nullptr && !group.confirmed_by->new_value.empty())
-    evidence.add(Evidence::confirmed);
+  // A suppression without the field `newValue` silences the finding. With that field, it confirms
+  // one specific change, and the user is still told of the loss.
+  const bool confirms_specific_change =
+      group.confirmed_by != nullptr && !group.confirmed_by->new_value.empty();
+  if (confirms_specific_change) evidence.add(Evidence::confirmed);
   return evidence;
 }
 
@@ -212,10 +212,12 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
   offer_confirmation(group.causes, *naming, context, finding);
 }
 
-// Returns whether the cause may take a retention below the limit's minimum. Returns false for a
-// hidden tenant or value, because the result of the comparison would reveal something about it.
-bool may_fall_below(const Limit& limit, const LossCause& cause, const ChangeContext& context) {
-  if (!limit.min || cause.hidden.tenant || cause.hidden.after) return false;
+// The policy can set a minimum retention. Returns whether the finding should remind the user of
+// this minimum, because the new retention may be shorter.
+bool needs_reminder_of(const Limit& limit, const LossCause& cause, const ChangeContext& context) {
+  if (!limit.min) return false;
+  // A reminder would reveal something about a hidden tenant or value.
+  if (cause.hidden.tenant || cause.hidden.after) return false;
   // With these two kinds, unread entries take effect, and they may have any retention.
   if (cause.kind == LossCause::Kind::unseen_overrides ||
       cause.kind == LossCause::Kind::overrides_path)
@@ -224,12 +226,13 @@ bool may_fall_below(const Limit& limit, const LossCause& cause, const ChangeCont
   const bool meets_minimum = cause.after->is_known() &&
                              static_cast<long double>(cause.after->number) >= number_in(*limit.min);
   if (meets_minimum) return false;
-  if (!cause.tenant.empty()) return is_under_limit(cause.tenant, limit);
-  // The cause is about a default retention. Only the entries show whether a limit's specific
-  // tenants use that default. If the entries were read, a separate check enforces such a limit. If
-  // not, the limit may be broken unnoticed.
+  const bool is_about_one_tenant = !cause.tenant.empty();
+  if (is_about_one_tenant) return is_under_limit(cause.tenant, limit);
   const bool is_limit_for_all_tenants = limit.tenants.empty();
-  return is_limit_for_all_tenants || !context.sees_all_entries;
+  if (is_limit_for_all_tenants) return true;
+  // The default retention falls, and the limit names specific tenants. If their entries were read,
+  // a broken limit gets its own finding, and needs no reminder.
+  return !context.sees_all_entries;
 }
 
 // Appends a reminder such as "the policy requires at least 30d", so that the user sees the minimum
@@ -241,12 +244,12 @@ void add_minimum_to_message(const CauseGroup& group, const std::vector<Limit>& r
   constexpr std::size_t max_compared = 100;
   const Limit* longest = nullptr;
   for (const Limit& limit : retention_limits) {
-    const auto may_break = [&](const LossCause& cause) {
-      return may_fall_below(limit, cause, context);
+    const auto needs_reminder = [&](const LossCause& cause) {
+      return needs_reminder_of(limit, cause, context);
     };
     if (limit.mode < Mode::warn || !limit.min) continue;
     if (longest != nullptr && !is_stricter(limit, *longest, &Limit::min)) continue;
-    if (group.causes.size() > max_compared || std::ranges::any_of(group.causes, may_break))
+    if (group.causes.size() > max_compared || std::ranges::any_of(group.causes, needs_reminder))
       longest = &limit;
   }
   if (longest == nullptr || !longest->min) return;
@@ -318,13 +321,14 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
   return losses;
 }
 
-// The caller has found that Tempo refuses the new file, so no traces are lost yet, and the causes
-// become uncertain. But a policy that refuses losses must refuse them now: the update that repairs
-// the file will be compared with the broken file, and show no loss.
+// This is called if Tempo cannot load the new file. No traces are lost yet, so a warning should
+// speak only of a possible loss.
 void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model) {
-  const bool refuses_losses =
+  const bool policy_refuses_losses =
       FindingCollector(model, /*now=*/std::nullopt).is_error(code::change_loses_traces);
-  if (refuses_losses) return;
+  // This write is the last chance to refuse. A later repair is compared with the broken file, and
+  // shows no loss.
+  if (policy_refuses_losses) return;
   for (LossCause& cause : causes)
     if (cause.is_certain()) cause.missing = new_file_is_refused;
 }
