@@ -4,10 +4,6 @@
 // A Change has two setups, which describe the files and flags that Tempo runs with before and
 // after. Each harmful difference is a LossCause, and the causes become findings (Loss). A cause is
 // uncertain if one of its values is in doubt; the member `missing` then says why.
-//
-// The files of a setup can be broken in two ways. They are "refused" if Tempo would not load them,
-// though their settings may still be compared. They are "unreadable" if not even the settings can
-// be extracted.
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
@@ -57,15 +53,16 @@ void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
 std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
                                  const RetentionAndStorage& old_state,
                                  const RetentionAndStorage& new_state) {
-  // If the new files cannot be read, running pods go on with what they have.
+  // An unreadable file yields no settings to compare. Running pods keep their old settings.
   if (after.is_unreadable()) return {};
   std::vector<LossCause> causes = loss_causes_between(old_state, new_state, change.namespace_name);
   mark_onboarded(change, old_state, causes);
   return causes;
 }
 
-// Files that Tempo refuses lose no traces yet. If the policy only warns of losses, their causes are
-// therefore downgraded from certain to uncertain.
+// Tempo may refuse to load a readable file, for example because of one invalid value. Such a file
+// loses no traces yet, so the causes are downgraded to uncertain. But a policy that blocks losses
+// must block them now: the later repair is compared with the invalid file, and shows no loss.
 void downgrade_if_files_are_refused(const Change& change, const Model& model,
                                     const ParsedSetup& after, std::vector<LossCause>& causes) {
   // The preview of a Tempo upgrade assumes that the user will repair the files for the new version.
@@ -74,7 +71,7 @@ void downgrade_if_files_are_refused(const Change& change, const Model& model,
 }
 
 // Returns whether the change breaks a file, and the calling command does not report such errors.
-// The change must not look harmless then, because the broken file may conceal a loss.
+// The user then needs a warning, because an unreadable or invalid file may conceal a loss.
 bool breaks_files_unnoticed(const Change& change, const ParsedSetup& before,
                             const ParsedSetup& after) {
   return change.hides_errors && after.is_broken() && !before.is_broken();
@@ -140,14 +137,6 @@ bool has_literal_env_values(const Change& change) {
          std::ranges::any_of(change.after.containers, has_literal_values);
 }
 
-// Returns whether the cause compares two retentions, and the new retention is at least as long.
-bool keeps_or_extends_retention(const LossCause& cause) {
-  if (cause.kind != LossCause::Kind::retention) return false;
-  // A duration is in `number`. Anything else, such as a ${VARIABLE}, is in `text`.
-  const bool are_durations = cause.before->text.empty() && cause.after->text.empty();
-  return are_durations && cause.before->number > 0 && cause.after->number >= cause.before->number;
-}
-
 // Removes credentials from the texts that the user will see.
 void redact_loss(Loss& loss) {
   tempo::redact(loss.finding.what.message);
@@ -155,10 +144,21 @@ void redact_loss(Loss& loss) {
   tempo::redact(loss.finding.confirmation);
 }
 
+// A retention in doubt may still have a likely length, such as a chart's default of 48h. Returns
+// whether both retentions of an uncertain cause have such a length, and the length does not fall.
+bool likely_keeps_retention(const LossCause& cause) {
+  if (cause.kind != LossCause::Kind::retention) return false;
+  // The length is in `number`, which is 0 if there is none. A ${VARIABLE} is in `text`.
+  const auto has_likely_length = [](const Setting& retention) {
+    return retention.text.empty() && retention.number > 0;
+  };
+  return has_likely_length(*cause.before) && has_likely_length(*cause.after) &&
+         cause.after->number >= cause.before->number;
+}
+
 }  // namespace
 
-// Returns a finding for each certain or possible loss of the change. It parses both setups,
-// collects the causes of loss, and turns the causes into findings.
+// Returns a finding for each certain or possible loss of the change.
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Model& model = in_namespace(policy, change.namespace_name).model();
   if (model.loss_mode == Mode::off) return {};
@@ -221,8 +221,9 @@ Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
   return {.is_on = setting.is_on(), .missing = setting.missing};
 }
 
-// Returns whether the change may lose traces, even if the user has confirmed the loss. The command
-// `check --fix` asks this about its own edits of the user's files.
+// The command `check --fix` drops its own edits if they may lose traces. Returns whether comparing
+// the settings shows such a loss, even a confirmed one. Unreadable files have no settings to
+// compare, so they never stop an edit.
 bool may_lose_traces(const Policy& policy, const Change& change) {
   const ParsedSetup before(policy.model(), change.before, ParsedSetup::Is::running);
   const ParsedSetup after(policy.model(), change.after, ParsedSetup::Is::planned);
@@ -233,9 +234,7 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
     if (cause.is_certain()) return true;
     // A mere doubt is ignored if Tempo refuses the old files, because Tempo never ran with them.
     if (before.is_refused()) return false;
-    // A default retention is in doubt if unread Helm values may override it. The default's length
-    // is still known, and the edit is harmless if that length does not fall.
-    return !keeps_or_extends_retention(cause);
+    return !likely_keeps_retention(cause);
   };
   return std::ranges::any_of(loss_causes_between(old_state, new_state), is_possible_loss);
 }
