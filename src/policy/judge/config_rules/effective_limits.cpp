@@ -1,7 +1,7 @@
 // A limit of the policy, such as "ingestion.rate_limit_bytes is at most 20MB", is checked on each
-// tenant's entry in the overrides file. But a tenant without an entry gets a default, which comes
-// from a flag, else from overrides.defaults of tempo.yaml, else from Tempo's built-in values. This
-// file checks those defaults and flags.
+// tenant's entry in the overrides file. This file checks the defaults against the same limit.
+// A tenant without an entry gets all defaults. A tenant with an entry inherits only a few of them.
+// A default comes from a flag, else from overrides.defaults of tempo.yaml, else it is built in.
 //
 // Each value is wrapped as an entry (tempo::Tenant), so that check_limits() can be reused. `effort`
 // is the request's budget of work; once it is spent, nothing more is found.
@@ -67,7 +67,13 @@ tempo::Tenant entry_with(const tempo::Setting& setting, const Limit& limit) {
   return entry;
 }
 
-// Returns the first way in which the entry breaks the limit. `setting` is the value in the entry.
+// Returns a text that changes whenever the setting's value does. The text is never shown.
+std::string fingerprint_of_value(const tempo::Setting& setting) {
+  return setting.text + ' ' + std::to_string(setting.number);
+}
+
+// Returns the first way in which the entry breaks the limit. The breach gets the fingerprint of
+// `setting`, the value that the entry wraps, so that callers can tell an old breach from a new one.
 std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& entry,
                                        const tempo::Setting& setting, Effort& effort) {
   std::optional<Diagnostic> breach;
@@ -76,9 +82,7 @@ std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& 
     breach = diagnostic(code::configmap_defaults_above_limit, fault.position,
                         std::move(fault.message), "", limit.path);
     breach->from_policy = true;
-    // This is never shown, only compared to tell an old breach from a new one. A setting has its
-    // value in either `text` or `number`, depending on its type.
-    breach->offending_value = setting.text + ' ' + std::to_string(setting.number);
+    breach->offending_value = fingerprint_of_value(setting);
     return false;  // This stops the search.
   });
   return breach;
@@ -109,8 +113,8 @@ bool EffectiveLimits::is_default_harmless(std::string_view field) const {
   const auto defaults_to_zero_or_empty = [&](std::string_view path) {
     return is_zero_or_empty(settings_.value(in_defaults(path)));
   };
-  // With a default rate or burst of 0, tenants without an entry can send nothing. The default then
-  // matters only for the fields that an entry inherits from the defaults.
+  // With a default rate or burst of 0, only tenants with an entry can send spans. So only the
+  // inherited defaults matter.
   const bool refuses_all_spans = defaults_to_zero_or_empty("ingestion.rate_limit_bytes") ||
                                  defaults_to_zero_or_empty("ingestion.burst_size_bytes");
   if (refuses_all_spans && !settings_.inherits_default(field)) return true;
@@ -144,11 +148,10 @@ std::optional<LimitBreach> EffectiveLimits::check_default_in_file(const Limit& l
                                                                   std::string_view field,
                                                                   Effort& effort) const {
   const tempo::Setting setting = settings_.value(limit.path);
-  // part_under() gives the field as tempo.yaml spells it, which is best for the message. But if the
-  // file has a ${VARIABLE} that the pod's `env` defines, only `setting` has the real value.
-  const bool is_from_pod_env = setting.is_from_literal;
+  // Normally part_under() makes the entry, from tempo.yaml or else from the built-in value. But
+  // a ${VARIABLE} may be filled from a literal in the pod's `env`. Only `setting` has that value.
   tempo::Tenant entry =
-      is_from_pod_env ? entry_with(setting, limit) : part_under(limit, config_, variables_);
+      setting.is_from_literal ? entry_with(setting, limit) : part_under(limit, config_, variables_);
   // Lists in tempo.yaml are marked as secret, because some hold credentials. The lists among the
   // defaults are ordinary limits, so messages may show them.
   for (tempo::Field& written : entry.fields)
