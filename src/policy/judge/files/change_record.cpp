@@ -3,9 +3,10 @@
 // the webhook's mutating phase records each change of a ConfigMap in an annotation. A user could
 // forge that record to pass a loss off as an undo, so the validating phase verifies it.
 //
-// A record has digests of the ConfigMap's files before and after the change, and a digest of the
-// "neighbour" at that time. If tempo.yaml and the overrides file are in two ConfigMaps, each is the
-// other's neighbour, and a tenant's retention can depend on both.
+// If tempo.yaml and the overrides file are in two ConfigMaps, each is the other's "neighbour". A
+// tenant's retention can depend on both. So a record has three digests: of the files before the
+// change, of the files after it, and of the neighbour's files. The neighbour's digest cannot be
+// verified, because the neighbour may change between the two phases.
 #include "policy/judge/files/change_record.hpp"
 
 #include <charconv>
@@ -74,16 +75,6 @@ std::string digest_of_neighbour(const Neighbour* neighbour) {
   return is_read ? digest_of_files(neighbour->stored.object()) : std::string(unread_neighbour);
 }
 
-// These two functions order a change of one ConfigMap and a change of its neighbour. They ask
-// whether `change` saw the neighbour's files from just before or from just after `other`.
-bool was_made_before(const ChangeRecord& change, const ChangeRecord& other) {
-  return change.neighbour_digest == other.before;
-}
-
-bool was_made_after(const ChangeRecord& change, const ChangeRecord& other) {
-  return change.neighbour_digest == other.after;
-}
-
 }  // namespace
 
 // Returns a digest of the object's files and of its label with Tempo's version. Blanks at the end
@@ -120,42 +111,42 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   reverted_change_ = last_change;
   const auto age = this_write_.time - last_change->time;
   this_write_.is_undo = age >= -max_clock_difference && age <= time_to_undo;
-  // An undo records the neighbour as the undone change saw it.
+  // The record of an undo names the old pair of files that a rollback returns to: `after` for this
+  // ConfigMap, and `neighbour_digest` for the neighbour.
   if (this_write_.is_undo) this_write_.neighbour_digest = last_change->neighbour_digest;
 }
 
-// Call this only for an undo. An undo restores the old retentions only if the neighbour has not
-// shortened any in the meantime. Returns whether the records prove that.
+// Call this only for an undo. Returns whether the neighbour has provably shortened no retention
+// since the undone change. Otherwise the undo may not bring the old retentions back.
 bool ChangeHistory::neighbour_has_shortened_nothing() const {
   if (current_neighbour_digest_ == unread_neighbour || !reverted_change_) return false;
   const ChangeRecord& our_change = *reverted_change_;
-  const bool neighbour_seems_unchanged = our_change.neighbour_digest == current_neighbour_digest_;
+  const std::string& their_old_files = our_change.neighbour_digest;
+  const bool seems_unchanged = their_old_files == current_neighbour_digest_;
 
-  // A user could have forged that digest in our record, so the neighbour's record is consulted too.
-  // Their last change does not matter if it is clearly older than our change.
+  // The neighbour's own record matters only if their change may have come after our change.
   const auto their_change =
       record_of(review_.neighbour->stored.object(), current_neighbour_digest_);
   if (!their_change || their_change->time < our_change.time - max_clock_difference)
-    return neighbour_seems_unchanged;
+    return seems_unchanged;
+  const std::string& our_files_in_their_record = their_change->neighbour_digest;
 
-  if (neighbour_seems_unchanged) {
-    if (!was_made_after(*their_change, our_change)) return true;
-    // The neighbour was changed after our change, and then changed back.
-    if (their_change->is_undo) return true;
-    // The neighbour did change later, so our record may be forged. Only their record counts.
+  if (seems_unchanged) {
+    const bool they_changed_after_us = our_files_in_their_record == our_change.after;
+    if (!they_changed_after_us) return true;
+    if (their_change->is_undo) return true;  // They changed, and then changed back.
+    // The two records disagree. `their_old_files` may be forged, so only their record counts.
     return their_change->shortens_nothing;
   }
 
-  // The neighbour has changed since our change. Their record describes only one change, so it
-  // proves nothing if there were several.
-  const bool has_changed_only_once = was_made_before(our_change, *their_change);
-  if (!has_changed_only_once) return false;
-  if (their_change->shortens_nothing) return true;
-  // A rollback of both ConfigMaps is fine too, because it restores files that they had together:
-  //   1. `helm upgrade` changes the neighbour, and then this ConfigMap (our change).
-  //   2. `helm rollback` restores the neighbour (their change), and now this ConfigMap.
-  // The record of their undo has the digest from step 1, so it counts as made before our change.
-  return their_change->is_undo && was_made_before(*their_change, our_change);
+  // Their record describes only their last change, so it proves nothing if there were several.
+  const bool they_changed_only_once = their_change->before == their_old_files;
+  if (!they_changed_only_once) return false;
+  // `helm rollback` undoes both ConfigMaps in turn. Their undo is harmless if our undo completes
+  // the old pair of files that their record names.
+  const bool completes_rollback =
+      their_change->is_undo && our_files_in_their_record == this_write_.after;
+  return their_change->shortens_nothing || completes_rollback;
 }
 
 // Returns the patch that gives the object the correct record, or nullopt if none is needed. An
@@ -177,8 +168,7 @@ std::optional<kube::PatchOp> ChangeHistory::patch() const {
 }
 
 // Returns whether the record that the request carries is true. An honest record was written by the
-// mutating phase a moment ago, so it may differ a little from `this_write_`. In particular, the
-// neighbour may have changed since, so its current digest is not compared.
+// mutating phase a moment ago, so it may differ a little from `this_write_`.
 bool ChangeHistory::describes_this_write(const ChangeRecord& claimed) const {
   if (!changes_files() || claimed.before != this_write_.before) return false;
   if (std::chrono::abs(claimed.time - this_write_.time) > max_clock_difference) return false;
@@ -199,9 +189,9 @@ std::optional<Diagnostic> ChangeHistory::check() const {
   const bool is_kept =
       !changes_files() && record_text_of(request.object) == record_text_of(request.old_object);
   if (!claimed || is_kept || describes_this_write(*claimed)) return std::nullopt;
-  // A ConfigMap that is restored from a backup carries the record of some other change, which
-  // passes if it is too old to be undone. But an old record that starts from the stored files
-  // describes this very change with a false time.
+  // A ConfigMap from a backup carries the record of some other change. That record passes once
+  // it is too old for an undo. But a backdated record of this very change is refused: an undo of
+  // the neighbour would take this change for an old one, and ignore it.
   const bool has_expired = this_write_.time - claimed->time > time_to_undo + max_clock_difference;
   const bool is_of_other_change = claimed->before != this_write_.before;
   if (has_expired && is_of_other_change) return std::nullopt;

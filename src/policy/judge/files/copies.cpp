@@ -28,8 +28,9 @@ std::string_view copy_mark_of(const kube::Object& object) {
   return object.annotations().find(copy_annotation).value_or("");
 }
 
-// If Tempo is known to read some key of the ConfigMap, the ConfigMap is real despite any mark.
-bool has_key_read_by_tempo(const Review& review) {
+// A ConfigMap that Tempo uses is real despite any mark. `holder.keys` lists the data keys in use.
+// The list is empty unless the caller has outside evidence, such as the mounts of Tempo's pods.
+bool is_known_to_be_in_use(const Review& review) {
   return !review.holder.keys.empty();
 }
 
@@ -46,7 +47,7 @@ bool has_separate_rule(const Review& review, std::string_view name, std::string_
 // Returns the name of the object's original, or "" if the object is not a valid copy.
 std::string_view original_of(const Review& review, const kube::Object& object) {
   const std::string_view original = copy_mark_of(object);
-  if (original.empty() || !review.request.is_core("ConfigMap") || has_key_read_by_tempo(review))
+  if (original.empty() || !review.request.is_core("ConfigMap") || is_known_to_be_in_use(review))
     return std::string_view();
   const bool has_name_of_copy = object.name() == std::string(original) + copy_ending;
   return has_name_of_copy && !has_separate_rule(review, object.name(), original) ? original : "";
@@ -65,11 +66,12 @@ std::optional<Diagnostic> check_copy_mark(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   const std::string_view mark = copy_mark_of(request.object);
   const bool changes_mark = request.object.present() && mark != copy_mark_of(request.old_object);
-  if (!changes_mark || !request.is_core("ConfigMap") || has_key_read_by_tempo(review))
+  if (!changes_mark || !request.is_core("ConfigMap") || is_known_to_be_in_use(review))
     return std::nullopt;
-  const bool creates_valid_copy = review.is_of_copy;
-  if (creates_valid_copy) return std::nullopt;
+  // The caller sets `is_of_copy` only for a CREATE, and only if original_of() accepts the object.
+  if (review.is_of_copy) return std::nullopt;
   const std::string annotation = std::string("the annotation ") + copy_annotation;
+  // Any other new ConfigMap with a mark has the wrong name, or has a separate rule for its name.
   if (request.operation == kube::Operation::create)
     return diagnostic(code::configmap_bad_copy, Position(),
                       "a preflight copy must have the name of its original followed by " +

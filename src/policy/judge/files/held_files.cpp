@@ -1,10 +1,6 @@
 // A rule of the policy normally finds Tempo's files by a ConfigMap's labels and data keys. But a
 // file may be known to be Tempo's anyway, as when Tempo mounts the key "limits.yaml" of a ConfigMap
 // without labels. This file rewrites a copy of the rules (`model.texts`) so that they check it.
-//
-// A Question is a request together with what is known about its files. The question's "holder" says
-// where such a file is: in a Kubernetes object, or on its own. A file on its own may have a
-// "planned object", the ConfigMap that a chart or kustomize will make of the file.
 #include "policy/judge/files/held_files.hpp"
 
 #include <cstddef>
@@ -32,7 +28,6 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A Review pairs the question with the rules of the policy.
 bool is_checked_by_some_rule(const Review& review, std::string_view key) {
   return !why_not_judged(review, key).has_value();
 }
@@ -43,8 +38,9 @@ void point_at_key(const std::string& key, TextRule& rule) {
   rule.keys = {key};
 }
 
-// Adapts the rules to files in an object. `holder.keys` has the key from which Tempo reads each
-// kind of file. If no rule checks such a key, all rules for that kind of file are pointed at it.
+// Adapts the rules to the files in a Kubernetes object. `question` has the request, and its
+// `holder.keys` has the data key from which Tempo reads each kind of file. If no rule checks such a
+// key, all rules for that kind of file are pointed at the key.
 void adapt_to_mounted_keys(const Model& model, const Question& question,
                            std::vector<TextRule>& rules) {
   const Review with_original_rules{question, model};
@@ -55,7 +51,8 @@ void adapt_to_mounted_keys(const Model& model, const Question& question,
   }
 }
 
-// Returns the planned object in the form that selectors read.
+// A file on disk is in no object yet. Its "planned object" is the ConfigMap that a chart or
+// kustomize will make of the file. Returns that object in the form that selectors read.
 std::string json_of(const kube::PlannedObject& planned) {
   TextBuffer out;
   JsonWriter json(out);
@@ -72,61 +69,20 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
   if (namespace_name.empty()) filter.namespaces.clear();
   const bool knows_chart = planned.labels.contains(std::string(helm_chart_label));
   if (!knows_chart) filter.chart.reset();
-  auto& requirements = filter.selector.requirements;
-  // The "name requirement" demands that an object is Tempo's, by its name label or by its chart
-  // label. While either label is unknown, the object may still meet that requirement.
-  const bool may_be_tempos = !knows_chart || !planned.knows_label(std::string(name_label));
-  if (may_be_tempos) filter.drop_name_requirement();
-  std::erase_if(requirements,
+  // A rule can require the label app.kubernetes.io/name=tempo. The label of a Tempo chart meets
+  // that requirement too, so both labels must be known to test it.
+  const bool knows_both_labels = knows_chart && planned.knows_label(std::string(name_label));
+  if (!knows_both_labels) filter.drop_name_requirement();
+  std::erase_if(filter.selector.requirements,
                 [&](const auto& requirement) { return !planned.knows_label(requirement.key); });
   return filter;
 }
 
-// Makes up a rule for a file that no rule of the policy selects, because only a rule can report the
-// file's errors. The made-up rule has no limits. It only warns, since the policy would not refuse
-// the file.
-TextRule fallback_rule_for(TextFormat format, const std::string& key) {
-  TextRule rule;
-  rule.name = to_string(format);
-  rule.mode = Mode::warn;
-  rule.filter.operations.set();
-  rule.format = format;
-  rule.keys = {key};
-  return rule;
-}
-
-// Adapts the rules to a file on its own. Only the rules that will select the planned object stay
-// on. The request wraps the file in a stand-in ConfigMap, so these rules are changed to select by
-// the key alone. If no rule is left for the request's operation, the fallback rule is added.
-void adapt_to_lone_file(const Model& model, const Question& question,
-                        std::vector<TextRule>& rules) {
-  const Holder& holder = question.holder;
-  // The holder of a file on its own has exactly one key.
-  const auto& [format, key] = *holder.keys.begin();
-  const kube::AdmissionRequest& request = question.request;
-  std::vector<std::size_t> selecting_indexes;
-  // If the file's namespace is unknown, the request has a placeholder, which must not exempt it.
-  const bool is_file_exempt = holder.has_namespace && is_exempt(model.exempt, request);
-  if (!is_file_exempt)
-    selecting_indexes = rules_selecting(model, format, holder.planned,
-                                        holder.has_namespace ? request.namespace_name : "");
-  for (TextRule& rule : rules) rule.mode = Mode::off;
-  bool is_covered = false;
-  for (const std::size_t index : selecting_indexes) {
-    TextRule& rule = rules[index];
-    rule.mode = model.texts[index].mode;
-    rule.keys = {key};
-    rule.filter = {.operations = rule.filter.operations};
-    is_covered |= covers(rule.filter, request.operation);
-  }
-  if (!is_covered) rules.push_back(fallback_rule_for(format, key));
-}
-
 }  // namespace
 
-// Returns the indexes of the rules that will select a file in the planned object. The file is known
-// to be Tempo's and must be checked. So if no rule matches in full, this returns the rules that
-// match apart from their label selectors and keys.
+// Returns the indexes of the rules for a file in the planned object. Rules that match in full are
+// preferred. Without any, label selectors and keys are ignored, since the file is known to be
+// Tempo's.
 std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
                                          const kube::PlannedObject& planned,
                                          std::string_view namespace_name) {
@@ -148,6 +104,49 @@ std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
   }
   return full_matches.empty() ? loose_matches : full_matches;
 }
+
+namespace {
+
+// Only a rule can report a file's errors. So this makes up a rule for a file outside the policy's
+// reach, as in an exempt namespace. The rule only warns, since the policy would not refuse the
+// file.
+TextRule fallback_rule_for(TextFormat format, const std::string& key) {
+  TextRule rule;
+  rule.name = to_string(format);
+  rule.mode = Mode::warn;
+  rule.filter.operations.set();
+  rule.format = format;
+  rule.keys = {key};
+  return rule;
+}
+
+// Adapts the rules to a file that is in no object yet. Only the rules from rules_selecting() stay
+// on. If none of them covers the request's operation, the fallback rule is added.
+void adapt_to_lone_file(const Model& model, const Question& question,
+                        std::vector<TextRule>& rules) {
+  const Holder& holder = question.holder;
+  const auto& [format, key] = *holder.keys.begin();  // A lone file has exactly one key.
+  const kube::AdmissionRequest& request = question.request;
+  std::vector<std::size_t> selecting_indexes;
+  // If the file's namespace is unknown, the request has a placeholder, which must not exempt it.
+  const bool is_file_exempt = holder.has_namespace && is_exempt(model.exempt, request);
+  if (!is_file_exempt)
+    selecting_indexes = rules_selecting(model, format, holder.planned,
+                                        holder.has_namespace ? request.namespace_name : "");
+  for (TextRule& rule : rules) rule.mode = Mode::off;
+  bool is_covered = false;
+  for (const std::size_t index : selecting_indexes) {
+    TextRule& rule = rules[index];
+    rule.mode = model.texts[index].mode;
+    rule.keys = {key};
+    // The rule is already chosen, so its conditions on the object must not be tested again.
+    rule.filter = {.operations = rule.filter.operations};
+    is_covered |= covers(rule.filter, request.operation);
+  }
+  if (!is_covered) rules.push_back(fallback_rule_for(format, key));
+}
+
+}  // namespace
 
 std::vector<TextRule> rules_for_holder(const Model& model, const Question& question) {
   std::vector<TextRule> rules = model.texts;

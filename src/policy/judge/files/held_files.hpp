@@ -15,20 +15,20 @@
 
 namespace tempo_admission::policy {
 
-// Returns a copy of the policy's rules for files (`model.texts`), in the same order.
-// `question.holder` lists the files of the request that are known to be Tempo's. The selectors and
-// keys of the copied rules are rewritten to match these files.
-//
-// A file may be outside any Kubernetes object, like a plain tempo.yaml on disk. If no rule applies
-// to such a file, a rule without limits is appended, so that the file is still checked for errors.
-[[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);
-
-// `planned` is the ConfigMap that a chart or kustomize will make of a file, and `format` is the
-// kind of that file, such as tempo.yaml. Returns the rules that will select the ConfigMap, as
-// indexes into `model.texts`. If no rule matches, the search is repeated without regard to label
-// selectors and keys. Pass an empty namespace if the namespace is unknown.
+// Returns the rules for a file that is in no ConfigMap yet, as indexes into `model.texts`. `format`
+// is the kind of file, such as tempo.yaml. The rules are matched against `planned`, the ConfigMap
+// that a chart or kustomize will make. If no rule matches, a second search ignores label selectors
+// and keys. Pass an empty namespace if the namespace is unknown.
 [[nodiscard]] std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
                                                        const kube::PlannedObject& planned,
                                                        std::string_view namespace_name);
+
+// Returns a copy of the policy's rules (`model.texts`) in the same order, adapted to one request.
+// `question` has the request, and its `holder` says what holds Tempo's file:
+// - A Kubernetes object holds the file. If no rule checks the file's key, the rules for that kind
+//   of file get this key and lose their label selectors.
+// - No object holds the file yet, as with a tempo.yaml on disk. Only the rules from
+//   rules_selecting() stay on. If none is left, a rule is appended that only warns of errors.
+[[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);
 
 }  // namespace tempo_admission::policy

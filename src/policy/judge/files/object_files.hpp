@@ -2,8 +2,8 @@
 // config) and the overrides file (the tenants). This header pairs the two files as they are before
 // the update, and as they are after it.
 //
-// Nothing here owns a file. Each object has a Readings, which parses the object's files on demand
-// within a budget of work (its effort), and keeps the results for the whole review.
+// An update has two objects: the stored ConfigMap and the new ConfigMap. Each object has its own
+// Readings, which owns the object's files and parses them on demand within a budget of work.
 #pragma once
 
 #include <algorithm>
@@ -36,10 +36,9 @@ struct ObjectFile {
   const ConfigMapText* text = nullptr;     // Null if the object has no such file.
 };
 
-// Finds a rule's file in one object, by trying the rule's data keys in order. `config_map` pairs
-// the reviewed ConfigMap with that rule, and may be null. The other arguments choose the object:
-// - for the stored object, pass its readings and &ConfigMapUnderRule::stored_version;
-// - for the new object, pass its readings and &ConfigMapUnderRule::new_version.
+// Finds the file that `config_map->rule` checks, among the files in `readings`. `config_map` is
+// null if there is no such rule. An update may change Tempo's version, so `version` picks the
+// member that goes with `readings`: stored_version or new_version.
 inline ObjectFile file_under(const ConfigMapUnderRule* config_map, Readings& readings,
                              ChosenVersion ConfigMapUnderRule::* version) {
   if (config_map == nullptr) return ObjectFile();
@@ -81,8 +80,7 @@ class ObjectFiles {
     Readings& readings = *config_.readings;
     const ReadConfig& parsed = readings.config_contents(*config_.text, *config_.version);
     if (readings.effort().is_spent()) return nullptr;
-    // The settings are kept in the same type as a tenant's, so that the same checks work on both. A
-    // placeholder is a field whose value depends on a ${VARIABLE}.
+    // tempo.yaml is kept in the same type as a tenant's settings. A placeholder is a ${VARIABLE}.
     const auto& settings = parsed.as_tenant;
     const bool sets_nothing = settings.fields.empty() && settings.placeholders.empty();
     return sets_nothing && is_config_refused() ? nullptr : &parsed;
@@ -128,26 +126,29 @@ class ObjectFiles {
            (tenants().tenants.size() * cost_of(model.suppressions));
   }
 
-  // If Tempo's version is unknown, the newest candidate is chosen. Returns whether `version` is one
-  // of the other candidates, and would load this tempo.yaml.
+  // If nothing names Tempo's version, the newest is assumed, but an older Tempo may really run.
+  // Returns whether `version` is such an older Tempo, and would load this tempo.yaml.
   [[nodiscard]] bool may_be_read_by(tempo::Version version) const {
-    return has_config() && std::ranges::count(chosen_version().others, version) > 0 &&
+    if (!has_config()) return false;
+    const auto& possible_older_versions = chosen_version().others;
+    return std::ranges::count(possible_older_versions, version) > 0 &&
            config_verdict().loaded_by.contains(version);
   }
 
-  // Returns how long and where Tempo keeps traces with these files. `reader` is the version of
-  // Tempo to assume, by default the newest version that tempo.yaml fits.
+  // Returns how long and where Tempo keeps traces with these files. Pass `older_version` to learn
+  // what an older Tempo would make of the same tempo.yaml.
   [[nodiscard]] RetentionAndStorage state(
-      std::optional<tempo::Version> reader = std::nullopt) const {
+      std::optional<tempo::Version> older_version = std::nullopt) const {
     tempo::ConfigSources sources{.version = chosen_version().version};
     // Settings can come from a stack of files, the layers. Here tempo.yaml is the only layer.
     if (!has_config()) {
       sources.why_no_layers = "tempo.yaml is in another object";
     } else if (const ReadConfig* parsed = config()) {
       sources.layers = {parsed->layer()};
-      sources.version = reader.value_or(parsed->contents.version);
+      const tempo::Version best_fit_for_file = parsed->contents.version;
+      sources.version = older_version.value_or(best_fit_for_file);
     } else {
-      // Callers do not ask for the state of a new file that is unreadable.
+      // The text says "stored" because callers stop earlier if the new file is unreadable.
       sources.why_no_layers = "the stored tempo.yaml cannot be read";
     }
     if (tenants_.rule != nullptr && is_readable(tenants())) {
