@@ -9,66 +9,54 @@
 
 namespace tempo_admission::policy {
 
-// A finding without any evidence is new and certain, and follows from the request alone.
+// A finding can have several of these facts at once. A finding with none is new and certain.
 enum class Evidence : std::uint8_t {
-  // The first group says what the finding rests on.
+  // Is the fault certain?
 
-  // A pod template was checked together with the ConfigMaps that are stored now.
-  workload,
-  // The write would lose stored traces, judging by the "neighbour". Tempo's two files, tempo.yaml
-  // and the per-tenant overrides, may be in two ConfigMaps, and each is then the other's neighbour.
-  // The loss may never happen, because the user may update the neighbour next.
-  neighbour,
-  // The write looks faulty, but the review has not seen every object that matters. For example, one
-  // of the mounted ConfigMaps could not be read.
+  // The review could not see an input that matters, such as a mounted ConfigMap.
   incomplete,
   // No review can tell whether the change loses traces, as when a bucket's name becomes ${BUCKET}.
   unverifiable,
-  // The write replaces a known retention, and the new retention may be set in a neighbour that was
-  // not read. For example, a tenant loses its own 30d and falls back to the default in tempo.yaml.
-  // A strict policy treats that risk as a certain loss of traces.
-  unread_neighbour,
   // The fault exists only if Tempo runs with -config.expand-env, or only if it runs without.
   one_reading,
   // No rule selects the object. Its files merely look like Tempo's.
   unlabelled,
-  // The finding is worth knowing, but shows nothing that this write breaks.
-  advice,
-  // A retention breaks a limit of the policy, such as "at least 10d".
-  retention_limit,
-  // A retention breaks a limit, and it takes both of Tempo's files to work out that retention. For
-  // example, a tenant inherits the default of tempo.yaml.
-  inherited,
-  // A retention was worked out with a file that the webhook fetched from the cluster.
-  stored_file,
-  // The finding only says that no rule checks a file, because the file is in a Secret.
-  unchecked_secret,
 
-  // The second group says how the write relates to what is stored.
+  // Is the finding only a notice?
 
-  // The stored object already has the same fault. The finding only warns, and is marked "already
-  // present before this change".
-  old,
-  // The write does not worsen a lasting condition, such as a ConfigMap that is nearly full. The
-  // finding never refuses the write. Only an error is marked as already present, because a warning
-  // is worth repeating.
-  no_worse,
-  // The write edits a tenant and leaves that tenant's old fault in place. An error still refuses
-  // the write, because whoever edits a tenant must correct it. A mere warning is marked as already
-  // present.
-  kept_by_edit,
-  // The stored Service has the same fault in its annotations. Each write gets a warning about it.
-  old_annotation,
-  // The write newly makes Tempo refuse all spans of a tenant.
-  outage,
-  // The write only takes back what the last change gave, such as a longer retention.
-  undo,
-  // The user has declared in the policy that this very loss of traces is intended.
-  confirmed,
-  // Refusing the write would save no healthy pod, for example because the stored workload is
-  // already failing. A refusal could even block the repair.
+  advice,            // The finding is worth knowing, but this write breaks nothing.
+  unchecked_secret,  // A file is in a Secret, and no rule checks Secrets.
+
+  // Does the stored object already have the fault?
+
+  old,             // This is the usual case. The write passes.
+  kept_by_edit,    // The write edits the faulty tenant, and so must correct that tenant's errors.
+  no_worse,        // The fault is worth a reminder at each write, as a nearly full ConfigMap is.
+  old_annotation,  // The fault is in the annotations of a Service.
+
+  // Does the write lose traces?
+
+  outage,     // Tempo would start to refuse all spans of a tenant.
+  undo,       // The write only takes back what the last change gave, such as a longer retention.
+  confirmed,  // The user has declared in the policy that this loss is intended.
+  // Tempo has two files: tempo.yaml and the per-tenant overrides. A write may hold only one file.
+  // The ConfigMap with the other file is then the "neighbour".
+  neighbour,         // The neighbour was read, and reveals the loss.
+  unread_neighbour,  // The new retention may be set in a neighbour that was not read.
+
+  // Does a retention break a limit of the policy, such as "at least 10d"?
+
+  retention_limit,  // Every such finding has this fact.
+  inherited,        // In addition, the retention follows from both of Tempo's files together.
+  stored_file,      // In addition, one of the two files was fetched from the cluster.
+
+  // Does the write start pods?
+
+  // A pod template was checked together with the ConfigMaps that are stored now.
+  workload,
+  // A refusal would save no healthy pod, for example because the old pods are already failing.
   protects_no_pod,
-  // The workload seems to expect a new tempo.yaml, but the cluster still has the old file.
+  // The pods seem to expect a new tempo.yaml, but the cluster still has the old file.
   awaits_config_map
 };
 
