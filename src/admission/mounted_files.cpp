@@ -83,10 +83,16 @@ bool is_about_size(const Diagnostic& problem) {
          problem.code == code::configmap_unpacks_too_large.code;
 }
 
-// Returns the finding without its message. The message may quote the file, which the sender of the
-// review may have no right to read.
-MountedFinding without_quotes(const policy::Finding& finding, const std::string& config_map,
-                              std::string_view file) {
+// Returns how strictly a finding is treated. A rule in a mild mode, such as `audit`, softens only
+// the policy's own demands. It does not soften a mistake in Tempo's file.
+policy::Mode mode_for_workload(const policy::Finding& finding) {
+  return finding.what.from_policy ? finding.mode : policy::Mode::enforce;
+}
+
+// Converts a finding for the verdict, and leaves out its message. The message may quote the file,
+// and the sender of the review may have no right to read that file.
+MountedFinding to_mounted_finding(const policy::Finding& finding, const std::string& config_map,
+                                  std::string_view file) {
   const Diagnostic& problem = finding.what;
   return {.config_map = config_map,
           .file = file,
@@ -94,49 +100,51 @@ MountedFinding without_quotes(const policy::Finding& finding, const std::string&
           .code = catalog_row(problem).code,
           .meaning = policy::meaning_of(problem),
           .detail = problem.detail,
-          .mode = problem.from_policy ? finding.mode : policy::Mode::enforce};
+          .mode = mode_for_workload(finding)};
 }
 
 // Describes a finding that breaks a limit of the policy.
 MountedBreach breach_of(const policy::Finding& finding, const policy::BrokenLimit& limit,
-                        MountedFinding unquoted) {
+                        const std::string& config_map, std::string_view file) {
   const Diagnostic& problem = finding.what;
-  // Evidence is the set of facts that later decides whether the breach refuses the workload. The
-  // evidence `advice` makes sure that a warning stays a warning.
+  // A warning is marked as `advice`, so that it can never refuse the workload.
   policy::EvidenceSet evidence = finding.evidence;
   evidence.add(evidence_if(problem.severity == Severity::warning, policy::Evidence::advice));
   // The identity recognizes the same breach in the old and the new workload. It has the wording of
   // the limit (`demand`) instead of the setting's path, which an upgrade of Tempo may change.
-  return {.finding = std::move(unquoted),
+  return {.finding = to_mounted_finding(finding, config_map, file),
           .limit = limit,
           .identity = limit.demand + '\0' + problem.tenant_name + '\0' + problem.offending_value,
           .evidence = evidence};
 }
 
-// Sorts the findings about one ConfigMap into the verdict.
+// Puts a finding about one file into the right group of the verdict.
+void sort_into_verdict(const policy::Finding& finding, const std::string& config_map,
+                       std::string_view file, MountedVerdict& verdict) {
+  // Without its message, a finding needs a code that the catalog of findings explains.
+  const bool is_in_catalog = find_finding(finding.what.code) != nullptr;
+  if (!is_in_catalog) return;
+  // A wrong version label is left to the ConfigMap's own review.
+  if (finding.what.code == code::manifest_version_differs.code) return;
+
+  const bool stops_tempo = keeps_tempo_from_starting(finding.what);
+  if (!stops_tempo && is_about_size(finding.what)) {
+    // The file exceeds only the webhook's own bounds, so its ConfigMap counts as unread.
+    if (verdict.unread.emplace(config_map, too_costly).second) verdict.too_large.insert(config_map);
+  } else if (finding.broken_limit) {
+    verdict.breaches.push_back(breach_of(finding, *finding.broken_limit, config_map, file));
+  } else {
+    auto& group = stops_tempo ? verdict.stop_tempo : verdict.others;
+    group.insert(to_mounted_finding(finding, config_map, file));
+  }
+}
+
+// Adds the findings about one ConfigMap, but only for the keys that Tempo reads.
 void add_findings(const check::CheckResult& result, const std::vector<Installation>& installations,
                   MountedVerdict& verdict) {
   for (const check::ReportedFinding& reported : result.findings) {
-    const Diagnostic& problem = reported.finding.what;
-    // Without its message, a finding needs a code that the catalog of findings explains.
-    const bool is_in_catalog = find_finding(problem.code) != nullptr;
-    const auto file = file_at(installations, result.name, reported.finding.key);
-    const bool is_read_by_tempo = !file.empty();
-    if (!is_in_catalog || !is_read_by_tempo) continue;
-    // A wrong version label is left to the ConfigMap's own review.
-    if (problem.code == code::manifest_version_differs.code) continue;
-
-    const bool stops_tempo = keeps_tempo_from_starting(problem);
-    MountedFinding unquoted = without_quotes(reported.finding, result.name, file);
-    if (!stops_tempo && is_about_size(problem)) {
-      // The file exceeds only the webhook's own bounds, so its ConfigMap counts as unread.
-      if (verdict.unread.emplace(result.name, too_costly).second)
-        verdict.too_large.insert(result.name);
-    } else if (const auto& limit = reported.finding.broken_limit) {
-      verdict.breaches.push_back(breach_of(reported.finding, *limit, std::move(unquoted)));
-    } else {
-      (stops_tempo ? verdict.stop_tempo : verdict.others).insert(std::move(unquoted));
-    }
+    const std::string_view file = file_at(installations, result.name, reported.finding.key);
+    if (!file.empty()) sort_into_verdict(reported.finding, result.name, file, verdict);
   }
 }
 
@@ -145,15 +153,14 @@ std::string secret_name_in(const std::string& reference) {
   return reference.substr(secret_prefix.size(), reference.rfind('/') - secret_prefix.size());
 }
 
-// A gap is an input of Tempo that the check could not see. This records the cause of each gap in
-// the verdict: an unread ConfigMap, a Secret, or a missing file. `unread` maps the name of each
-// unread ConfigMap to the reason.
-void add_gaps(const Installation& installation, const std::map<std::string, std::string>& unread,
-              MountedVerdict& verdict) {
+// A gap is an input that Tempo needs but the check could not see. This records the cause of each
+// gap. `read_failures` has the reason for every unreadable ConfigMap, needed by Tempo or not.
+void add_gaps(const Installation& installation,
+              const std::map<std::string, std::string>& read_failures, MountedVerdict& verdict) {
   for (const Gap& gap : installation.gaps) {
     const std::string name = config_map_in(gap.source);
-    if (const auto unread_entry = unread.find(name); unread_entry != unread.end())
-      verdict.unread.insert(*unread_entry);
+    if (const auto read_failure = read_failures.find(name); read_failure != read_failures.end())
+      verdict.unread.insert(*read_failure);
     else if (gap.source.starts_with(secret_prefix))
       verdict.secrets.insert(secret_name_in(gap.source));
     else if (check::is_missing(installation, gap))
@@ -186,7 +193,10 @@ std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Wo
     const discovery::WorkloadContainer& spec = container_spec(container);
     policy::Setup& setup =
         setups.emplace_back(policy::Setup{.image_tag = spec.tag, .containers = {spec.process}});
-    setup.version = policy::config_versions(rollout.policy, setup, rollout.question.terms).front();
+    // The image's tag gives the version, unless the policy names one. The first rule decides.
+    const policy::Terms& review_options = rollout.question.terms;
+    const auto version_per_rule = policy::config_versions(rollout.policy, setup, review_options);
+    setup.version = version_per_rule.front();
   }
   return setups;
 }
@@ -222,8 +232,7 @@ void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
     if (!limit || flags.flags_for(limit->field).empty()) continue;
     // tempo.yaml was not seen, so the breach only warns unless the policy sets `strictUpdates`.
     finding.evidence.add(policy::Evidence::incomplete);
-    verdict.breaches.push_back(
-        breach_of(finding, *limit, without_quotes(finding, /*config_map=*/"", /*file=*/"")));
+    verdict.breaches.push_back(breach_of(finding, *limit, /*config_map=*/"", /*file=*/""));
   }
 }
 
@@ -235,9 +244,8 @@ std::string MountedFinding::place() const {
          (file.empty() ? "" : " (" + std::string(file) + line_suffix + ")");
 }
 
-// `comparison_effort_` is the budget of work for comparing the files of the old and the new
-// workload, to find lost traces. The files are parsed by then, so a third of the usual budget is
-// enough.
+// An Effort is a budget of work. `comparison_effort_` pays for the caller's later comparison of the
+// old and the new workload. The files are parsed by then, so a third of the usual budget is enough.
 MountedFiles::MountedFiles(const Rollout& rollout)
     : rollout_(rollout), comparison_effort_(policy::budget_of(rollout.policy).steps / 3) {}
 
@@ -268,32 +276,28 @@ MountedVerdict MountedFiles::judge(const Workload& workload) {
 
 MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
   check::ConfigMapsByName config_maps;
-  std::map<std::string, std::string> unread;
+  std::map<std::string, std::string> read_failures;
   for (const std::string& name : workload.config_maps()) {
     if (const auto object = read(name))
       config_maps.emplace(name, *object);
     else
-      unread.emplace(name, object.error().message);
+      read_failures.emplace(name, object.error().message);
   }
 
+  Effort checking_effort(policy::budget_of(rollout_.policy).steps);
   check::CheckOptions options = rollout_.options();
+  options.tempo.work = {.effort = &checking_effort, .cache = &cache_};
   // The ConfigMaps are already in the cluster, so the rules that cover only updates apply too.
   options.tempo.is_stored = true;
-  // check_mounted() does two jobs. First it checks the files, on a fresh budget for each workload.
-  const policy::Budget budget = policy::budget_of(rollout_.policy);
-  Effort checking_effort(budget.steps);
-  options.tempo.work = {.effort = &checking_effort, .cache = &cache_};
-  // Then it copies the files into `run.setups`, and decompresses them if needed. The copies serve
-  // the comparison of the old and the new workload, so the comparison's budget pays for them.
-  auto copying_limits = budget.limits;
-  copying_limits.effort = &comparison_effort_;
+  // The check also returns decompressed copies of the files, for the later comparison.
+  auto decompression_limits = policy::budget_of(rollout_.policy).limits;
+  decompression_limits.effort = &comparison_effort_;
   check::MountedRun run =
-      check_mounted(rollout_.policy, options, workload.facts, config_maps, copying_limits);
+      check_mounted(rollout_.policy, options, workload.facts, config_maps, decompression_limits);
 
   MountedVerdict verdict{.setups = std::move(run.setups)};
   for (const Installation& installation : run.installations) {
-    add_gaps(installation, unread, verdict);
-    // Record the name of the ConfigMap that holds tempo.yaml.
+    add_gaps(installation, read_failures, verdict);
     const auto config =
         std::ranges::find(installation.files, Content::config, &discovery::TempoFile::kind);
     if (config != installation.files.end())

@@ -42,26 +42,39 @@ namespace tempo_admission::admission {
 namespace {
 
 constexpr std::string_view resource_field = "spec";
-constexpr std::size_t max_resource_values = 10'000;
-constexpr std::size_t max_resource_bytes = 256U << 10;
-constexpr std::uint64_t max_resource_steps = 1'000'000;
+
+// Returns the resource as the text of a manifest, or nullopt if it is too large to parse safely.
+std::optional<std::string> manifest_of_resource(const Rollout& rollout,
+                                                const kube::Object& object) {
+  constexpr std::size_t max_json_values = 10'000;
+  constexpr std::size_t max_resource_bytes = 256U << 10;
+  constexpr std::uint64_t max_parsing_steps = 1'000'000;
+  Effort effort(max_parsing_steps);
+  const ManifestForm name_and_limits = rollout.manifest_form(max_json_values, max_resource_bytes);
+  return manifest_of(object.json(), name_and_limits,
+                     {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
+}
+
+// Returns the policy to give to `check`: the same rules with a smaller budget. `check` takes a
+// fresh budget for each resource, and for each Tempo version that the operator may run. A twelfth
+// for each keeps the whole review within about twice the usual cost.
+policy::Policy make_check_policy(const Rollout& rollout) {
+  constexpr std::size_t budget_shares = 12;
+  return policy::with_steps(rollout.policy,
+                            policy::budget_of(rollout.policy).steps / budget_shares);
+}
 
 // Checks one resource, or returns nullopt if it is too large. The result has the findings in
-// `report`. Its `parts` hold the files and flags that the operator would give Tempo, so that two
-// resources can be compared.
-std::optional<check::CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
+// `report`. Its `parts` hold the files and flags that the operator would give Tempo.
+std::optional<check::CheckRun> check_resource(const Rollout& rollout,
+                                              const policy::Policy& check_policy,
                                               const kube::Object& object) {
-  Effort effort(max_resource_steps);
-  const ManifestForm name_and_limits =
-      rollout.manifest_form(max_resource_values, max_resource_bytes);
-  auto manifest =
-      manifest_of(object.json(), name_and_limits,
-                  {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
+  auto manifest = manifest_of_resource(rollout, object);
   if (!manifest) return std::nullopt;
   check::CheckOptions options = rollout.options();
   options.wants_parts = true;
   check::CheckRun run =
-      check_all(policy, options, check::texts_of({{"resource", *std::move(manifest)}}));
+      check_all(check_policy, options, check::texts_of({{"resource", *std::move(manifest)}}));
   for (check::ResolvedInstallation& part : run.parts)
     part.installation.resource_kind = rollout.request.kind.kind;
   return run;
@@ -95,14 +108,16 @@ bool has_certain_loss(check::CheckReport& report) {
 }
 
 // Compares the stored resource with the new one, and returns the findings about the change.
-check::CheckReport changes_between(Rollout& rollout, const policy::Policy& policy,
+check::CheckReport changes_between(Rollout& rollout, const policy::Policy& check_policy,
                                    check::CheckRun before, check::CheckRun after) {
-  // A third of the budget is enough for as many tenants as fit into a resource.
+  // The comparison has a separate budget. A third of the usual size suffices for a full resource.
   Effort effort(policy::budget_of(rollout.policy).steps / 3);
   check::CheckOptions options = rollout.options();
   options.effort_for_losses = &effort;
-  const check::State old_state{join_parts(policy, options.tempo, std::move(before.parts))};
-  const check::State new_state{join_parts(policy, options.tempo, std::move(after.parts))};
+  // compare() is made for whole repositories, where many Tempos are spread over many files. So it
+  // wants the parts joined into Tempos, and each old Tempo paired with its successor.
+  const check::State old_state{join_parts(check_policy, options.tempo, std::move(before.parts))};
+  const check::State new_state{join_parts(check_policy, options.tempo, std::move(after.parts))};
   // An error in the new resource may conceal a loss. In the mode `enforce`, the error itself
   // refuses the write. In milder modes the write passes, so the comparison must add a finding that
   // the effect on traces is unknown.
@@ -110,7 +125,7 @@ check::CheckReport changes_between(Rollout& rollout, const policy::Policy& polic
   constexpr auto treat_errors_as_possible_loss = check::Errors::hidden;
   const bool is_enforced = rollout.rule.mode == policy::Mode::enforce;
   auto report =
-      compare(policy, options, old_state, new_state, pair_installations(old_state, new_state),
+      compare(check_policy, options, old_state, new_state, pair_installations(old_state, new_state),
               is_enforced ? leave_errors_to_caller : treat_errors_as_possible_loss)
           .report;
   if (!effort.is_spent() || has_certain_loss(report)) return report;
@@ -161,15 +176,15 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old_i
   }
 }
 
-void judge_resource_creation(Rollout& rollout, const policy::Policy& policy) {
-  auto created = check_resource(rollout, policy, rollout.request.object);
+void judge_resource_creation(Rollout& rollout, const policy::Policy& check_policy) {
+  auto created = check_resource(rollout, check_policy, rollout.request.object);
   if (!created) return rollout.add_object_too_large(resource_field, /*may_lose_traces=*/false);
   take_findings(std::move(created->report), /*old_identities=*/{}, rollout);
 }
 
-void judge_resource_update(Rollout& rollout, const policy::Policy& policy) {
-  auto after = check_resource(rollout, policy, rollout.request.object);
-  auto before = check_resource(rollout, policy, rollout.request.old_object);
+void judge_resource_update(Rollout& rollout, const policy::Policy& check_policy) {
+  auto after = check_resource(rollout, check_policy, rollout.request.object);
+  auto before = check_resource(rollout, check_policy, rollout.request.old_object);
   if (!after || !before) {
     rollout.add_object_too_large(resource_field, update_affects_traces(rollout.request));
     // If only the stored resource is too large, the new resource still gets its own findings.
@@ -178,7 +193,7 @@ void judge_resource_update(Rollout& rollout, const policy::Policy& policy) {
   }
   take_findings(std::exchange(after->report, check::CheckReport()),
                 finding_identities_in(before->report), rollout);
-  take_findings(changes_between(rollout, policy, *std::move(before), *std::move(after)),
+  take_findings(changes_between(rollout, check_policy, *std::move(before), *std::move(after)),
                 /*old_identities=*/{}, rollout);
 }
 
@@ -192,15 +207,11 @@ void judge_operator_resource(Rollout& rollout) {
   if (old_resource.present() &&
       are_equal(old_resource.json()[resource_field], new_resource.json()[resource_field]))
     return;
-  // The old and the new resource are each checked for every Tempo version that the operator may
-  // run. Each of these checks starts with a fresh budget, so it gets only a share of the whole.
-  constexpr std::size_t budget_shares = 12;
-  const policy::Policy policy =
-      policy::with_steps(rollout.policy, policy::budget_of(rollout.policy).steps / budget_shares);
+  const policy::Policy check_policy = make_check_policy(rollout);
   if (old_resource.present())
-    judge_resource_update(rollout, policy);
+    judge_resource_update(rollout, check_policy);
   else
-    judge_resource_creation(rollout, policy);
+    judge_resource_creation(rollout, check_policy);
 }
 
 }  // namespace tempo_admission::admission

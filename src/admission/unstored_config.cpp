@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "admission/config_checksum.hpp"
 #include "admission/pod_template.hpp"
@@ -43,41 +44,47 @@ bool is_allowed_by(const kube::Object& workload, std::string_view checksum) {
          kube::Object(pod_of(workload)).annotations().find(allowing_annotation) == allowing_value;
 }
 
-// Returns whether the pods have a checksum that should fit the stored file. Three writes are
-// exempt: a mere restart, which expects no new file; a dry run, which never stores its ConfigMap;
-// and a write whose checksum the user has allowed by annotation.
+// Returns whether the pods get a new checksum that should fit the stored file. A dry run is exempt,
+// because it never stores its ConfigMap.
 bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& change) {
-  const bool only_restarts = change.after == change.before && !changes_pod_spec(request);
-  return !change.after.empty() && !only_restarts && !request.dry_run &&
-         !is_allowed_by(request.object, change.after);
+  const bool has_new_checksum = !change.after.empty() && change.after != change.before;
+  return has_new_checksum && !request.dry_run && !is_allowed_by(request.object, change.after);
 }
 
-// Returns whether a client such as Helm usually writes both objects, but has not written the
-// ConfigMap since it set the old checksum. managedFields tell who wrote a field, and when. A client
-// that writes only the workload, such as `kubectl rollout undo`, does not count.
+// Returns the clients that wrote this annotation of the pods, according to managedFields.
+std::vector<kube::FieldManager> pod_annotation_writers(const kube::Object& workload,
+                                                       std::string_view annotation) {
+  return kube::managers_of(workload, {"spec", "template", "metadata", "annotations", annotation});
+}
+
+// Returns the entry of the same client in `writers`, or null.
+const kube::FieldManager* find_same_client(const std::vector<kube::FieldManager>& writers,
+                                           const kube::FieldManager& client) {
+  for (const kube::FieldManager& writer : writers)
+    if (writer.is(client)) return &writer;
+  return nullptr;
+}
+
+// Returns whether a client such as Helm usually writes both objects, but has skipped the ConfigMap
+// this time. `kubectl rollout undo` does not count, because it never writes the ConfigMap.
 bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_view annotation,
                             const kube::Object& config_map) {
-  const auto checksum_managers_of = [&](const kube::Object& workload) {
-    return kube::managers_of(workload, {"spec", "template", "metadata", "annotations", annotation});
-  };
-  const auto new_managers = checksum_managers_of(request.object);
-  const auto old_managers = checksum_managers_of(request.old_object);
-  return std::ranges::any_of(
-      kube::managers_of(config_map, {"data"}), [&](const auto& data_manager) {
-        const auto is_data_manager = [&](const kube::FieldManager& manager) {
-          return manager.is(data_manager);
-        };
-        const auto old_manager = std::ranges::find_if(old_managers, is_data_manager);
-        // Times are whole seconds, so the two writes of the previous upgrade may have equal times.
-        return std::ranges::any_of(new_managers, is_data_manager) &&
-               old_manager != old_managers.end() && data_manager.time <= old_manager->time;
-      });
+  const auto new_checksum_writers = pod_annotation_writers(request.object, annotation);
+  const auto old_checksum_writers = pod_annotation_writers(request.old_object, annotation);
+  for (const kube::FieldManager& file_writer : kube::managers_of(config_map, {"data"})) {
+    if (find_same_client(new_checksum_writers, file_writer) == nullptr) continue;
+    const auto* const old_checksum_writer = find_same_client(old_checksum_writers, file_writer);
+    if (old_checksum_writer == nullptr) continue;
+    // Times are whole seconds, so the two writes of the previous upgrade may have equal times.
+    const bool file_predates_old_checksum = file_writer.time <= old_checksum_writer->time;
+    if (file_predates_old_checksum) return true;
+  }
+  return false;
 }
 
 }  // namespace
 
-// Reports the update of a workload if its new tempo.yaml is provably unstored: the stored file fits
-// the old checksum, but not the new checksum.
+// Reports the update of a workload if the stored file fits the old checksum, but not the new one.
 void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);
@@ -88,9 +95,7 @@ void check_update_for_unstored_config(Rollout& rollout, const kube::Object& conf
   if (is_one_of(change.after, stored_checksums)) return;
   // If the old checksum does not fit either, it may be computed in a way that we do not know.
   if (!is_one_of(change.before, stored_checksums)) return;
-  // The evidence decides how strictly a finding is treated. It is `incomplete` because the webhook
-  // has not seen the new file. Such a finding refuses the update if the policy sets
-  // `strictUpdates`, and otherwise only warns.
+  // With this evidence, the finding only warns unless the policy sets `strictUpdates`.
   const policy::EvidenceSet evidence{policy::Evidence::incomplete,
                                      policy::Evidence::awaits_config_map};
   const std::string name = "ConfigMap " + in_quotes(config_map.name());

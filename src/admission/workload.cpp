@@ -247,6 +247,7 @@ policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& chang
                                      const MountedVerdict& old_verdict,
                                      const MountedVerdict& new_verdict) {
   policy::EvidenceSet evidence{Evidence::workload};
+  // A finding with `incomplete` evidence only warns, unless the policy sets `strictUpdates`.
   if (!new_verdict.unread.empty()) evidence.add(Evidence::incomplete);
   if (protects_no_pod(rollout, change, old_verdict)) evidence.add(Evidence::protects_no_pod);
   return evidence;
@@ -267,17 +268,23 @@ std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& reason
   return first;
 }
 
+// Returns whether an absent ConfigMap is an error. The user may simply apply the ConfigMap next, so
+// the creation of a workload only gets a warning. For an update, the evidence decides.
+bool is_absence_an_error(const Rollout& rollout, const Change& change,
+                         const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
+  policy::EvidenceSet evidence = evidence_against(rollout, change, old_verdict, new_verdict);
+  if (change.before.containers().empty()) evidence.add(Evidence::protects_no_pod);
+  return !rollout.only_warns(evidence);
+}
+
 // Reports the mounted ConfigMaps and Secrets that were not checked.
 void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
                       const MountedVerdict& new_verdict) {
-  // A missing ConfigMap may simply be applied next. So its absence is an error only under
-  // `strictUpdates`, and only if there are old pods to protect.
-  policy::EvidenceSet absence_evidence =
-      evidence_against(rollout, change, old_verdict, new_verdict);
-  if (change.before.containers().empty()) absence_evidence.add(Evidence::protects_no_pod);
+  const bool refuses_absence =
+      !new_verdict.absent.empty() && is_absence_an_error(rollout, change, old_verdict, new_verdict);
   for (const auto& [name, reason] : new_verdict.unread) {
     const std::string subject = "ConfigMap " + in_quotes(name);
-    if (new_verdict.absent.contains(name) && !rollout.only_warns(absence_evidence))
+    if (refuses_absence && new_verdict.absent.contains(name))
       rollout.add(
           pod_field,
           diagnostic(code::manifest_would_not_start, Position(),
@@ -350,11 +357,10 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   MountedFiles files(rollout);
   MountedVerdict new_verdict = files.judge(after);
-  const std::string& tempo_config_map_name = new_verdict.tempo_config_map_name;
-  const auto tempo_config_map = files.read(tempo_config_map_name);
+  const auto tempo_config_map = files.read(new_verdict.tempo_config_map_name);
 
-  // The pods may expect a new tempo.yaml that is "unstored", for example because its ConfigMap was
-  // refused. For an update, Helm's checksum on the pods can prove that.
+  // The pods may expect a new tempo.yaml that is not stored yet. An update must then wait for its
+  // ConfigMap. Helm's checksum on the pods reveals this case.
   if (tempo_config_map) check_update_for_unstored_config(rollout, *tempo_config_map);
   if (rollout.is_refused()) return false;
 
@@ -366,16 +372,17 @@ bool check_with_files(Rollout& rollout, const Change& change) {
     rollout.add_possible_loss(pod_field);
   check_losses(rollout, old_verdict, new_verdict, after, files.for_comparing());
 
-  // This call reports the policy's limits that the workload's own flags break. It hands back the
-  // limits that a file breaks, which are not the workload's fault and so are at most warnings.
+  // The policy can limit settings such as the retention. A flag that breaks a limit is reported at
+  // once. A file that breaks a limit is not the workload's fault, and only deserves a warning.
   std::set<MountedFinding> limits_broken_by_files =
       check_workload_limits(rollout, old_verdict, new_verdict);
-  new_verdict.others.merge(limits_broken_by_files);
+  std::set<MountedFinding>& pending_warnings = new_verdict.others;
+  pending_warnings.merge(limits_broken_by_files);
 
-  // For a creation, an unstored tempo.yaml cannot be proven, and is only suggested as a cause. The
-  // suggestion would mislead if a flag is unknown, because no new file can repair a flag.
+  // A refused creation may also just have to wait for its ConfigMap. But waiting repairs no flag.
   if (tempo_config_map && unknown_flags_in(after).empty())
     hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
+  // This reports the pending warnings that the user has not seen yet.
   add_new_warnings(rollout, files, after, old_verdict, new_verdict);
   const bool may_read_config_maps = rollout.question.fetched.is_allowed;
   return may_read_config_maps && new_verdict.loads_all_files();
@@ -420,7 +427,7 @@ void check_scaling_down(Rollout& rollout) {
   }
 }
 
-bool is_refusal_for_unstored_config(const policy::Finding& finding) {
+bool is_refusal_awaiting_config_map(const policy::Finding& finding) {
   return finding.evidence.has(Evidence::awaits_config_map) && denies(finding);
 }
 
@@ -443,19 +450,21 @@ void check_change(Rollout& rollout, const Change& change) {
   const bool loads_all_files = check_with_files(rollout, change);
   auto& findings = rollout.decision.findings;
 
-  // If the new tempo.yaml is unstored, all other findings are about the wrong file.
-  if (const auto refusal = std::ranges::find_if(findings, is_refusal_for_unstored_config);
+  // If the workload must wait for its ConfigMap, all other findings are about the outdated file.
+  if (const auto refusal = std::ranges::find_if(findings, is_refusal_awaiting_config_map);
       refusal != findings.end()) {
     findings = {*refusal};
     return;
   }
-  // A dry run has not stored its new ConfigMaps, so the findings so far may be about obsolete
-  // files. Under `strictUpdates`, only the most important of those findings is kept.
-  const bool shortens_report = is_strict_dry_run(rollout) && !findings.empty();
-  if (shortens_report) findings = {std::ranges::max(findings, {}, importance_of)};
-  // A wrong version label is harmless once the image's Tempo is known to load the files.
-  if (!loads_all_files && !shortens_report) check_label(rollout, change.before, after);
-  // Unknown flags do not depend on any file, so even a shortened report gets them.
+  if (is_strict_dry_run(rollout) && !findings.empty()) {
+    // Flux tries all objects in a dry run before it stores any. Even a sound upgrade then meets the
+    // old ConfigMaps, and can raise many false alarms. One finding is enough.
+    findings = {std::ranges::max(findings, {}, importance_of)};
+  } else if (!loads_all_files) {
+    // A wrong version label matters only if the image's Tempo might not load the files.
+    check_label(rollout, change.before, after);
+  }
+  // Unknown flags do not depend on any file, so a dry run gets all of them too.
   for (Diagnostic& problem : unknown_flags_in(after)) rollout.add(pod_field, std::move(problem));
 }
 

@@ -1,8 +1,9 @@
 // Reports the traces that a write of a workload would lose, for example by a flag that shortens the
 // retention. The findings go into `rollout`, the admission review in progress.
 //
-// `old_verdict` and `new_verdict` are the results of checking the workload before and after the
-// write. A verdict has one setup for each Tempo in the pod: its version, flags and files.
+// `old_verdict` and `new_verdict` are the results of checking the old and the new workload. Both
+// checks used the ConfigMaps that are stored now. A verdict has one setup for each Tempo in the
+// pod: its version, flags and files.
 #include "admission/workload_losses.hpp"
 
 #include <algorithm>
@@ -36,7 +37,7 @@ namespace {
 std::string settings_of_pod(const Workload& workload) {
   std::string text = joined(workload.config_maps());
   for (const discovery::Container& container : workload.containers()) {
-    for (const std::string& argument : container.reader.process.arguments)
+    for (const std::string& argument : container_spec(container).process.arguments)
       if (go_flag_name(argument) != "target") text += '\n' + argument;
     for (const auto& variable : container.variables)
       text += '\n' + variable.name + '=' + variable.fingerprint;
@@ -44,17 +45,17 @@ std::string settings_of_pod(const Workload& workload) {
   return text;
 }
 
-// Tempo 2 deletes old traces in its compactor, and Tempo 3 reads the retention from another field.
-// A refused upgrade may leave the new tempo.yaml stored while the old compactor keeps running. This
-// warns if the compactor would miss the retention in the new file, and so delete traces early. The
-// compactor may be another workload, which this review cannot see, so its setup is made up here.
+// Warns of an upgrade that stops halfway: the tempo.yaml for Tempo 3 is stored, but the workload is
+// refused. The compactor of Tempo 2 then keeps running. It looks for the retention in another field
+// than Tempo 3 does, and so may delete traces early.
 void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
                            const MountedVerdict& new_verdict, policy::SharedWork work) {
   const bool ran_tempo_before = old_verdict.runs_tempo();
+  // The compactor may be another workload, so its setup is made up here. The old verdict has the
+  // right combination: the old version of Tempo with the file that is stored now.
   policy::Setup compactor_setup = (ran_tempo_before ? old_verdict : new_verdict).setups.front();
-  // A new workload does not show which version ran before. If it runs Tempo 3, it may be part of an
-  // upgrade, so 2.10 is assumed.
   if (!ran_tempo_before) {
+    // A created workload has no old version. If it runs Tempo 3, assume an upgrade from 2.10.
     if (compactor_setup.version->version < tempo::Version::v3_0) return;
     compactor_setup.version =
         policy::ChosenVersion{.version = tempo::Version::v2_10, .doubt = {}, .others = {}};
@@ -67,7 +68,7 @@ void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
     return finding.what.detail == Detail::unread_retention;
   };
   if (std::ranges::any_of(rollout.decision.findings, is_same_warning)) return;
-  // The hint is about the compactor, which may not exist.
+  // There may be no compactor. The hint goes on: "roll back or finish the upgrade, ...".
   warning->hint.insert(0, "if one runs, ");
   rollout.add(pod_field, *std::move(warning), {policy::Evidence::advice});
 }
