@@ -1,5 +1,6 @@
-// Looks up Tempo's built-in limits on ingestion. A tenant's entry in the overrides file replaces
-// these defaults, so the option --keep-defaults copies them into the entry.
+// A tenant's entry in the overrides file replaces Tempo's default limits. The offline command
+// `check --fix --keep-defaults` therefore copies the defaults into the user's entries. This file
+// looks up the defaults that are built into Tempo.
 #include "policy/judge/rules_for_both/built_in_defaults.hpp"
 
 #include <algorithm>
@@ -14,6 +15,7 @@
 #include "policy/judge/files/readings.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -29,8 +31,13 @@ constexpr auto ingestion_defaults = std::to_array<std::pair<std::string_view, st
     {"global.max_bytes_per_trace", "max_bytes_per_trace"},
 });
 
-std::string below_defaults(std::string_view path) {
-  return "overrides.defaults." + std::string(path);
+// Returns whether `version` has another built-in default for the limit at `path` than `expected`.
+bool has_other_built_in_default(tempo::Version version, std::string_view path,
+                                const tempo::Setting& expected) {
+  const auto field = tempo::config_default("overrides.defaults." + std::string(path), version);
+  if (!field) return false;
+  const auto& default_of_version = field->value;
+  return expected.value != default_of_version.value;
 }
 
 }  // namespace
@@ -52,11 +59,11 @@ BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const Rea
 tempo::Setting BuiltInDefaults::value_of(std::string_view path) const {
   if (config_source_ != nullptr && config_source_->is_secret)
     return {.missing = "it is in a Secret"};
-  tempo::Setting setting = config_.limit(nullptr, path);
+  const tempo::Tenant* const no_entry = nullptr;
+  tempo::Setting setting = config_.limit(no_entry, path);
   if (setting.origin != tempo::Setting::Origin::builtin) return setting;
   const auto differs = [&](tempo::Version version) {
-    const auto default_of_version = tempo::config_default(below_defaults(path), version);
-    return default_of_version && setting.value != default_of_version->value.value;
+    return has_other_built_in_default(version, path, setting);
   };
   // If the version of Tempo is unknown, `others` has the further candidates.
   const auto& chosen = config_map_.new_version;
@@ -75,10 +82,11 @@ std::vector<WrittenDefault> BuiltInDefaults::for_entry() const {
     if (setting.origin == tempo::Setting::Origin::file) continue;
     // The limits are written together or not at all, so that no entry gets a rate without its caps.
     if (!setting.is_known()) return {};
+    const auto value_as_integer = setting.number;
     // A zero need not be written, because an entry gets zero for a limit that it omits.
-    if (setting.number > 0)
+    if (value_as_integer > 0)
       defaults.push_back(
-          {.path = path, .flat_name = flat_name, .text = std::to_string(setting.number)});
+          {.path = path, .flat_name = flat_name, .text = std::to_string(value_as_integer)});
   }
   return defaults;
 }

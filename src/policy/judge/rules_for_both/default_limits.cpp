@@ -3,12 +3,11 @@
 // without an entry gets, Tempo's flags, and Tempo's API for overrides.
 //
 // The policy's rules for files are in `model.texts`. A config rule checks tempo.yaml, and a tenant
-// rule checks the overrides file.
+// rule checks the overrides file. An evaluation is one rule's check of the reviewed ConfigMap.
 #include "policy/judge/rules_for_both/default_limits.hpp"
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -65,40 +64,50 @@ bool is_on_in_namespace(const TextRule& rule, const Review& review) {
          (!name || rule.filter.namespaces.empty() || matches_any(rule.filter.namespaces, *name));
 }
 
-// Says where the checked tempo.yaml comes from.
-enum class PlaceOfConfig : std::uint8_t {
-  reviewed_config_map,
-  // The reviewed ConfigMap has only the overrides, and the webhook has fetched tempo.yaml.
-  fetched_config_map,
-  // The file was known before the review, as when the command `check` finds it in a repository.
-  known_in_advance
-};
+// A Decision numbers the rules for Services first, and then the rules for files. These two
+// functions convert between such a number and an index in `model.texts`.
+std::size_t rule_number_from_index(std::size_t rule_index, const Review& review) {
+  return review.model.services.size() + rule_index;
+}
 
-PlaceOfConfig place_of_config(const TempoStates& states, const Review& review) {
-  if (states.holds_config()) return PlaceOfConfig::reviewed_config_map;
-  return has_config_elsewhere(review) ? PlaceOfConfig::fetched_config_map
-                                      : PlaceOfConfig::known_in_advance;
+std::size_t rule_index_from_number(std::size_t rule_number, const Review& review) {
+  return rule_number - review.model.services.size();
+}
+
+// Returns whether the webhook fetches tempo.yaml from another ConfigMap. The offline command
+// `check` never fetches, because it finds tempo.yaml among the user's files.
+bool webhook_fetches_config(const Review& review) {
+  return has_config_elsewhere(review);
+}
+
+// Returns the evidence for "this problem was there before the write". Evidence::old also lowers an
+// error to a warning, so a rule that tolerates no old errors uses Evidence::kept_by_edit instead.
+Evidence evidence_of_old_problem(const TextRule& rule) {
+  const bool tolerates_old_errors = rule.ratchet;
+  return tolerates_old_errors ? Evidence::old : Evidence::kept_by_edit;
+}
+
+bool is_about_old_problem(const Finding& finding) {
+  return finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit);
 }
 
 // Checks one tempo.yaml, and collects a part of the decision for each rule that has a finding.
 class DefaultsJudge {
  public:
-  // An evaluation is one rule's check of the reviewed ConfigMap. Here it supplies the request, the
-  // policy and Tempo's version. `states` finds Tempo's two files, inside or outside that ConfigMap,
-  // as they are before the write (Side::stored) and after it (Side::written).
-  DefaultsJudge(const ConfigMapUnderRule& evaluation, TempoStates& states,
+  // `states` finds Tempo's two files, inside or outside the reviewed `config_map`. It has them as
+  // they are before the write (Side::stored) and after the write (Side::written).
+  DefaultsJudge(const ConfigMapUnderRule& config_map, TempoStates& states,
                 const ReadConfig& written_config)
       : states_(states),
-        evaluation_(evaluation),
-        review_(evaluation_.review),
+        config_map_(config_map),
+        review_(config_map_.review),
         collector_(review_.collector()),
-        variables_(evaluation_.readings.after.variables()),
-        config_place_(place_of_config(states, review_)),
+        variables_(config_map_.readings.after.variables()),
         // A default above a limit is a "breach". The policy chooses whether a breach is an error.
         // But a write of the overrides is never refused for defaults in a fetched ConfigMap.
         is_breach_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
-                            !has_config_elsewhere(review_)),
-        spare_budget_(evaluation_.spare_effort()),
+                            !webhook_fetches_config(review_)),
+        spare_budget_(config_map_.spare_effort()),
         written_(written_config, variables_, review_.setup) {
     if (const ReadConfig* stored_config = states.config(Side::stored))
       stored_.emplace(*stored_config, variables_, review_.setup);
@@ -116,13 +125,12 @@ class DefaultsJudge {
     for (const std::size_t rule_index : rule_indexes) check_defaults(rule_index);
   }
 
-  // Checks the flags of Tempo's containers, if they are known, against the limits of a config rule.
-  // A flag wins over tempo.yaml, so a file within the limits is not enough.
+  // Checks the flags of Tempo's containers, if they are known, against the limits of one config
+  // rule. A flag wins over tempo.yaml, so a file within the limits is not enough.
   void check_flags_under(const ConfigMapUnderRule& evaluation) {
     if (review_.setup.containers.empty()) return;
-    // A decision numbers the rules for Services first, and then those for files (`model.texts`).
-    const std::size_t rule_index =
-        evaluation.decision.rules.front().rule - review_.model.services.size();
+    const std::size_t rule_number = evaluation.decision.rules.front().rule;
+    const std::size_t rule_index = rule_index_from_number(rule_number, review_);
     // limits_here() keeps the limits that hold in this namespace today. Each limit has its own mode
     // (such as warn or enforce), which the rule's mode caps.
     for (const Limit& limit : evaluation.limits_here(evaluation.rule.limits)) {
@@ -139,12 +147,11 @@ class DefaultsJudge {
   void check_overrides_api() {
     const tempo::Setting api_switch = written_.settings().value(overrides_api_switch);
     if (!api_switch.is_on()) return;
-    // Evidence::old marks a finding as present before this write.
     const bool was_on = stored_ && stored_->settings().value(overrides_api_switch).is_on();
     for (std::size_t rule_index = 0; rule_index < review_.model.texts.size(); ++rule_index) {
       const TextRule& rule = review_.model.texts[rule_index];
       if (rule.format != TextFormat::overrides || !is_on_in_namespace(rule, review_)) continue;
-      for (const Limit& limit : evaluation_.limits_here(rule.limits))
+      for (const Limit& limit : config_map_.limits_here(rule.limits))
         if (tempo::EffectiveConfig::is_user_configurable(limit.path))
           return add(rule_index, {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
                                   .what = replaceable_limit(limit, api_switch),
@@ -174,7 +181,7 @@ class DefaultsJudge {
   void check_defaults(std::size_t rule_index) {
     const TextRule& rule = review_.model.texts[rule_index];
     std::set<std::pair<Mode, std::string>> reported;
-    for (const Limit& limit : strictest_first(evaluation_.limits_here(rule.limits))) {
+    for (const Limit& limit : strictest_first(config_map_.limits_here(rule.limits))) {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (!binds_defaults(limit) || reported.contains({mode, limit.path})) continue;
       Effort& budget = budget_for(mode);
@@ -183,12 +190,9 @@ class DefaultsJudge {
       if (!breach) continue;
       reported.emplace(mode, limit.path);
       const bool is_old = was_stored_before(*breach, limit);
-      // Evidence::old lowers an error to a warning, and Evidence::kept_by_edit does not.
-      const bool tolerates_old_errors = rule.ratchet;
-      const Evidence if_old = tolerates_old_errors ? Evidence::old : Evidence::kept_by_edit;
       add(rule_index, {.mode = mode,
                        .what = std::move(breach->diagnostic),
-                       .evidence = evidence_if(is_old, if_old),
+                       .evidence = evidence_if(is_old, evidence_of_old_problem(rule)),
                        .broken_limit = std::move(breach->limit)});
     }
   }
@@ -228,10 +232,10 @@ class DefaultsJudge {
   [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
     if (!limit.max || written_.settings().value(field).origin != tempo::Setting::Origin::builtin)
       return false;
-    return std::ranges::any_of(evaluation_.new_version.others, [&](tempo::Version version) {
+    return std::ranges::any_of(config_map_.new_version.others, [&](tempo::Version version) {
       const auto built_in = tempo::config_default(field, version);
       // A default of 0 means "unlimited", which meets no maximum.
-      return evaluation_.verdict.loaded_by.contains(version) && built_in &&
+      return config_map_.verdict.loaded_by.contains(version) && built_in &&
              number_in(built_in->value) > 0 && compare(built_in->value, *limit.max) <= 0;
     });
   }
@@ -239,7 +243,7 @@ class DefaultsJudge {
   // A budget bounds the work of a review. A check that cannot refuse the write gets a spare budget,
   // so that it does not use up the main budget.
   Effort& budget_for(Mode mode) {
-    return is_breach_an_error_ && mode == Mode::enforce ? evaluation_.readings.after.effort()
+    return is_breach_an_error_ && mode == Mode::enforce ? config_map_.readings.after.effort()
                                                         : spare_budget_;
   }
 
@@ -249,18 +253,17 @@ class DefaultsJudge {
     finding.rule = rule.name;
     finding.key = states_.key();
     // A ConfigMap that lacks Tempo's label, and only looks like Tempo's, is never refused.
-    finding.evidence.add(evidence_if(evaluation_.is_unlabelled, Evidence::unlabelled));
-    if (config_place_ != PlaceOfConfig::reviewed_config_map) {
-      // The user writes only the overrides, and is not bothered with old problems of tempo.yaml.
-      const bool is_old =
-          finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit);
-      if (is_old) return;
+    finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
+    const bool writes_only_overrides = !states_.holds_config();
+    if (writes_only_overrides) {
+      // The writer of the overrides is not bothered with old problems of tempo.yaml.
+      if (is_about_old_problem(finding)) return;
       hide_config(finding);
+      // A problem in a fetched ConfigMap only warns.
+      if (webhook_fetches_config(review_)) finding.evidence.add(Evidence::advice);
     }
-    // A problem in a fetched ConfigMap only warns.
-    if (config_place_ == PlaceOfConfig::fetched_config_map) finding.evidence.add(Evidence::advice);
     Decision& part = parts_by_rule_index_[rule_index];
-    part.rules = {{.rule = review_.model.services.size() + rule_index, .mode = rule.mode}};
+    part.rules = {{.rule = rule_number_from_index(rule_index, review_), .mode = rule.mode}};
     collector_.add(std::move(finding), part);
   }
 
@@ -275,11 +278,10 @@ class DefaultsJudge {
   }
 
   TempoStates& states_;
-  const ConfigMapUnderRule& evaluation_;
+  const ConfigMapUnderRule& config_map_;
   const Review& review_;
   const FindingCollector collector_;
   const Variables variables_;  // Whether Tempo expands ${NAME} in its files.
-  const PlaceOfConfig config_place_;
   const bool is_breach_an_error_;
   Effort spare_budget_;
   EffectiveLimits written_;
@@ -291,16 +293,14 @@ class DefaultsJudge {
 // overrides must check them too.
 bool must_check_defaults_with_tenants(const ConfigMapUnderRule& under_tenant_rule) {
   const Review& review = under_tenant_rule.review;
-  const bool is_config_fetched = has_config_elsewhere(review);
   // A tenant whose entry is removed may fall back to the defaults of the fetched tempo.yaml.
-  if (is_config_fetched)
+  if (webhook_fetches_config(review))
     return std::ranges::count(under_tenant_rule.decision.changes, TenantChange::What::removed,
                               &TenantChange::what) > 0;
-  // Otherwise the defaults are checked here only if tempo.yaml gets no check of its own. Plain
-  // files and Helm values always get that check.
-  const bool is_in_kubernetes_object = review.holder.is == Holder::Is::object;
-  if (!is_in_kubernetes_object) return false;
-  // In a Kubernetes object, tempo.yaml gets that check only from a config rule.
+  // The holder is what contains the reviewed file: a Kubernetes object, Helm values or a plain
+  // file. Outside an object, tempo.yaml always gets a check of its own.
+  if (review.holder.is != Holder::Is::object) return false;
+  // Without a config rule, no write of tempo.yaml is reviewed, so this is the only chance.
   const auto reviews_config = [&](const TextRule& rule) {
     return rule.format == TextFormat::config && is_on_in_namespace(rule, review);
   };

@@ -3,7 +3,8 @@
 // both files together show whether that tenant meets the limit.
 //
 // This check runs after the policy's rules. Each rule has left an evaluation (ConfigMapUnderRule),
-// which is the reviewed ConfigMap with that rule's findings.
+// which is the reviewed ConfigMap with that rule's findings. Its `readings` are two parsers, for
+// the files `before` and `after` the write. Each parser has a budget of work, called its effort.
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 
 #include <algorithm>
@@ -47,9 +48,13 @@ bool has_stored_files_to_compare(const ConfigMapUnderRule& evaluation) {
   return evaluation.was_selected;
 }
 
-// Returns the policy's limits on retention for this namespace, with their conflicts resolved. For
-// example, no default retention can be both "at least 365d" for "archive-*" and "at most 30d" for
-// the other tenants. The limit for "archive-*" then applies only to tenants with an entry.
+// Returns false if there may be more entries than were read, as when a ${VARIABLE} adds tenants.
+bool has_complete_list_of_entries(const RetentionAndStorage& state) {
+  return state.more_blocks.is_known();
+}
+
+// Returns the policy's limits on retention for this namespace. A limit for some tenants, such as
+// "archive-*", is restricted to their entries if no default retention could meet all limits.
 std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluation) {
   return with_a_possible_default(evaluation.limits_here(evaluation.model.retention));
 }
@@ -72,7 +77,6 @@ class InheritedRetention {
     // update can remove a tenant's entry, so that its 90 days drop to a default of 14 days. Only
     // the stored files still name that tenant.
     if (!has_stored_files_to_compare(evaluation_)) return;
-    // A budget bounds the work on the files of the new object.
     Effort& budget = evaluation_.readings.after.effort();
     if (!after.has_config() || budget.is_spent()) return;
     check(before, after, budget);
@@ -86,11 +90,10 @@ class InheritedRetention {
                             const ObjectFiles& after) {
     const bool is_fetched = neighbour.stored.object().present();
     if (!is_fetched) return;
-    // The neighbour has a budget of its own. It also gets what the rules have left of the budget
-    // for the reviewed ConfigMap's old files.
-    Effort& budget_for_old_files = evaluation_.readings.before.effort();
-    neighbour.effort.take_rest_of(budget_for_old_files);
-    const ObjectFile fetched_file = read_file_of(neighbour);
+    // The rules are done with the old files, so their unused budget can help with a large
+    // neighbour.
+    neighbour.effort.take_rest_of(evaluation_.readings.before.effort());
+    const ObjectFile fetched_file = file_of_neighbour();
     const ObjectFiles both_before = before.beside(fetched_file);
     const ObjectFiles both_after = after.beside(fetched_file);
     const bool is_read = fetched_file.text != nullptr && !both_after.is_unreadable();
@@ -101,10 +104,11 @@ class InheritedRetention {
   }
 
  private:
-  // Returns the neighbour's file, with its parser and the version of Tempo to parse it for.
-  [[nodiscard]] ObjectFile read_file_of(const Neighbour& neighbour) const {
-    NeighbourFile& file = neighbour_file(evaluation_.review, evaluation_.readings.after);
-    return {.rule = &neighbour.rule,
+  [[nodiscard]] ObjectFile file_of_neighbour() const {
+    const auto& review = evaluation_.review;
+    // The file gets its own parser, which treats ${VARIABLES} as the parser of the new files does.
+    NeighbourFile& file = neighbour_file(review, evaluation_.readings.after);
+    return {.rule = &review.neighbour->rule,
             .readings = &file.readings,
             .version = &file.version,
             .text = file.text};
@@ -119,9 +123,7 @@ class InheritedRetention {
       return;
     const RetentionAndStorage before = stored.state();
     const RetentionAndStorage after = written.state();
-    // `more_blocks` stands for entries that are out of sight. It is "known" if there are none.
-    const bool are_all_entries_known = after.more_blocks.is_known();
-    if (!are_all_entries_known) return;
+    if (!has_complete_list_of_entries(after)) return;
     // The path in tempo.yaml may show that Tempo gets its overrides from some other ConfigMap.
     if (fetched_format_ && !evaluation_.review.neighbour->is_paired_for(after.overrides_path))
       return;
@@ -147,7 +149,8 @@ class InheritedRetention {
     if (violation.is_old && evaluation_.has_ratchet_in(mode)) return true;
     // The evidence says what the finding rests on, from which the collector derives its severity.
     EvidenceSet evidence{Evidence::retention_limit, Evidence::inherited};
-    evidence.add(evidence_if(fetched_format_.has_value(), Evidence::stored_file));
+    constexpr Evidence rests_on_fetched_file = Evidence::stored_file;
+    if (fetched_format_) evidence.add(rests_on_fetched_file);
     violation.diagnostic.tenant_name = violation.tenant;
     Finding finding =
         evaluation_.findings.finding(mode, key_, std::move(violation.diagnostic), evidence);

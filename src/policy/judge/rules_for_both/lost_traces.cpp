@@ -62,14 +62,14 @@ struct ComparedStates {
   RetentionAndStorage after;
 };
 
-// Tenants' entries can be out of sight, as when the overrides file is in another ConfigMap.
-// `more_blocks` stands for such entries, and is "known" only if there are none.
-bool may_have_unseen_entries(const RetentionAndStorage& state) {
-  return !state.more_blocks.is_known();
+// Returns false if some entries were not read, as when the overrides file is in another ConfigMap.
+bool includes_every_entry(const RetentionAndStorage& state) {
+  return state.more_blocks.is_known();
 }
 
-bool shows_entry_of(std::string_view tenant, const RetentionAndStorage& state) {
-  return state.block_of(tenant) != nullptr;
+// Returns whether the cause is about one tenant, and `state` has no entry for that tenant.
+bool names_tenant_absent_from(const RetentionAndStorage& state, const LossCause& cause) {
+  return !cause.tenant.empty() && state.block_of(cause.tenant) == nullptr;
 }
 
 // A policy is "strict" if it has the option strictUpdates, and "lenient" otherwise. This makes a
@@ -136,21 +136,22 @@ class UpdateComparison {
 
  private:
   // Adds a cause if tempo.yaml gets another path for the overrides file, and returns whether it
-  // added one. The file at the new path is unknown, because only the workloads have the mounts.
+  // added one. The review cannot verify what the pods mount at the new path.
   bool add_changed_overrides_path(std::vector<LossCause>& causes) const {
     const Setting& old_path = object_alone_.before.overrides_path;
     const Setting& new_path = object_alone_.after.overrides_path;
     const bool is_old_path_comparable = old_path.is_known() || old_path.has_variable;
     if (!after_.has_config() || !is_old_path_comparable || old_path.is_same(new_path)) return false;
 
-    // Entries are unseen if a path names some other file than this ConfigMap's overrides file.
+    // A path is presumed to mean this ConfigMap's own overrides file if it ends in that file's
+    // name. For any other file name, the comparison has added a cause about unseen entries.
     const auto is_about_unseen_entries = [](const LossCause& cause) {
       return cause.kind == LossCause::Kind::unseen_overrides;
     };
-    const bool involves_other_file = std::ranges::any_of(causes, is_about_unseen_entries);
+    const bool means_own_file = std::ranges::none_of(causes, is_about_unseen_entries);
     const bool turns_overrides_on_or_off = old_path.text.empty() || new_path.text.empty();
-    // If this ConfigMap's own entries come or go, `causes` already has the exact losses.
-    if (!involves_other_file && turns_overrides_on_or_off) return false;
+    // For a change from /a/overrides.yaml to no path, or back, `causes` has the exact losses.
+    if (means_own_file && turns_overrides_on_or_off) return false;
 
     LossCause changed_path{.kind = LossCause::Kind::overrides_path,
                            .before = &old_path,
@@ -158,15 +159,15 @@ class UpdateComparison {
                            .missing = "the tenants may get shorter retentions"};
     treat_as_certain_if_strict(changed_path);
     // A move from /a/overrides.yaml to /b/overrides.yaml is harmless if the mount moves too.
-    if (!involves_other_file) only_warn_if_lenient(changed_path);
+    if (means_own_file) only_warn_if_lenient(changed_path);
     // The changed path tells the user more than the cause about unseen entries, and replaces it.
     std::erase_if(causes, is_about_unseen_entries);
     causes.push_back(std::move(changed_path));
     return true;
   }
 
-  // The history describes the ConfigMap's last update in an annotation. A later rollback of the
-  // neighbour reads there whether this update has shortened any retention.
+  // A later rollback of the neighbour is harmless only if this update has shortened no retention.
+  // The history saves that fact in an annotation of this ConfigMap.
   void record_if_nothing_is_shortened(const std::vector<LossCause>& causes) const {
     if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
       review_.history->note_that_nothing_is_shortened();
@@ -219,36 +220,41 @@ class UpdateComparison {
         neighbour.is_guarded ? NeighbourIs::guarded : NeighbourIs::unguarded);
   }
 
+  // Returns which of the old value, the new value and the tenant's name only the neighbour shows.
+  [[nodiscard]] LossCause::Hidden parts_from_neighbour(const LossCause& cause) const {
+    if (!cause.rests_on_neighbour()) return LossCause::Hidden();
+    const TextFormat neighbours_file =
+        after_.has_config() ? TextFormat::overrides : TextFormat::config;
+    const auto file_that_sets = [](const Setting& setting) {
+      const std::string_view path_in_config = setting.field;
+      return path_in_config.empty() ? TextFormat::overrides : TextFormat::config;
+    };
+    return {.before = file_that_sets(*cause.before) == neighbours_file,
+            .after = file_that_sets(*cause.after) == neighbours_file,
+            .tenant = names_tenant_absent_from(object_alone_.after, cause) &&
+                      names_tenant_absent_from(object_alone_.before, cause)};
+  }
+
   // A deployment tool can try an update by creating a preflight copy of the ConfigMap. The webhook
   // then fetches the real ConfigMap, and uses it as the stored object.
   [[nodiscard]] bool is_stored_object_fetched() const { return review_.is_of_copy; }
 
-  // Returns whether the setting is in the reviewed ConfigMap's file, and not in the neighbour's.
-  // Call this only if there is a neighbour, so that each ConfigMap has one of the two files.
-  [[nodiscard]] bool is_in_reviewed_file(const Setting& setting) const {
-    const bool is_in_config = !setting.field.empty();  // `field` is a path in tempo.yaml.
-    const bool is_in_overrides = !is_in_config;
-    return after_.has_config() ? is_in_config : is_in_overrides;
-  }
-
-  // Returns which of the old value, the new value and the tenant's name come from a fetched
-  // ConfigMap. The user may have no right to read that ConfigMap, so no message may show them.
+  // The user may have no right to read a fetched ConfigMap, so no message may show its contents.
   [[nodiscard]] LossCause::Hidden parts_to_hide(const LossCause& cause) const {
-    if (!is_stored_object_fetched() && !cause.rests_on_neighbour()) return LossCause::Hidden();
-    const bool is_tenant_in_request =
-        shows_entry_of(cause.tenant, object_alone_.after) ||
-        (!is_stored_object_fetched() && shows_entry_of(cause.tenant, object_alone_.before));
-    return {.before = is_stored_object_fetched() || !is_in_reviewed_file(*cause.before),
-            .after = cause.rests_on_neighbour() && !is_in_reviewed_file(*cause.after),
-            .tenant = !cause.tenant.empty() && !is_tenant_in_request};
+    const LossCause::Hidden from_neighbour = parts_from_neighbour(cause);
+    if (!is_stored_object_fetched()) return from_neighbour;
+    // Only the new object comes from the user.
+    return {.before = true,
+            .after = from_neighbour.after,
+            .tenant = names_tenant_absent_from(object_alone_.after, cause)};
   }
 
-  // Suppose that an update removes a tenant's 90 days, and the neighbour with the default cannot be
-  // read. Evidence::unread_neighbour makes a strict policy treat that uncertain loss as certain.
+  // A strict policy treats it as a certain loss if an unknown retention replaces a known retention.
+  // The evidence is named after the usual reason: the new retention is in an unread neighbour.
   void mark_if_known_retention_is_replaced(LossCause& cause) const {
-    const bool may_fetch = review_.fetched.is_allowed;
-    // There is no need to test for a failed read: the evidence has no effect on a certain loss.
-    if (may_fetch && cause.kind == LossCause::Kind::retention && cause.before->is_known())
+    const bool may_fetch_config_maps = review_.fetched.is_allowed;
+    if (!may_fetch_config_maps) return;  // The new retention could then never be looked up.
+    if (cause.kind == LossCause::Kind::retention && cause.before->is_known())
       cause.evidence.add(Evidence::unread_neighbour);
   }
 
@@ -256,7 +262,7 @@ class UpdateComparison {
   // does. Such a loss only warns.
   [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
     if (review_.history == nullptr || !review_.history->is_undo()) return false;
-    const bool has_all_files = after_.has_config() && !may_have_unseen_entries(object_alone_.after);
+    const bool has_all_files = after_.has_config() && includes_every_entry(object_alone_.after);
     const bool is_set_in_reviewed_entry =
         !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
     const bool depends_on_neighbour =
@@ -342,9 +348,8 @@ ConfigMapUnderRule* first_comparable_for(TextFormat format,
   return match == evaluations.end() ? nullptr : *match;
 }
 
-// Returns whether the files are worth comparing. An unreadable new file loses nothing, because
-// running pods keep the old one and new pods do not start. A first tempo.yaml has nothing to be
-// compared with.
+// Returns whether the files can be compared, and differ. An unreadable file, such as broken YAML,
+// has no settings to compare. A first tempo.yaml has nothing to be compared with.
 bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
   const bool adds_first_config = !before.has_config() && after.has_config();
   return !before.is_same(after) && !after.is_unreadable() && !adds_first_config;
@@ -449,8 +454,8 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations) {
   drop_refused_values(errors, causes);
   drop_doubts_about_foreign_entries(evaluations, causes);
   if (causes.empty()) return;
-  // A file that Tempo cannot load loses nothing yet, so warnings call its losses only possible.
-  // Errors are not downgraded, because the update that repairs the file will show no loss.
+  // Tempo can refuse a readable file, for example for one unknown field. The losses then wait for a
+  // repair of the file, so a warning calls them only possible.
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, primary->model);
   ChangeContext context = context_of(primary->review, errors);
   context.sees_all_entries = sees_all_entries(after, *primary);

@@ -44,16 +44,23 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The check of tempo.yaml uses the tenants' entries only if all entries are known, so this drops an
-// incomplete list. If the setup says that the overrides file is empty, no entries are missing.
-void drop_entries_unless_complete(tempo::Retentions& retentions, const Setup& setup) {
-  auto& entries = retentions.blocks;
-  const std::string& why_entries_may_be_missing = retentions.more_blocks.missing;
-  if (!why_entries_may_be_missing.empty()) entries.clear();
+// Retentions lists the tenants' entries in `blocks`. The list may be incomplete, as when the
+// overrides file is not at hand. These two functions read and clear the mark for that.
+bool is_entry_list_complete(const tempo::Retentions& retentions) {
+  return retentions.more_blocks.is_known();
+}
 
-  const bool is_overrides_file_known_empty = !setup.files_without_tenants.empty();
-  // An empty Setting has no reason why entries may be missing.
-  if (is_overrides_file_known_empty) retentions.more_blocks = tempo::Setting();
+void mark_entry_list_complete(tempo::Retentions& retentions) {
+  retentions.more_blocks = tempo::Setting();
+}
+
+// The check of tempo.yaml uses either all entries or none.
+void drop_entries_unless_complete(tempo::Retentions& retentions, const Setup& setup) {
+  if (is_entry_list_complete(retentions)) return;
+  retentions.blocks.clear();
+  // The setup may know that Tempo's overrides file is empty. The empty list is then the truth.
+  const auto& empty_overrides_files = setup.files_without_tenants;
+  if (!empty_overrides_files.empty()) mark_entry_list_complete(retentions);
 }
 
 // Returns whether the file could not even be taken out of the ConfigMap, as with a broken gzip.
@@ -100,11 +107,9 @@ class RetentionFiles {
     const bool is_checked_file = rule.format == config_map_.rule.format;
     if (rule.format == TextFormat::overrides) {
       const auto& parsed = reader_.overrides(text, rule, version_);
-      if (is_checked_file) is_refused_ = parsed.tempo_accepts == false;
-      // An overrides file is normally matched by its name with the path in tempo.yaml. An empty
-      // name turns that off, so that the checked file counts whatever tempo.yaml says.
-      const std::string_view name_to_match = is_checked_file ? std::string_view() : text.key;
-      take_overrides(parsed, name_to_match);
+      if (!is_checked_file) return use_overrides_if_config_names(text.key, parsed);
+      is_refused_ = parsed.tempo_accepts == false;
+      if (is_readable(parsed)) sources_.overrides = &parsed;
       return;
     }
     const bool is_refused = accepted_by_tempo(reader_.config(text, version_)) == false;
@@ -115,37 +120,42 @@ class RetentionFiles {
     sources_.version = parsed.contents.version;
   }
 
-  void take_overrides(const tempo::OverridesJudgement& parsed, std::string_view name_to_match) {
+  // Tempo reads only the overrides file that tempo.yaml names. So the entries in `parsed` will
+  // count only if the path in tempo.yaml ends in `file_name`.
+  void use_overrides_if_config_names(std::string_view file_name,
+                                     const tempo::OverridesJudgement& parsed) {
     if (!is_readable(parsed)) return;
     sources_.overrides = &parsed;
-    sources_.overrides_name = name_to_match;
+    sources_.overrides_name = file_name;
   }
 
-  // Looks for the other file under the keys of all rules for its format, and then in the setup. A
-  // file of the setup has no key, so it is taken to have the first key of those rules.
+  // Looks for the other file in the ConfigMap, and then in the setup.
   void read_other_file(TextFormat format) {
-    std::string_view usual_key;
+    // A file of the setup is assumed to have the usual name, such as "overrides.yaml".
+    std::string_view usual_name;
     for (const TextRule& rule : config_map_.review.rules) {
       if (rule.format != format) continue;
-      if (usual_key.empty()) usual_key = rule.keys.front();
+      if (usual_name.empty()) usual_name = rule.keys.front();
       for (const std::string& key : rule.keys)
         if (const auto& texts = reader_.texts(key); !texts.empty())
           return read_file(texts.front(), rule);
     }
-    if (const Text* text = config_map_.review.setup.text(format)) read_from_setup(*text, usual_key);
+    if (const Text* text = config_map_.review.setup.text(format))
+      read_from_setup(*text, usual_name);
   }
 
-  void read_from_setup(const Text& text, std::string_view key) {
-    // The file is parsed as tolerantly as any Tempo would, with the review's cache and budget.
-    const tempo::TempoProcess process =
-        config_map_.review.terms.work.given_to(lenient_process(version_, config_map_.model));
+  void read_from_setup(const Text& text, std::string_view file_name) {
+    // The parser imitates a Tempo process. A lenient process accepts variables and the old format.
+    const auto& cache_and_budget = config_map_.review.terms.work;
+    const tempo::TempoProcess parser_options =
+        cache_and_budget.given_to(lenient_process(version_, config_map_.model));
     const auto& other_possible_versions = version_.others;
     if (text.format == TextFormat::overrides) {
-      other_tenants_ = tempo::read_tenants_of(text.bytes, process, other_possible_versions);
-      take_overrides(*other_tenants_, key);
+      other_tenants_ = tempo::read_tenants_of(text.bytes, parser_options, other_possible_versions);
+      use_overrides_if_config_names(file_name, *other_tenants_);
       return;
     }
-    other_config_ = tempo::config_contents(text.bytes, {process}, other_possible_versions);
+    other_config_ = tempo::config_contents(text.bytes, {parser_options}, other_possible_versions);
     if (other_config_.fields.empty()) return;
     sources_.layers = {layer_of(other_config_, &text)};
     sources_.version = other_config_.version;
@@ -202,8 +212,9 @@ class RetentionJudge {
     });
   }
 
-  // Advice is a guess about the other file. If the webhook has fetched the ConfigMap with that file
-  // (the neighbour), a later check looks at the real file, and no guess is needed.
+  // Advice warns of what an unknown other file might cause, such as "tenant 'a' inherits an unknown
+  // retention". The webhook may have fetched that file's ConfigMap, the neighbour. A later check
+  // then gives the real answer.
   [[nodiscard]] bool is_needless_advice(const RetentionFinding& violation) const {
     const Neighbour* neighbour = config_map_.review.neighbour;
     return violation.is_advice && neighbour != nullptr && neighbour->stored.object().present();
@@ -259,8 +270,8 @@ void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text
   }
   const auto retentions = files.retentions();
   auto limits_of_namespace = config_map.limits_here(config_map.model.retention);
-  // No default retention can be both "at least 365d" for "archive-*" and "at most 30d" for the
-  // other tenants. In such a conflict, the default is exempted from the limit for "archive-*".
+  // All tenants without an entry share one default retention, so every limit for them applies to
+  // that default. Where those limits contradict each other, the default is exempted from some.
   const std::vector<Limit> limits = with_a_possible_default(std::move(limits_of_namespace));
   for (const Limit& limit : limits)
     RetentionJudge(config_map, limit, text.key)

@@ -54,10 +54,9 @@ bool comes_from_config(const Setting& retention) {
   return !retention.field.empty();
 }
 
-// Returns whether the retention is set in a companion: a tempo.yaml that was found outside the
-// checked object before the review began, as by an offline check of a repository.
-bool comes_from_companion(const Setting& retention) {
-  return retention.layer != nullptr;
+// Retentions has one Setting for each place that sets a retention, and hands out references.
+bool are_set_in_same_place(const Setting& first, const Setting& second) {
+  return &first == &second;
 }
 
 std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
@@ -66,8 +65,8 @@ std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
 
 // Returns words such as "for 90d", in the unit of the limit's bound.
 std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
-  const bool is_set_in_secret = comes_from_companion(retention) && retention.layer->is_secret;
-  if (is_set_in_secret) return "for a time that is set in a Secret";
+  const auto* source_file = retention.layer;
+  if (source_file != nullptr && source_file->is_secret) return "for a time that is set in a Secret";
   if (retention.number == for_ever) return "for ever";
   return "for " + in_unit_of(bound, static_cast<long double>(retention.number),
                              in_largest_unit(static_cast<std::uint64_t>(retention.number),
@@ -83,11 +82,12 @@ std::string source_of(const Setting& retention) {
          std::string(retention.field);
 }
 
-// Returns whether the retention is written, but its value is unknown, as with a ${VARIABLE}. A
-// variable in a companion does not count, because the companion's own check reports it.
+// Returns whether the retention is written, but its value is unknown, as with a ${VARIABLE}.
 bool is_from_variable(const Setting& retention) {
   const bool is_written = retention.position.known() || !retention.flag.empty();
-  return !retention.is_known() && is_written && !comes_from_companion(retention);
+  // `layer` is set only for a tempo.yaml that is checked separately, and reports its own variables.
+  const bool is_reported_separately = retention.layer != nullptr;
+  return !retention.is_known() && is_written && !is_reported_separately;
 }
 
 // Says whether a message may quote the retention.
@@ -137,17 +137,37 @@ bool is_general_limit(const Limit& limit) {
   return limit.tenants.empty();
 }
 
-// No default retention can be both "at least 90d" for "archive-*" and "at most 30d" for the other
-// tenants. The limit for "archive-*" is then narrowed: it matches only tenants that have an entry.
-bool is_narrowed_to_entries(const Limit& limit) {
+bool is_general_or_lists_wildcard(const Limit& limit) {
+  return is_general_limit(limit) || is_one_of(all_without_entry, limit.tenants);
+}
+
+bool has_min_above_max_of(const Limit& limit, const Limit& other) {
+  return limit.min && other.max && nanoseconds_of(*limit.min) > nanoseconds_of(*other.max);
+}
+
+// A pattern such as "archive-*" also matches tenants without an entry, who get the default
+// retention. But no default can be both "at least 90d" for "archive-*" and "at most 30d" for the
+// rest. In such a conflict with `others`, this narrows the pattern to the tenants with an entry.
+void narrow_conflicting_patterns(const std::vector<Limit>& others, std::vector<Limit>& limits) {
+  for (Limit& limit : limits) {
+    // A limit never gives way to a limit in a weaker mode (audit < warn < enforce).
+    const auto gives_way_to = [&](const Limit& other) {
+      return other.mode >= limit.mode &&
+             (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
+    };
+    if (!is_general_or_lists_wildcard(limit) && std::ranges::any_of(others, gives_way_to))
+      limit.is_for_listed_tenants = true;  // "Listed" means listed in the overrides file.
+  }
+}
+
+bool has_narrowed_patterns(const Limit& limit) {
   return limit.is_for_listed_tenants;
 }
 
-// Returns whether the limit applies to the default retention. A pattern such as "archive-*" does,
-// because it can match tenants without an entry. A full name does not, because that tenant can be
-// given an entry.
+// Returns whether the default retention must meet the limit. A limit with only full names, such as
+// [audit], leaves the default free, because those tenants can be given entries.
 bool binds_default(const Limit& limit) {
-  return !matches_any(limit.except, all_without_entry) && !is_narrowed_to_entries(limit) &&
+  return !matches_any(limit.except, all_without_entry) && !has_narrowed_patterns(limit) &&
          (is_general_limit(limit) || std::ranges::any_of(limit.tenants, is_pattern));
 }
 
@@ -161,14 +181,13 @@ std::vector<std::string_view> named_without_entry(const Limit& limit,
   return names;
 }
 
-// Returns whether the stored files broke the limit in the same way. An unchanged retention is not
-// enough for that, because a tenant's first entry can newly bring it under a narrowed limit.
+// Returns whether the stored files broke the limit in the same way.
 bool was_violated_before(const Limit& limit, std::string_view tenant, const Setting& retention,
                          const tempo::Retentions* stored) {
   if (stored == nullptr || !stored->retention_of(tenant).is_same(retention)) return false;
-  const bool was_under_limit = !is_narrowed_to_entries(limit) || has_entry_for(tenant, *stored) ||
-                               is_one_of(tenant, limit.tenants);
-  return was_under_limit;
+  if (!has_narrowed_patterns(limit)) return true;
+  // A narrowed pattern did not match the tenant before its first entry, but a full name did.
+  return has_entry_for(tenant, *stored) || is_one_of(tenant, limit.tenants);
 }
 
 std::string who_keeps(std::string_view tenant, const tempo::Retentions& retentions) {
@@ -207,11 +226,10 @@ class RetentionCheck {
         stored_(stored),
         report_(with_scope_of(limit, report)) {}
 
-  // Checks the default retention of tempo.yaml, unless the entry "*" is known to replace it.
+  // Checks what tempo.yaml gives to the tenants without an entry.
   void check_config() const {
-    if (!comes_from_config(default_retention_)) return;
-    // The tenants that a limit lists may have entries, so the check of the overrides file deals
-    // with them. They are checked here only if there are certainly no entries.
+    if (!comes_from_config(default_retention_)) return;  // The entry "*" sets their retention.
+    // Entries can satisfy a limit for "archive-*" or "audit", so check_overrides() takes it over.
     const bool may_have_entries = !are_all_entries_known() || !retentions_.blocks.empty();
     if (!is_general_limit(limit_) && may_have_entries) return;
     if (!binds_default(limit_))
@@ -220,7 +238,8 @@ class RetentionCheck {
     if (!are_all_entries_known()) warn_of_global_retention();
   }
 
-  // Checks the entries, and then the tenants that the limit lists but that have no entry.
+  // Checks the entries, and then the tenants without an entry: by name for a limit such as [audit],
+  // or all together for a limit such as ["archive-*"]. A general limit leaves them to tempo.yaml.
   void check_overrides() const {
     for (const TenantBlock& entry : retentions_.blocks) {
       const bool is_wildcard = entry.tenant == all_without_entry;
@@ -233,7 +252,7 @@ class RetentionCheck {
     if (!binds_default(limit_))
       return check_named_tenants_without_entry(wildcard != nullptr ? wildcard->position
                                                                    : Position());
-    // A pattern also matches tenants without an entry. The loop has covered them if "*" exists.
+    // If the entry "*" exists, the loop has already checked the tenants without an entry.
     if (wildcard == nullptr && !is_general_limit(limit_))
       check_entry({.tenant = all_without_entry});
   }
@@ -243,9 +262,8 @@ class RetentionCheck {
   [[nodiscard]] bool is_compactor_disabled() const { return retentions_.is_stopped.is_on(); }
   [[nodiscard]] const Setting& global_retention() const { return retentions_.of_process; }
 
-  // Returns whether this very setting, and not just an equal value, is the default retention.
   [[nodiscard]] bool supplies_default(const Setting& setting) const {
-    return &setting == &default_retention_;
+    return are_set_in_same_place(setting, default_retention_);
   }
 
   // Checks the tenants that the limit names in full. Their findings point at `position`.
@@ -315,7 +333,8 @@ class RetentionCheck {
   bool check_entry(const TenantBlock& entry) const {  // NOLINT(modernize-use-nodiscard)
     const Setting& retention = retentions_.retention_of(entry.tenant);
     // A disabled compactor deletes nothing, and so overrules even the entry's own retention.
-    const bool is_overruled = entry.retention && &retention != &*entry.retention;
+    const bool is_overruled =
+        entry.retention && !are_set_in_same_place(retention, *entry.retention);
     const bool is_inherited = !entry.retention || is_overruled;
     // If the default breaks a general limit, that is reported once, where the default is set.
     if (is_inherited && supplies_default(retention) && is_general_limit(limit_)) return true;
@@ -343,10 +362,10 @@ class RetentionCheck {
   RetentionReport report_;
 };
 
-// Finds what the check of a single file can miss: a tenant inherits a bad retention from
-// tempo.yaml, or by losing its entry. This needs both files. If they are in two ConfigMaps, one
-// file is written, and the webhook has fetched the other file. The writer may have no right to read
-// the fetched file, so no message quotes it.
+// Checks the inherited retentions with both files at hand. RetentionCheck misses a tenant whose
+// entry was removed, and never sees a file that the webhook has fetched from another ConfigMap. The
+// caller drops the findings that both checks make. No message quotes a fetched file, because the
+// writer may have no right to read it.
 class InheritanceCheck {
  public:
   InheritanceCheck(const Limit& limit, const RetentionChange& change, const RetentionReport& report)
@@ -390,18 +409,17 @@ class InheritanceCheck {
     }
   }
 
-  // Returns the default retention as tempo.yaml alone gives it, as if there were no entry "*".
-  static const Setting& default_of_config(const tempo::Retentions& retentions) {
-    return retentions.retention_with(&retentions.defaults);
-  }
-
-  // A new default that breaks a general limit is one error of tempo.yaml, and is not repeated for
-  // each tenant. An unchanged default is no new error there, yet a tenant may newly inherit it.
+  // Suppose that a write sets the default in tempo.yaml to 90d, against a general limit of 30d.
+  // RetentionCheck reports that once. It must not be repeated for each tenant that inherits it.
   [[nodiscard]] bool is_reported_for_config(const Setting& retention) const {
-    const bool is_default_of_config = &retention == &default_of_config(after_);
-    if (!is_general_limit(limit_) || !is_default_of_config) return false;
-    const bool is_new = before_ == nullptr || !default_of_config(*before_).is_same(retention);
-    return is_new;
+    const auto default_in_config = [](const tempo::Retentions& retentions) -> const Setting& {
+      return retentions.retention_with(&retentions.defaults);
+    };
+    if (!is_general_limit(limit_) || !are_set_in_same_place(retention, default_in_config(after_)))
+      return false;
+    const bool is_set_by_this_write =
+        before_ == nullptr || !default_in_config(*before_).is_same(retention);
+    return is_set_by_this_write;
   }
 
   [[nodiscard]] std::optional<Diagnostic> violation_for(std::string_view tenant) const {
@@ -459,42 +477,21 @@ class InheritanceCheck {
   RetentionReport report_;
 };
 
-bool has_min_above_max_of(const Limit& limit, const Limit& other) {
-  return limit.min && other.max && nanoseconds_of(*limit.min) > nanoseconds_of(*other.max);
-}
-
-bool is_general_or_lists_wildcard(const Limit& limit) {
-  return is_general_limit(limit) || is_one_of(all_without_entry, limit.tenants);
-}
-
-// Narrows each limit that conflicts with any of `others`, unless the limit is for all tenants. A
-// limit in a weaker mode (audit < warn < enforce) never narrows a stricter limit.
-void narrow_conflicting_limits(const std::vector<Limit>& others, std::vector<Limit>& limits) {
-  for (Limit& limit : limits) {
-    const auto conflicts_with = [&](const Limit& other) {
-      return other.mode >= limit.mode &&
-             (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
-    };
-    if (!is_general_or_lists_wildcard(limit) && std::ranges::any_of(others, conflicts_with))
-      limit.is_for_listed_tenants = true;  // This narrows the limit to tenants with an entry.
-  }
-}
-
 }  // namespace
 
-// Narrows conflicting limits, so that some default retention can meet all limits that still bind
-// it. Limits with patterns give way first to the limits for all tenants, and then to each other.
+// Narrows patterns, so that some default retention can meet all limits that still bind it. Patterns
+// give way first to the limits for all tenants, and then to each other.
 std::vector<Limit> with_a_possible_default(std::vector<Limit> limits) {
   std::vector<Limit> for_all_tenants;
   for (const Limit& limit : limits)
     if (binds_default(limit) && is_general_or_lists_wildcard(limit))
       for_all_tenants.push_back(limit);
-  narrow_conflicting_limits(for_all_tenants, limits);
+  narrow_conflicting_patterns(for_all_tenants, limits);
 
   std::vector<Limit> for_patterns;
   for (const Limit& limit : limits)
     if (binds_default(limit) && !is_general_or_lists_wildcard(limit)) for_patterns.push_back(limit);
-  narrow_conflicting_limits(for_patterns, limits);
+  narrow_conflicting_patterns(for_patterns, limits);
   return limits;
 }
 
