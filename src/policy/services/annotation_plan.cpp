@@ -51,13 +51,6 @@ class AnnotationPatch {
   std::vector<kube::PatchOp> replaced_;
 };
 
-// Returns whether managedFields show that no client, such as Helm or kubectl, owns the annotation.
-// That is the case if a webhook added the annotation, and also if the annotation is still absent.
-// Without managedFields, nothing is known and the result is false.
-bool is_owned_by_nobody(const kube::Object& service, std::string_view key) {
-  return kube::author_of_annotation(service, key) == kube::Author::webhook;
-}
-
 }  // namespace
 
 // Returns the value as it may be shown. A value that a rule reads from a file may be secret.
@@ -81,36 +74,32 @@ void AnnotationPlan::plan(const Claim& claim) {
     return deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
   if (!present) return plan_missing(claim, *std::move(wanted));
   if (*present == *wanted) return;
-  // The webhook replaces only a value that it once wrote itself. Such a value gets outdated when
-  // the Service changes, when the rule changes, or when a backup brings an old value back.
-  const bool may_replace = write_.may_change_with_service(claim, *present) ||
-                           write_.may_change_with_rule(claim, *present) ||
-                           write_.may_renew_recorded_value(claim, *present);
+  // The webhook replaces only an outdated value that it once wrote itself.
+  const bool may_replace = write_.may_replace_after_service_change(claim, *present) ||
+                           write_.may_replace_after_rule_change(claim, *present) ||
+                           write_.may_replace_after_restore(claim, *present);
   if (may_replace)
     additions_.push_back({.claim = claim, .value = *std::move(wanted), .replaced = present});
   else
     deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
 }
 
-// An update drops an annotation that had the value `stored`. Returns whether to put that value
-// back. Otherwise the annotation is treated as if the Service had never had it.
+// An update drops an annotation. Returns whether to give the Service its `stored` value again.
 bool AnnotationPlan::should_put_back(const Claim& claim, std::string_view stored,
                                      std::string_view wanted) const {
-  // The stored value must be kept in either of two cases:
-  // - the Service has a load balancer, which a cloud may replace when an annotation changes;
-  // - the rule is only for CREATE, so it may not write a new value in an update.
-  if (!write_.must_keep_stored_value(claim)) return false;
-  // A value that the webhook keeps in step with the Service, such as a port, is filled in anew.
-  if (write_.may_change_with_service(claim, stored)) return false;
+  // Usually the rule just adds its `wanted` value anew. But a rule with `operations: [CREATE]` may
+  // add nothing in an update. And a new value could make a cloud replace a load balancer.
+  if (claim.may_add && !write_.is_live_load_balancer()) return false;
+  // A value that follows the Service, such as a port, is filled in anew even for a load balancer.
+  if (write_.may_replace_after_service_change(claim, stored)) return false;
   const bool was_set_by_client =
       kube::author_of_annotation(write_.stored(), claim.annotation->key) == kube::Author::client;
   if (!was_set_by_client) return true;
-  // A client may remove a client's value, unless the rule makes that very value mandatory.
+  // A client, such as Helm, may remove its own value, unless the rule demands that very value.
   return claim.rule->makes_demands() && stored == wanted;
 }
 
-// Plans an annotation that the Service in the request lacks. `claim.may_add` is false if the rule
-// is not for this operation.
+// Plans an annotation that the Service in the request lacks.
 void AnnotationPlan::plan_missing(const Claim& claim, std::string wanted) {
   const auto stored = write_.stored().annotations().find(claim.annotation->key);
   const bool is_put_back = stored && should_put_back(claim, *stored, wanted);
@@ -176,65 +165,83 @@ std::string_view AnnotationPlan::value_after(std::string_view key) const {
   return write_.service().annotations().find(key).value_or("");
 }
 
-// The patch also maintains the record, by which the webhook recognizes its own values in later
-// writes. The record is the annotation `added_annotation`. Each of its entries has a key, the rule
-// that added the key, and a digest of the value.
+namespace {
 
-// Returns whether the patch writes the claim's key, and the request's record already lists the key.
-bool AnnotationPlan::writes_recorded_key(const Claim& claim) const {
-  const bool is_patched = claim.is_enforced() && addition_of(claim) != nullptr;
-  return is_patched && write_.service().annotations().contains(added_annotation) &&
-         write_.record().has(claim.annotation->key);
-}
+// The webhook recognizes its own values in later writes by the record, which is the annotation
+// `added_annotation`. An entry of the record has a key, a rule and a digest of the value. This
+// class brings the record in line with a plan.
+class RecordUpdate {
+ public:
+  RecordUpdate(ServiceWrite& write, const AnnotationPlan& plan) : write_(write), plan_(plan) {}
 
-// Returns whether the patch may touch the record at all.
-bool AnnotationPlan::may_write_record() const {
-  const bool outdates_an_entry = std::ranges::any_of(
-      additions_, [&](const Addition& addition) { return writes_recorded_key(addition.claim); });
-  // The entry must follow the patch, or the webhook would not recognize the new value later.
-  if (outdates_an_entry) return true;
-  // Otherwise the record is left alone if a client may own it, as after a restore from a backup.
-  if (!is_owned_by_nobody(write_.service(), added_annotation)) return false;
-  // A cloud may react to any new annotation of a load balancer, and the record is not worth that.
-  if (additions_.empty() && write_.is_live_load_balancer()) return false;
-  return std::ranges::any_of(write_.wanted().claims(), &Claim::is_enforced);
-}
-
-// Returns whether the value of the claim's annotation counts as the webhook's after the patch.
-bool AnnotationPlan::is_value_ours(const Claim& claim) const {
-  if (!claim.is_enforced()) return false;
-  const auto& key = claim.annotation->key;
-  const bool has_value_of_rule = write_.wanted().value_of(claim).value_or("") == value_after(key);
-  if (!has_value_of_rule) return false;
-  // A client may have set the same value as the rule. That value stays the client's, unless the
-  // patch itself is renewing it.
-  return is_owned_by_nobody(write_.service(), key) || writes_recorded_key(claim);
-}
-
-// Returns the record with entries for the webhook's new values, and without the entries of
-// annotations that are gone.
-AddedAnnotations AnnotationPlan::updated_record() const {
-  // If an update has stripped the record, record() returns the record of the stored Service.
-  AddedAnnotations record = write_.record();
-  for (const Claim& claim : write_.wanted().claims()) {
-    const auto& key = claim.annotation->key;
-    // The values of the built-in rules need no entry, but an existing entry is kept up to date.
-    if (!needs_record_entry(claim) && !record.has(key)) continue;
-    const std::string_view value = value_after(key);
-    const bool is_value_recorded = !record.rule_of(key, value).empty();
-    if (!is_value_recorded && is_value_ours(claim)) record.set(claim, value);
+  // Returns whether the patch should maintain the record at all.
+  [[nodiscard]] bool is_wanted() const {
+    const std::vector<Claim>& claims = write_.wanted().claims();
+    // The values of the rules that ship with the program are known without an entry.
+    if (!request_has_record() && std::ranges::none_of(claims, needs_record_entry)) return false;
+    // An entry must follow the patch, or the webhook would not recognize the new value later.
+    for (const Addition& addition : plan_.additions())
+      if (patches_recorded_key(addition.claim)) return true;
+    // A client owns the record after restoring a backup, for example.
+    if (may_belong_to_client(added_annotation)) return false;
+    // A cloud may react to any new annotation of a load balancer, and the record is not worth that.
+    if (plan_.additions().empty() && write_.is_live_load_balancer()) return false;
+    return std::ranges::any_of(claims, &Claim::is_enforced);
   }
-  record.keep_if([&](std::string_view key) { return !value_after(key).empty(); });
-  return record;
-}
+
+  // Returns the record with entries for the webhook's new values, and without the entries of
+  // annotations that are gone.
+  [[nodiscard]] AddedAnnotations new_record() const {
+    // If the request has no record, record() returns the record of the stored Service.
+    AddedAnnotations record = write_.record();
+    for (const Claim& claim : write_.wanted().claims()) {
+      const auto& key = claim.annotation->key;
+      if (!needs_record_entry(claim) && !record.has(key)) continue;
+      const std::string_view value = plan_.value_after(key);
+      const bool is_value_recorded = !record.rule_of(key, value).empty();
+      if (!is_value_recorded && is_ours_after_patch(claim)) record.set(claim, value);
+    }
+    record.keep_if([&](std::string_view key) { return !plan_.value_after(key).empty(); });
+    return record;
+  }
+
+ private:
+  [[nodiscard]] bool request_has_record() const {
+    return write_.service().annotations().contains(added_annotation);
+  }
+
+  // Author::webhook means that managedFields name no client as the key's owner.
+  [[nodiscard]] bool may_belong_to_client(std::string_view key) const {
+    return kube::author_of_annotation(write_.service(), key) != kube::Author::webhook;
+  }
+
+  [[nodiscard]] bool patches_recorded_key(const Claim& claim) const {
+    const bool is_patched = claim.is_enforced() && plan_.addition_of(claim) != nullptr;
+    return is_patched && request_has_record() && write_.record().has(claim.annotation->key);
+  }
+
+  [[nodiscard]] bool is_ours_after_patch(const Claim& claim) const {
+    if (!claim.is_enforced()) return false;
+    const auto& key = claim.annotation->key;
+    const bool has_value_of_rule =
+        write_.wanted().value_of(claim).value_or("") == plan_.value_after(key);
+    if (!has_value_of_rule) return false;
+    // A client may have set the same value as the rule. The value then stays the client's.
+    return !may_belong_to_client(key) || patches_recorded_key(claim);
+  }
+
+  ServiceWrite& write_;
+  const AnnotationPlan& plan_;
+};
+
+}  // namespace
 
 // Returns the new text of the record, or nullopt if the patch leaves the record alone.
 std::optional<std::string> AnnotationPlan::record_to_write() const {
+  const RecordUpdate update(write_, *this);
+  if (!update.is_wanted()) return std::nullopt;
+  std::string text = update.new_record().text();
   const auto text_in_request = write_.service().annotations().find(added_annotation);
-  const bool is_record_in_use = text_in_request.has_value() ||
-                                std::ranges::any_of(write_.wanted().claims(), needs_record_entry);
-  if (!is_record_in_use || !may_write_record()) return std::nullopt;
-  std::string text = updated_record().text();
   const std::size_t bytes = bytes_after_patch() + added_annotation.size() + text.size();
   if (bytes > kube::total_annotation_limit_bytes || text == text_in_request.value_or(""))
     return std::nullopt;

@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "policy/model/service_rule.hpp"
-#include "policy/services/added_annotations.hpp"
 #include "policy/services/service_write.hpp"
 #include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -70,17 +69,16 @@ class AnnotationPlan {
  private:
   void plan(const Claim& claim);
   void plan_missing(const Claim& claim, std::string wanted);
+  // An update drops an annotation. Returns whether to give the Service its `stored` value again.
   [[nodiscard]] bool should_put_back(const Claim& claim, std::string_view stored,
                                      std::string_view wanted) const;
+  // Drops a rule's prometheus.io/ additions if the rule cannot fill in prometheus.io/port.
   void drop_scraping_without_port();
   void drop_what_does_not_fit();
   [[nodiscard]] std::size_t bytes_after_patch() const;
 
-  // The patch also updates the record, an annotation in which the webhook lists what it has added.
-  [[nodiscard]] bool writes_recorded_key(const Claim& claim) const;
-  [[nodiscard]] bool may_write_record() const;
-  [[nodiscard]] bool is_value_ours(const Claim& claim) const;
-  [[nodiscard]] AddedAnnotations updated_record() const;
+  // The webhook lists what it has added in one more annotation, the record. Returns the record's
+  // new text, or nullopt if the patch leaves the record alone.
   [[nodiscard]] std::optional<std::string> record_to_write() const;
 
   ServiceWrite& write_;

@@ -86,30 +86,30 @@ class ServiceJudge {
         lint_faults_(lint_annotations(write.service(), write.stored())) {}
 
   void judge() {
-    // Two options make a rule's claims mandatory: `exact` forbids another value, and `required`
-    // forbids a missing key. These checks come first, because they can override the ordinary report
-    // of an annotation.
+    // An unmet claim usually gets a warning. Two options of a rule make its claims mandatory:
+    // `exact` forbids another value, and `required` forbids a missing key. Their checks come first,
+    // because their findings take the place of the usual warning.
     for (const Claim& claim : write_.wanted().claims())
       if (claim.is_exact) refuse_newly_wrong_value(claim);
     for (const Claim& claim : write_.wanted().mandatory_claims()) check_presence(claim);
     // A deviation is an annotation that will still differ from its claim after the patch.
     for (const Deviation& deviation : plan_.deviations())
-      if (gets_ordinary_report(deviation.claim)) report_deviation(deviation);
+      if (gets_usual_warning(deviation.claim)) report_deviation(deviation);
     if (const auto& overflow = plan_.overflow()) report_too_large(*overflow);
     check_memberlist();
     report_lint_faults();
     // An addition is a value that the patch writes, or would write if its rule were enforced.
     for (const Addition& addition : plan_.additions())
-      if (gets_ordinary_report(addition.claim)) report_if_unapplied(addition);
+      if (gets_usual_warning(addition.claim)) report_if_unapplied(addition);
   }
 
  private:
-  void skip_ordinary_report(const Claim& claim) {
-    without_ordinary_report_.push_back(claim.annotation);
+  void skip_usual_warning(const Claim& claim) {
+    without_usual_warning_.push_back(claim.annotation);
   }
 
-  [[nodiscard]] bool gets_ordinary_report(const Claim& claim) const {
-    return std::ranges::count(without_ordinary_report_, claim.annotation) == 0;
+  [[nodiscard]] bool gets_usual_warning(const Claim& claim) const {
+    return std::ranges::count(without_usual_warning_, claim.annotation) == 0;
   }
 
   [[nodiscard]] bool is_validating() const {
@@ -141,15 +141,15 @@ class ServiceJudge {
     return write_.service().annotations().find(claim.annotation->key);
   }
 
-  // Reports an error if the Service has another value than an `exact` rule wants. If the stored
-  // Service had the same wrong value, the difference is old and is left to the ordinary report.
+  // Reports an error if the Service has another value than an `exact` rule wants. An old difference
+  // gets only the usual warning.
   void refuse_newly_wrong_value(const Claim& claim) {
     const auto value = final_value(claim);
     const auto wanted = write_.wanted().value_of(claim);
     if (!value || wanted == *value || write_.already_differed(claim, *value)) return;
     add_finding(
         as_error(refused_value(write_, {.claim = claim, .value = value, .wanted = wanted})));
-    skip_ordinary_report(claim);
+    skip_usual_warning(claim);
   }
 
   // Returns whether any rule plans to add the claim's key. An enforced claim can rely only on
@@ -161,43 +161,45 @@ class ServiceJudge {
     });
   }
 
-  // Reports a mandatory annotation that is still missing in the validating phase. The finding is an
-  // error under `required`, and a warning under `exact` alone.
-  void report_missing_mandatory(const Claim& claim) {
-    const bool is_planned = is_key_planned(claim);
-    // If a warning is enough, the ordinary report of the planned addition gives that warning.
-    if (is_planned && !claim.rule->required) return;
-    skip_ordinary_report(claim);
-    const auto wanted = write_.wanted().value_of(claim);
-    Finding finding = is_planned && wanted.has_value()
-                          ? unapplied_addition(write_, {.claim = claim, .value = *wanted},
-                                               code::service_missing_annotation)
-                          : missing_without_addition(write_, claim);
-    add_finding(claim.rule->required ? as_error(std::move(finding)) : std::move(finding));
-  }
-
   // Checks that the Service has a mandatory annotation.
   void check_presence(const Claim& claim) {
     const bool is_newly_missing = !write_.service().annotations().contains(claim.annotation->key) &&
                                   !write_.already_lacked(claim);
     if (!is_newly_missing) return;
-    if (is_validating()) return report_missing_mandatory(claim);
-    // If this webhook cannot add the key, another mutating webhook still may. So the mutating phase
-    // says nothing about the key, and leaves the finding to the validating phase.
-    if (!is_key_planned(claim)) skip_ordinary_report(claim);
+    if (!is_key_planned(claim)) return report_key_that_cannot_be_added(claim);
+    // By the validating phase, the patch should have added the planned key.
+    if (is_validating() && claim.rule->required) refuse_key_that_was_not_added(claim);
   }
 
-  // Returns whether a user has corrected prometheus.io/port from 3100 to 3200. That annotation must
-  // have the pods' port, which is 3100 in Tempo's older charts and 3200 in newer ones. If the
-  // Service's targetPort is a name, the rule can only guess that the pods use the Service's port.
-  // The user then knows better.
+  void report_key_that_cannot_be_added(const Claim& claim) {
+    // The usual warning would say that the rule's value cannot be filled in.
+    skip_usual_warning(claim);
+    // Another mutating webhook may still add the key, so the finding waits for validation.
+    if (!is_validating()) return;
+    Finding finding = missing_without_addition(write_, claim);
+    add_finding(claim.rule->required ? as_error(std::move(finding)) : std::move(finding));
+  }
+
+  void refuse_key_that_was_not_added(const Claim& claim) {
+    skip_usual_warning(claim);
+    const auto wanted = write_.wanted().value_of(claim);
+    // This claim can lack a value, because another rule may have planned the key.
+    if (!wanted.has_value()) return add_finding(as_error(missing_without_addition(write_, claim)));
+    add_finding(as_error(unapplied_addition(write_, {.claim = claim, .value = *wanted},
+                                            code::service_missing_annotation)));
+  }
+
+  // A Service with `port: 3100` and `targetPort: http-metrics` does not show where its pods listen.
+  // The rule guesses 3100 for prometheus.io/port, but the pods of newer charts listen on 3200.
+  // Returns whether a user has corrected that guess.
   [[nodiscard]] bool corrects_guessed_port(const Deviation& deviation) {
     const bool has_3200_for_3100 = deviation.claim.annotation->key == scraped_port_key &&
                                    deviation.wanted == "3100" && deviation.value == "3200";
     if (!has_3200_for_3100) return false;
-    if (write_.author_of(scraped_port_key) == kube::Author::webhook) return false;
-    // If the rule itself gave 3200 before this update, the value is a leftover and no correction.
-    if (write_.is_from_template(deviation.claim, "3200")) return false;
+    const bool is_from_earlier_patch =
+        write_.author_of(scraped_port_key) == kube::Author::webhook ||
+        write_.was_filled_in_as(deviation.claim, "3200");
+    if (is_from_earlier_patch) return false;
     return std::ranges::any_of(write_.wanted().ports(), [](const kube::ServicePort& port) {
       return port.port == 3100 && !port.target_name.empty();
     });
@@ -205,9 +207,8 @@ class ServiceJudge {
 
   // Returns whether to warn of a value that differs from the rule's.
   [[nodiscard]] bool is_worth_a_warning(const Deviation& deviation) {
-    // A rule for other operations, such as a rule for CREATE during an update, stays silent. The
-    // exception is an existing load balancer: the webhook does not apply a changed rule there,
-    // because the cloud might replace the balancer, so the writer has to be told.
+    // A rule with `operations: [CREATE]` may add nothing in an update, and then stays silent too.
+    // An existing load balancer still gets the warning, because its writer has to change the value.
     if (!deviation.claim.may_add && !write_.is_live_load_balancer()) return false;
     const std::string& key = deviation.claim.annotation->key;
     // report_lint_faults() reports a malformed value, so a second warning is not needed.
@@ -217,7 +218,7 @@ class ServiceJudge {
     return !is_unreadable && !corrects_guessed_port(deviation);
   }
 
-  // Makes the ordinary report of a deviation. A rule's value can be a template, such as
+  // Gives the usual warning for a deviation. A rule's value can be a template, such as
   // {{ label "team" }}, which fails if the Service lacks that label.
   void report_deviation(const Deviation& deviation) {
     const Claim& claim = deviation.claim;
@@ -232,7 +233,7 @@ class ServiceJudge {
     if (claim.is_exact) return add_unmet_claim(different_value(write_, deviation), claim, value);
     if (deviation.template_failed()) {
       // The failure matters only if the webhook is meant to keep this value up to date.
-      if (write_.may_change_with_service(claim, *value))
+      if (write_.may_replace_after_service_change(claim, *value))
         add_finding(unresolved_template(write_, deviation));
       return;
     }
@@ -240,7 +241,7 @@ class ServiceJudge {
       add_unmet_claim(different_value(write_, deviation), claim, value);
   }
 
-  // Makes the ordinary report of an addition. An addition is not applied if its rule only warns or
+  // Gives the usual warning for an addition. An addition is not applied if its rule only warns or
   // audits, or if the mutating webhook did not run.
   void report_if_unapplied(const Addition& addition) {
     // The patch is about to make this addition, so there is nothing to report.
@@ -328,7 +329,7 @@ class ServiceJudge {
   const AnnotationPlan& plan_;
   Decision& decision_;
   std::vector<AnnotationFault> lint_faults_;
-  std::vector<const AnnotationRule*> without_ordinary_report_;
+  std::vector<const AnnotationRule*> without_usual_warning_;
 };
 
 }  // namespace

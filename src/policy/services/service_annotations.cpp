@@ -31,16 +31,34 @@ bool asks_for_scrapes(const AnnotationRule& annotation) {
          value->literal() == "true";
 }
 
+// Returns whether some webhook has added the annotation, and no rule wants the key now. A claim is
+// one annotation that one rule wants on the Service.
+bool is_left_by_some_webhook(const kube::Object& service, std::string_view key,
+                             const WantedAnnotations& wanted) {
+  const bool is_wanted = std::ranges::any_of(
+      wanted.claims(), [&](const Claim& claim) { return claim.annotation->key == key; });
+  return !is_wanted && author_of_annotation(service, key) == kube::Author::webhook;
+}
+
+// Leftover prometheus.io/ annotations are worth a report while they cause scrapes. They also matter
+// when the user has turned every rule off in order to clean up.
+bool prometheus_leftovers_matter(const Policy& policy, const kube::Object& service,
+                                 const WantedAnnotations& wanted) {
+  const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
+                                is_left_by_some_webhook(service, kube::scrape_annotation, wanted);
+  const bool is_every_rule_off = std::ranges::all_of(
+      policy.model().services, [](const ServiceRule& rule) { return rule.mode == Mode::off; });
+  return is_still_scraped || is_every_rule_off;
+}
+
 }  // namespace
 
 // Returns whether the object is recognized as a part of Tempo. The name label usually says so.
 bool is_recognized(const Policy& policy, const kube::Object& object) {
   if (object.labels().find("app.kubernetes.io/name") == "tempo") return true;
-  // A selector that asks for that label can accept more: other names, and the objects of the charts
-  // that the policy lists under `recognize`.
+  // A rule for Tempo may accept more, for example with the selector `name in (tempo, my-traces)`.
   return std::ranges::any_of(policy.model().services, [&](const ServiceRule& rule) {
-    const bool asks_for_name_label = rule.filter.asks_for_tempo;
-    return asks_for_name_label && unmet_requirement(rule.filter, object.labels()) == nullptr;
+    return rule.filter.asks_for_tempo && unmet_requirement(rule.filter, object.labels()) == nullptr;
   });
 }
 
@@ -58,26 +76,16 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   if (is_exempt(policy.model().exempt, question.request)) return keys;
   const AddedAnnotations record(service.annotations().find(added_annotation).value_or(""));
   const WantedAnnotations wanted({question, policy.model()}, service);
-  const auto is_left_by_some_webhook = [&](std::string_view key) {
-    const bool is_wanted = std::ranges::any_of(
-        wanted.claims(), [&](const Claim& claim) { return claim.annotation->key == key; });
-    return !is_wanted && author_of_annotation(service, key) == kube::Author::webhook;
-  };
-  // The record tells this webhook's values from those of other webhooks. But the built-in rules
-  // write no record, so their annotations are known only by the prefix prometheus.io/. They are
-  // listed in two cases: they still cause scrapes, or every rule is off, as during a cleanup.
-  const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
-                                is_left_by_some_webhook(kube::scrape_annotation);
-  const bool is_every_rule_off = std::ranges::all_of(
-      policy.model().services, [](const ServiceRule& rule) { return rule.mode == Mode::off; });
-  const auto counts_as_built_in = [&](std::string_view key) {
-    return (is_still_scraped || is_every_rule_off) && key.starts_with("prometheus.io/") &&
-           is_recognized(policy, service);
+  const bool reports_prometheus_keys = prometheus_leftovers_matter(policy, service, wanted);
+  // The rules that ship with the program add prometheus.io/ keys, and write no record of them.
+  const auto is_from_built_in_rule = [&](std::string_view key) {
+    return key.starts_with("prometheus.io/") && is_recognized(policy, service);
   };
   for (const auto& [key, value] : service.annotations().entries()) {
     const bool is_in_record = !record.rule_of(key, value.string_or_empty()).empty();
-    const bool is_ours = is_in_record || counts_as_built_in(key);
-    if (is_ours && is_left_by_some_webhook(key)) keys.emplace_back(key);
+    const bool is_candidate =
+        is_in_record || (reports_prometheus_keys && is_from_built_in_rule(key));
+    if (is_candidate && is_left_by_some_webhook(service, key, wanted)) keys.emplace_back(key);
   }
   return keys;
 }

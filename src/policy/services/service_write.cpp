@@ -65,7 +65,7 @@ WantedAnnotations& ServiceWrite::wanted_of_stored() {
 // A rule's value can be a template, such as {{ port "http-metrics" }}. Returns whether the stored
 // annotation has `value`, and looks filled in from a template. For example, the annotation is
 // "3200", and so is the stored Service's port http-metrics.
-bool ServiceWrite::is_from_template(const Claim& claim, std::string_view value) {
+bool ServiceWrite::was_filled_in_as(const Claim& claim, std::string_view value) {
   const auto& key = claim.annotation->key;
   if (!claim.depends_on_service() || stored().annotations().find(key) != value) return false;
   return std::ranges::any_of(wanted_of_stored().claims(), [&](const Claim& stored_claim) {
@@ -76,78 +76,74 @@ bool ServiceWrite::is_from_template(const Claim& claim, std::string_view value) 
   });
 }
 
-// Returns whether the webhook filled in the value from a template, and may fill it in again, for
-// example after the port has changed. `may_add` is false if the rule is for other operations, as a
-// rule for CREATE is during an update.
-bool ServiceWrite::may_change_with_service(const Claim& claim, std::string_view value) {
-  return claim.may_add && is_from_template(claim, value) &&
-         author_of(claim.annotation->key) == kube::Author::webhook;
-}
-
-// For a Service that is only inspected, returns whether its next update could give it the claim's
-// value. An unknown author is accepted, because `kubectl get` hides managedFields.
-bool ServiceWrite::next_update_may_replace(const Claim& claim) const {
-  return !is_live_load_balancer() && covers(claim.rule->filter, kube::Operation::update) &&
-         author_of(claim.annotation->key) != kube::Author::client;
-}
-
-// Returns whether a rule from the record is a rule of this policy. Any other rule may belong to a
-// second installation of the webhook, whose values must be left alone.
+// The record may name a rule that this policy lacks. Such a rule may belong to a second
+// installation of the webhook, whose values must be left alone.
 bool ServiceWrite::policy_has_rule(std::string_view name) const {
   return std::ranges::count(review_.model.services, name, &ServiceRule::name) > 0;
 }
 
-// Returns whether a rule of this policy added the value, and an edit of the rule may change it.
-bool ServiceWrite::may_change_with_rule(const Claim& claim, std::string_view value) const {
+bool ServiceWrite::would_change_load_balancer(const Claim& claim) {
+  return is_live_load_balancer() &&
+         wanted_.value_of(claim) != stored().annotations().find(claim.annotation->key).value_or("");
+}
+
+// Returns whether the record is proof enough that the webhook wrote the claim's annotation.
+bool ServiceWrite::may_trust_record(const Claim& claim) const {
+  // Any writer can forge the record, so the record must not get a wrong value past validation.
+  if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
+  if (!is_only_inspected()) return true;
+  // An inspection predicts the Service's next update. `scan` has managedFields to go by.
+  if (is_asked_by_scan()) return false;
+  // `kubectl get` hides managedFields by default, so the record has to stand in for them.
+  const bool next_update_may_patch =
+      !is_live_load_balancer() && covers(claim.rule->filter, kube::Operation::update);
+  return next_update_may_patch && author_of(claim.annotation->key) != kube::Author::client;
+}
+
+// A value that the webhook has added can get outdated in three ways. Each of the next functions
+// returns whether the webhook may replace `present`, the Service's value, with the claim's value.
+
+// 1. The value came from a template, and the Service has changed, for example its port.
+bool ServiceWrite::may_replace_after_service_change(const Claim& claim, std::string_view present) {
+  // For example, a rule with `operations: [CREATE]` may add no new value in an update.
+  if (!claim.may_add) return false;
+  return was_filled_in_as(claim, present) &&
+         author_of(claim.annotation->key) == kube::Author::webhook;
+}
+
+// 2. Somebody has edited the rule.
+bool ServiceWrite::may_replace_after_rule_change(const Claim& claim,
+                                                 std::string_view present) const {
   const auto& key = claim.annotation->key;
-  // A live load balancer keeps its value. So does any Service if the rule is for other operations.
-  if (must_keep_stored_value(claim)) return false;
+  if (!claim.may_add || is_live_load_balancer()) return false;
   if (author_of(key) != kube::Author::webhook) return false;
-  if (is_only_inspected() && !next_update_may_replace(claim)) return false;
+  // Only an update can give an existing Service the new value.
+  if (is_only_inspected() && !covers(claim.rule->filter, kube::Operation::update)) return false;
   // Some webhook wrote the value, and the record tells whether this webhook did.
   const AddedAnnotations added = record();
   if (added.has(key)) {
-    // The name is empty if the record has another value for the key: somebody has overwritten ours.
-    const std::string_view recorded_rule = added.rule_of(key, value);
+    // rule_of() returns "" if somebody has overwritten the recorded value.
+    const std::string_view recorded_rule = added.rule_of(key, present);
     return policy_has_rule(recorded_rule);
   }
   // The rules that ship with the program write no record, and are known by their fixed values.
-  return is_update() && value_of_built_in_rule(claim) == value;
+  return is_update() && value_of_built_in_rule(claim) == present;
 }
 
-// A backup has the values that the webhook once added, and their record. After a restore, those
-// values may be outdated, but managedFields name the restoring client as their author. So this
-// function does not ask for the author. It returns whether the record alone permits replacing
-// `value` with the claim's value.
-bool ServiceWrite::may_renew_recorded_value(const Claim& claim, std::string_view value) {
-  if (!may_rely_on_record_alone(claim)) return false;
+// 3. A backup brings an old value back. managedFields then name the restoring client as the
+// author, so only the record shows that the value is the webhook's.
+bool ServiceWrite::may_replace_after_restore(const Claim& claim, std::string_view present) {
+  if (!may_trust_record(claim)) return false;
   const AddedAnnotations added = record();
-  const std::string_view recorded_rule = added.rule_of(claim.annotation->key, value);
+  const std::string_view recorded_rule = added.rule_of(claim.annotation->key, present);
   const bool is_value_recorded = !recorded_rule.empty();
   if (!is_value_recorded) return false;
-  if (claim.is_exact) return exact_rule_may_renew(claim, value);
-  // An ordinary rule tolerates other values, and renews a value only when the Service is created.
+  // A rule with the option `exact` refuses a newly wrong value. Replacing the value saves the write
+  // from that refusal, in an update too.
+  if (claim.is_exact)
+    return !would_change_load_balancer(claim) && !already_differed(claim, present);
+  // For any other rule, only a creation counts as a restore.
   return !is_update() && policy_has_rule(recorded_rule);
-}
-
-bool ServiceWrite::may_rely_on_record_alone(const Claim& claim) const {
-  // In the validating phase, an enforced rule has had its chance to patch. The value is then judged
-  // as it is, whatever the record says, because any writer can forge the record.
-  if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
-  // `scan` only pretends to create the Service, so nothing is being restored.
-  if (is_asked_by_scan()) return false;
-  return !is_only_inspected() || next_update_may_replace(claim);
-}
-
-// A rule with the option `exact` refuses any value but its own. Renewing an outdated value saves
-// the write from that refusal, so such a rule renews in updates too.
-bool ServiceWrite::exact_rule_may_renew(const Claim& claim, std::string_view value) {
-  const bool would_change_load_balancer =
-      is_live_load_balancer() &&
-      wanted_.value_of(claim) != stored().annotations().find(claim.annotation->key).value_or("");
-  if (would_change_load_balancer) return false;
-  // A difference that the stored Service had too is not refused, and so needs no renewal.
-  return !already_differed(claim, value);
 }
 
 // The remaining functions tell whether a fault is old, because an old fault must not block an

@@ -1,6 +1,6 @@
 // An annotation of a Service may differ from what a rule of the policy wants. The webhook may then
-// replace a value that it added itself, but not the value of a client such as Helm or kubectl. This
-// header tells such cases apart.
+// replace a value that it once added itself. A value that a user has chosen must stay. This header
+// tells the two apart.
 //
 // A claim is one annotation that one rule wants on the Service. Its value may be a template of the
 // policy, such as {{ port "http-metrics" }}, which is filled in from the Service.
@@ -36,32 +36,26 @@ class ServiceWrite {
   // Returns whether the Service has a load balancer already. A cloud may replace or expose a load
   // balancer whose annotations change.
   [[nodiscard]] bool is_live_load_balancer() const;
-  // Returns whether the stored value wins over the rule's value.
-  [[nodiscard]] bool must_keep_stored_value(const Claim& claim) const {
-    // For example, a rule that is only for CREATE may write no new value in an update.
-    const bool is_rule_for_other_operation = !claim.may_add;
-    return is_rule_for_other_operation || is_live_load_balancer();
-  }
 
   // Returns the record, an annotation that lists what the webhook has added.
   [[nodiscard]] AddedAnnotations record() const;
-  // Tells from managedFields whether a client or some webhook wrote the annotation.
+  // Tells from managedFields whether a client, such as Helm, or some webhook wrote the annotation.
   [[nodiscard]] kube::Author author_of(std::string_view key) const;
   // Returns whether the stored annotation has `value`, and looks filled in from a rule's template.
   // For example, the annotation is "3200", and so is the stored Service's port http-metrics.
-  [[nodiscard]] bool is_from_template(const Claim& claim, std::string_view value);
+  [[nodiscard]] bool was_filled_in_as(const Claim& claim, std::string_view value);
 
-  // In the next three functions, `value` is the Service's value, which differs from the claim's.
-  // Each function tests one reason to replace that value.
+  // A value that the webhook has added can get outdated in three ways. Each function returns
+  // whether the webhook may replace `present`, the Service's value, with the claim's value.
 
-  // Returns whether the webhook filled in the value from a template, and may fill it in again, for
-  // example after the Service's port has changed.
-  [[nodiscard]] bool may_change_with_service(const Claim& claim, std::string_view value);
-  // Returns whether a rule of this policy added the value, and an edit of the rule may change it.
-  [[nodiscard]] bool may_change_with_rule(const Claim& claim, std::string_view value) const;
-  // Returns whether the record lists the value, and that alone permits replacing it. This is for a
-  // restore from a backup, after which a client owns the values that the webhook once added.
-  [[nodiscard]] bool may_renew_recorded_value(const Claim& claim, std::string_view value);
+  // 1. The value came from a template, and the Service has changed, for example its port.
+  [[nodiscard]] bool may_replace_after_service_change(const Claim& claim, std::string_view present);
+  // 2. Somebody has edited the rule.
+  [[nodiscard]] bool may_replace_after_rule_change(const Claim& claim,
+                                                   std::string_view present) const;
+  // 3. A backup brings an old value back. managedFields then name the restoring client as the
+  // author, so only the record shows that the value is the webhook's.
+  [[nodiscard]] bool may_replace_after_restore(const Claim& claim, std::string_view present);
 
   // The next three functions tell whether a fault is old, because an old fault must not block an
   // update. Nothing is old if the write creates the Service, or turns it into a load balancer.
@@ -81,12 +75,10 @@ class ServiceWrite {
   // Returns whether the Service exists already, and nobody is writing it. That is always so for
   // `scan`. It is also so when the command `check` reads the output of `kubectl get`.
   [[nodiscard]] bool is_only_inspected() const;
-  // Returns whether the next update of an inspected Service could give it the claim's value.
-  [[nodiscard]] bool next_update_may_replace(const Claim& claim) const;
-
-  // These two are parts of may_renew_recorded_value().
-  [[nodiscard]] bool may_rely_on_record_alone(const Claim& claim) const;
-  [[nodiscard]] bool exact_rule_may_renew(const Claim& claim, std::string_view value);
+  // Returns whether the record is proof enough of a value's author. Any writer can forge a record.
+  [[nodiscard]] bool may_trust_record(const Claim& claim) const;
+  // Returns whether writing the claim's value would change what a live load balancer has stored.
+  [[nodiscard]] bool would_change_load_balancer(const Claim& claim);
 
   [[nodiscard]] bool is_update() const { return stored().present(); }
   [[nodiscard]] bool policy_has_rule(std::string_view name) const;

@@ -21,7 +21,8 @@
 
 namespace tempo_admission::policy {
 
-// Prometheus connects to the pods at this port, not to the Service.
+// This annotation is a special case for value_of() below. Its value must be the pods' port and not
+// the Service's, because Prometheus connects to the pods.
 inline constexpr std::string_view scraped_port_key = "prometheus.io/port";
 
 // A claim is one annotation that one rule wants on the Service.
@@ -30,8 +31,8 @@ struct Claim {
   const ServiceRule* rule;
   std::size_t rule_index;  // This is an index into WantedAnnotations::selecting_rules().
   bool is_exact = false;   // The rule's option `exact` applies to this annotation.
-  // This is false if the rule is for other operations, as a rule for CREATE is during an update.
-  // The rule can then still put back a stored annotation that the update drops.
+  // A rule can be limited to CREATE or to UPDATE. In the other operation, the rule may add nothing
+  // new. The rule may still put back a stored annotation that an update drops.
   bool may_add = true;
 
   [[nodiscard]] bool is_enforced() const { return rule->mode == Mode::enforce; }
@@ -66,6 +67,7 @@ class WantedAnnotations {
   [[nodiscard]] bool is_selected_by(const ServiceRule& rule);
   [[nodiscard]] bool may_add(const ServiceRule& rule) const;
   [[nodiscard]] bool may_put_back(const ServiceRule& rule) const;
+  // A rule has its own `annotations`. All rules also share the policy's `commonAnnotations`.
   void claim_own_annotations(std::size_t rule_index);
   void claim_common_annotations(std::size_t rule_index);
   void add_if_key_is_free(const Claim& claim);
