@@ -45,13 +45,16 @@ class ParsedSetup {
     // accepts the legacy format of overrides, and takes ${NAME} for an environment variable.
     // given_to() adds the cache and the budget to those options.
     parse_options_ = work.given_to(lenient_process(chosen, model));
-    best_fitting_version_ = chosen.version;  // read_config() may find a better fit.
-    other_versions_ = chosen.others;         // If the version is uncertain, these may run as well.
+    assumed_version_ = chosen.version;
+    other_possible_versions_ = chosen.others;
+    // read_config() changes this version if another version fits tempo.yaml better.
+    parsed_as_version_ = assumed_version_;
     for (const Text* text : config_texts()) read_config(*text, stage);
     const auto& texts = setup.texts;
     const auto overrides_text = std::ranges::find(texts, TextFormat::overrides, &Text::format);
     if (overrides_text != texts.end())
-      overrides_ = tempo::read_tenants_of(overrides_text->bytes, parse_options_, other_versions_);
+      overrides_ =
+          tempo::read_tenants_of(overrides_text->bytes, parse_options_, other_possible_versions_);
     if (work.effort != nullptr) pay_for_comparing(model, *work.effort);
   }
 
@@ -68,7 +71,7 @@ class ParsedSetup {
   // times as much as decoding it, so the constructor has left the validation to this function.
   [[nodiscard]] bool is_refused() const {
     const auto is_refused_text = [this](const Text* text) {
-      return refuses(*text, other_versions_);
+      return refuses(*text, other_possible_versions_);
     };
     return has_refused_config_ || (overrides_ && overrides_->tempo_accepts == false) ||
            std::ranges::any_of(configs_to_validate_, is_refused_text);
@@ -83,7 +86,7 @@ class ParsedSetup {
 
   // Returns whether this Tempo runs any of these components.
   [[nodiscard]] bool runs(tempo::Modules modules) const {
-    return effective_config({.version = best_fitting_version_, .layers = config_layers_}, setup_)
+    return effective_config({.version = parsed_as_version_, .layers = config_layers_}, setup_)
         .runs(modules);
   }
 
@@ -95,7 +98,7 @@ class ParsedSetup {
   // Returns the retention and storage that these files give with the containers of `setup`, whose
   // flags and variables may differ. The result borrows from this object and from `setup`.
   [[nodiscard]] RetentionAndStorage state_in(const Setup& setup) const {
-    tempo::ConfigSources files{.version = best_fitting_version_, .layers = config_layers_};
+    tempo::ConfigSources files{.version = parsed_as_version_, .layers = config_layers_};
     if (overrides_ && is_readable(*overrides_)) files.overrides = &*overrides_;
     // This text tells the user why a setting is unknown. It says "earlier" because callers compare
     // nothing if the file after the change is unreadable.
@@ -104,17 +107,16 @@ class ParsedSetup {
   }
 
  private:
-  [[nodiscard]] tempo::Version version_of_setup() const { return parse_options_.version; }
-
   // Returns the settings in a text of tempo.yaml, which is parsed on the first call.
   tempo::ConfigContents& contents_of(const Text& text) {
     const auto [entry, is_new] = contents_.try_emplace(&text);
     if (is_new)
-      entry->second = tempo::config_contents(text.bytes, {parse_options_}, other_versions_);
+      entry->second =
+          tempo::config_contents(text.bytes, {parse_options_}, other_possible_versions_);
     return entry->second;
   }
 
-  // Decodes and validates a tempo.yaml. Returns whether the setup's version and all
+  // Decodes and validates a tempo.yaml. Returns whether the assumed version and all
   // `other_versions` refuse it. No diagnostics are requested, because wording them is most of the
   // work.
   [[nodiscard]] bool refuses(const Text& text,
@@ -127,10 +129,11 @@ class ParsedSetup {
   // Returns whether Tempo certainly fails to decode a tempo.yaml. `is_decoded` alone does not tell:
   // it is also false for an empty file, and for a file whose shape depends on an unknown ${NAME}.
   [[nodiscard]] bool fails_to_decode(const Text& text) {
-    return !contents_of(text).is_decoded && refuses(text, other_versions_);
+    return !contents_of(text).is_decoded && refuses(text, other_possible_versions_);
   }
 
-  // Returns the texts to read as tempo.yaml: one whole file, or else the known parts of the file.
+  // Returns the texts to read as tempo.yaml. That is usually one whole file. Helm values may show
+  // only parts of the file, which are then layered over each other.
   [[nodiscard]] std::vector<const Text*> config_texts() {
     std::vector<const Text*> whole;
     std::vector<const Text*> parts;
@@ -147,7 +150,7 @@ class ParsedSetup {
     const auto suitable = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
       // A chart for Tempo 3 renders no settings for Tempo 2's compactor. Its file therefore does
       // not suit Tempo 2, even though 2.8 to 2.10 would load the file.
-      if (version_of_setup() < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0)
+      if (assumed_version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0)
         return false;
       return !fails_to_decode(*text);
     });
@@ -171,37 +174,42 @@ class ParsedSetup {
   [[nodiscard]] std::vector<tempo::Version> older_minor_versions() const {
     std::vector<tempo::Version> older(tempo::known_versions.begin(), tempo::known_versions.end());
     std::erase_if(older,
-                  [&](tempo::Version version) { return version >= minor_of(version_of_setup()); });
+                  [&](tempo::Version version) { return version >= minor_of(assumed_version_); });
     return older;
   }
 
-  // Adds the settings in one text of tempo.yaml to `config_layers_`, unless the text is unreadable.
-  // The layers together make up Tempo's configuration.
-  void read_config(const Text& text, Is stage) {
-    tempo::ConfigContents& contents = contents_of(text);
-    if (contents.is_decoded) configs_to_validate_.push_back(&text);
-    bool is_refused = fails_to_decode(text);
-    if (is_refused && stage == Is::running) {
-      // Pods of an older version may still run with this text.
-      const std::vector<tempo::Version> older = older_minor_versions();
-      is_refused = refuses(text, older);
-      contents = tempo::config_contents(text.bytes, {parse_options_}, older);
-    }
-    has_refused_config_ |= is_refused;
-    // A placeholder is a ${NAME} that stands for a block of fields.
-    const bool has_settings = !contents.fields.empty() || !contents.placeholders.empty();
-    if (is_refused && !has_settings) {
-      has_unreadable_config_ = true;
-      return;
-    }
-    best_fitting_version_ = contents.version;
+  // Parses the text again as older versions do, and keeps that result in place of the first.
+  // Returns false if the older versions refuse the text too.
+  [[nodiscard]] bool retry_with_older_versions(const Text& text) {
+    const std::vector<tempo::Version> older = older_minor_versions();
+    const bool all_refuse = refuses(text, older);
+    contents_.at(&text) = tempo::config_contents(text.bytes, {parse_options_}, older);
+    return !all_refuse;
+  }
+
+  void add_config_layer(const Text& text) {
+    const tempo::ConfigContents& contents = contents_of(text);
+    parsed_as_version_ = contents.version;
     config_layers_.push_back(layer_of(contents, &text));
+  }
+
+  void read_config(const Text& text, Is stage) {
+    if (contents_of(text).is_decoded) configs_to_validate_.push_back(&text);
+    if (!fails_to_decode(text)) return add_config_layer(text);
+    if (stage == Is::running && retry_with_older_versions(text)) return add_config_layer(text);
+    has_refused_config_ = true;
+    // A refused text may still show settings. A placeholder is a ${NAME} for a block of fields.
+    const tempo::ConfigContents& contents = contents_of(text);
+    const bool has_settings = !contents.fields.empty() || !contents.placeholders.empty();
+    if (has_settings) return add_config_layer(text);
+    has_unreadable_config_ = true;
   }
 
   const Setup& setup_;
   tempo::TempoProcess parse_options_;
-  std::vector<tempo::Version> other_versions_;
-  tempo::Version best_fitting_version_;
+  tempo::Version assumed_version_;
+  std::vector<tempo::Version> other_possible_versions_;
+  tempo::Version parsed_as_version_;
   std::map<const Text*, tempo::ConfigContents> contents_;
   std::vector<const Text*> configs_to_validate_;
   std::vector<tempo::ConfigLayer> config_layers_;

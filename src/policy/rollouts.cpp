@@ -35,18 +35,23 @@ bool selects_new_or_stored(const RolloutRule& rule, const kube::AdmissionRequest
           (request.old_object.present() && selects(rule.filter, request.old_object, request)));
 }
 
+// Messages quote the name of a release, so a malformed name is dropped.
+std::string_view valid_name_or_empty(std::string_view name) {
+  const bool is_valid = kube::check_label_value(name).has_value() || kube::is_dns_subdomain(name);
+  return is_valid ? name : "";
+}
+
 }  // namespace
 
-// Returns the name of the object's installation, which Helm calls a release.
+// Returns the name of the object's installation, which Helm calls a release. The object may also be
+// a ConfigMap, which is in the core API group.
 std::string_view release_of(const kube::AdmissionRequest& request) {
   const auto label = request.object.labels().find(instance_label);
-  // Core objects such as ConfigMaps, and labelled workloads, name their release in the label. Any
-  // other object goes by its own name.
-  const bool is_by_label =
-      request.kind.group.empty() || (label && request.kind.group == workload_group);
-  const std::string_view name = is_by_label ? label.value_or("") : request.name;
-  // Messages quote the name, so a malformed name is dropped.
-  return kube::check_label_value(name) || kube::is_dns_subdomain(name) ? name : "";
+  const bool is_in_core_group = request.kind.group.empty();
+  if (is_in_core_group) return valid_name_or_empty(label.value_or(""));
+  if (request.kind.group == workload_group)
+    return valid_name_or_empty(label.value_or(request.name));
+  return valid_name_or_empty(request.name);
 }
 
 // Returns whether the writer of a workload is told of faults in the ConfigMaps that the workload
@@ -90,11 +95,13 @@ bool has_ratchet_for(const Policy& policy, const Finding& finding) {
   return rule == rules.end() || has_ratchet_in(finding.mode, *rule);
 }
 
+// With the option `strictUpdates`, a write that breaks Tempo is refused even if the next write
+// might repair the damage.
 bool has_strict_updates(const Policy& policy) {
   return policy.model().has_strict_updates;
 }
 
-// Returns whether the policy restricts the retention or any other setting of Tempo's.
+// Returns whether the policy limits the values of Tempo's settings, such as the retention.
 bool has_limits(const Policy& policy) {
   const Model& model = policy.model();
   return !model.retention.empty() || std::ranges::any_of(model.texts, [](const TextRule& rule) {
@@ -108,10 +115,10 @@ bool checks_secrets(const Policy& policy) {
   });
 }
 
-// Returns the bounds for checking the files of one request: on the size of the YAML, and on the
-// work, which is counted in steps.
+// Returns what checking the files of one request may cost. The work is counted in steps.
 Budget budget_of(const Policy& policy) {
-  return {.limits = policy.model().text_limits, .steps = policy.model().text_steps};
+  const auto& max_yaml_sizes = policy.model().text_limits;
+  return {.limits = max_yaml_sizes, .steps = policy.model().text_steps};
 }
 
 Policy with_steps(const Policy& policy, std::uint64_t steps) {
