@@ -92,9 +92,10 @@ bool ServiceWrite::may_trust_record(const Claim& claim) const {
   // Any writer can forge the record, so the record must not get a wrong value past validation.
   if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
   if (!is_only_inspected()) return true;
-  // An inspection predicts the Service's next update. `scan` has managedFields to go by.
+  // `scan` reports a stale value as it stands, and not as a restore would leave it.
   if (is_asked_by_scan()) return false;
-  // `kubectl get` hides managedFields by default, so the record has to stand in for them.
+  // `check` shows the patch of the next update. Its input from `kubectl get` usually lacks
+  // managedFields, so the record stands in for them.
   const bool next_update_may_patch =
       !is_live_load_balancer() && covers(claim.rule->filter, kube::Operation::update);
   return next_update_may_patch && author_of(claim.annotation->key) != kube::Author::client;
