@@ -155,13 +155,15 @@ const Addition* AnnotationPlan::addition_of(const Claim& claim) const {
 
 // Returns the value that the plan gives the annotation, or else the Service's present value, or "".
 std::string_view AnnotationPlan::value_after(std::string_view key) const {
+  const Addition* held_back = nullptr;
   for (const Addition& addition : additions_) {
     if (addition.claim.annotation->key != key) continue;
+    if (addition.claim.is_enforced()) return addition.value;
     // A rule that is not enforced replaces nothing, so the present value stays. For a missing key,
     // such a rule does count, so that the value which it would add can be checked.
-    if (addition.replaced && !addition.claim.is_enforced()) continue;
-    return addition.value;
+    if (!addition.replaced) held_back = &addition;
   }
+  if (held_back != nullptr) return held_back->value;
   return write_.service().annotations().find(key).value_or("");
 }
 

@@ -133,3 +133,14 @@ def test_no_audit_key_has_two_values_in_one_request(policy, mode):
     first, second = (answer(querier(3100), None, "--policy", rule, phase=phase)["auditAnnotations"] for phase in ("mutate", "validate"))
     assert {**first, **second} == {**second, **first}
     assert "service/missing-annotation" in second["findings"] and "service/would-patch" in first["mutate-findings"]
+
+
+@pytest.mark.parametrize("mode", ["audit", "warn"])
+def test_a_rule_on_trial_does_not_keep_an_enforced_value_out_of_the_record(policy, mode):
+    def added(*rules):
+        return annotations_added(answer(querier(3100), None, "--policy", policy(f"services: {json.dumps(rules)}\n")))
+
+    enforced = {"name": "kept", "mode": "enforce", "selector": {}, "annotations": {"team": "shop"}}
+    alone = added(enforced)
+    assert "tempo-admission.io/added" in alone
+    assert added({"name": "tried", "mode": mode, "selector": {}, "annotations": {"team": "mail"}}, enforced) == alone
