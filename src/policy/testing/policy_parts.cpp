@@ -170,6 +170,16 @@ bool have_same_value(const AnnotationRule& left, const AnnotationRule& right) {
          left_value->pieces == right_value->pieces;
 }
 
+// Returns whether the rule's `operations` leave out every request that could have this finding.
+bool is_outside_operations(const TextRule& rule, const FindingInfo& breach) {
+  const auto is_left_out = [&](const Refusal& refusal) {
+    return refusal.finding->code == breach.code &&
+           weakening_by_operations(refusal.operations, rule.filter).ceiling == Mode::off;
+  };
+  return std::ranges::any_of(refusals_of_names(rule), is_left_out) ||
+         std::ranges::any_of(refusals_of_changes(rule), is_left_out);
+}
+
 // Collects the parts of one policy, each with a function that removes it.
 //
 // Each part has a mode: off < audit < warn < enforce. Parts that are off are left out. A "ceiling"
@@ -189,7 +199,7 @@ class PartList {
       add("commonAnnotations: " + model_.common_annotations[i].key, strictest_service_mode,
           [i](Model& model) { remove_item(model.common_annotations, i); });
     for (std::size_t i = 0; i < model_.texts.size(); ++i) add_text_rule(i);
-    add_limits("", Mode::enforce, model_.retention,
+    add_limits("", Mode::enforce, /*filter=*/nullptr, model_.retention,
                [](Model& model) -> auto& { return model.retention; });
     add_raised_severities();
     return std::move(parts_);
@@ -222,6 +232,10 @@ class PartList {
     const Refusal refusal{.finding = &breach, .what = "", .operations = {}};
     const RefusalScope scope{.namespaces = rule.filter.namespaces};
     return under_ceiling(mode_of(rule), weakening_of(refusal, scope, model_, now_).ceiling);
+  }
+
+  [[nodiscard]] Mode mode_of_protection(const TextRule& rule, const FindingInfo& breach) const {
+    return is_outside_operations(rule, breach) ? Mode::off : mode_of(rule, breach);
   }
 
   // A rule for Services adds annotations. With `exact` it refuses other values for them, and with
@@ -288,37 +302,41 @@ class PartList {
       else
         add_covered_by_any_match(name, mode_of(rule), remove_rule);
     }
-    add_limits(name + ": ", mode_of(rule), rule.limits,
+    add_limits(name + ": ", mode_of(rule), &rule.filter, rule.limits,
                [rule_index](Model& model) -> auto& { return model.texts[rule_index].limits; });
     // Removing each protection from a copy shows which of them the rule has.
     TextRule unprotected = rule;
     for (const Protection& protection : protections)
       if (protection.remove_from(unprotected))
-        add(name + ": " + protection.key, mode_of(rule, *protection.breach),
+        add(name + ": " + protection.key, mode_of_protection(rule, *protection.breach),
             [rule_index, protection](Model& model) {
               protection.remove_from(model.texts[rule_index]);
             });
     for (std::size_t j = 0; j < rule.changes.immutable.size(); ++j)
       add(name + ": changes.immutable of " + rule.changes.immutable[j],
-          mode_of(rule, code::tenants_immutable_field), [rule_index, j](Model& model) {
+          mode_of_protection(rule, code::tenants_immutable_field), [rule_index, j](Model& model) {
             remove_item(model.texts[rule_index].changes.immutable, j);
           });
     for (std::size_t j = 0; j < rule.changes.maximum.size(); ++j)
       add(name + ": changes.maxChange of " + rule.changes.maximum[j].path,
-          mode_of(rule, code::tenants_change_too_large), [rule_index, j](Model& model) {
+          mode_of_protection(rule, code::tenants_change_too_large), [rule_index, j](Model& model) {
             remove_item(model.texts[rule_index].changes.maximum, j);
           });
   }
 
   // Adds a part for each demand of each limit that has not expired. `limits_in` finds the same list
   // in the model that is being edited. Limits with the same position are copies, and count once.
-  void add_limits(const std::string& prefix, Mode ceiling, const std::vector<Limit>& limits,
+  void add_limits(const std::string& prefix, Mode ceiling, const ObjectFilter* filter,
+                  const std::vector<Limit>& limits,
                   const std::function<std::vector<Limit>&(Model&)>& limits_in) {
     std::set<Position> seen_positions;
     for (const Limit& limit : limits) {
       if (is_past(limit.until, now_) || !seen_positions.insert(limit.written_at).second) continue;
-      const RefusalScope scope{
-          .namespaces = limit.namespaces, .tenants = limit.tenants, .path = limit.path};
+      // A limit binds the defaults in tempo.yaml whatever the `operations` of its rule are.
+      const RefusalScope scope{.filter = binds_defaults(limit) ? nullptr : filter,
+                               .namespaces = limit.namespaces,
+                               .tenants = limit.tenants,
+                               .path = limit.path};
       for (const Refusal& refusal : refusals_of(limit)) {
         // A max also refuses the value that means "no limit". The max's own part stands for that
         // refusal too.

@@ -58,3 +58,17 @@ def test_a_limit_that_refuses_nothing_only_has_to_be_broken(tmp_path, limit, bes
                                   "configmap/defaults-above-limit", "change/loses-traces", "tenants/above-maximum"])
 def test_a_severity_that_changes_no_answer_of_the_webhook_is_not_counted(tmp_path, code):
     assert unexercised(tmp_path, {"severity": {code: "error"}}, IDLE) == []
+
+
+@pytest.mark.parametrize(("keys", "part", "idle", "active"), [
+    ({"limits": [{"path": RATE, "min": "2MB"}]}, "below 2MB", "DELETE", "CREATE"),
+    ({"maxTenants": 3}, "maxTenants", "DELETE", "UPDATE"),
+    ({"changes": {"immutable": ["ingestion"]}}, "changes.immutable", "CREATE", "UPDATE"),
+    ({"deleteProtection": True}, "deleteProtection", "UPDATE", "DELETE")])
+def test_a_part_that_the_operations_turn_off_needs_no_test(tmp_path, keys, part, idle, active):
+    def is_listed(operation):
+        policy = {"tenants": [{"name": "overrides", "operations": [operation]} | keys]}
+        return any(part in line for line in unexercised(tmp_path, policy, [{"object": service()}]))
+
+    assert is_listed(active)
+    assert not is_listed(idle)
