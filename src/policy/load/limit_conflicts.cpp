@@ -38,6 +38,7 @@
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/field.hpp"
@@ -73,6 +74,15 @@ bool has_requirements_of(const ObjectFilter& inner, const ObjectFilter& outer) {
   });
 }
 
+// Returns whether `outer` checks each kind of write that `inner` checks. A deletion breaks no
+// limit.
+bool covers_writes_of(const ObjectFilter& outer, const ObjectFilter& inner) {
+  const auto misses = [&](kube::Operation operation) {
+    return covers(inner, operation) && !covers(outer, operation);
+  };
+  return !misses(kube::Operation::create) && !misses(kube::Operation::update);
+}
+
 // Returns whether `outer` is certain to check every file that `inner` checks. A null rule stands
 // for the policy's section `retention`, whose limits apply to the files of every rule.
 bool checks_files_of(const TextRule* outer, const TextRule* inner) {
@@ -104,7 +114,9 @@ bool surrounds(const PlacedLimit& outer, const PlacedLimit& inner) {
   // `outer` must not spare a tenant to which `inner` applies.
   const bool excepts_no_more = except.empty() || !may_overlap(except, inner.limit.tenants) ||
                                excepts_all_of(inner.limit, except);
-  return checks_files_of(outer.rule, inner.rule) && excepts_no_more &&
+  const bool covers_writes = outer.rule == nullptr || inner.rule == nullptr ||
+                             covers_writes_of(outer.rule->filter, inner.rule->filter);
+  return checks_files_of(outer.rule, inner.rule) && covers_writes && excepts_no_more &&
          includes(outer.limit.tenants, inner.limit.tenants) &&
          includes(outer.limit.namespaces, inner.limit.namespaces);
 }

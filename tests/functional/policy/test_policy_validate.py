@@ -241,3 +241,9 @@ def test_an_unknown_key_with_a_boolean_has_its_own_line(tmp_path):
 def test_a_quoted_number_in_a_policy_is_named(tmp_path):
     policy = 'apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\ntextLimits: {bytes: "100000"}\n'
     assert "write 100000 without quotes" in output(tmp_path, policy, "policy", "validate")
+
+
+@pytest.mark.parametrize(("operations", "is_overruled"), [("CREATE", False), ("CREATE, UPDATE", True)])
+def test_a_stricter_limit_overrules_only_if_it_checks_the_same_writes(validated, operations, is_overruled):
+    stricter = f"{{name: overrides, operations: [{operations}], limits: [{{{PATH}, max: 20MB}}]}}"
+    assert ("never applies" in validated(f"tenants: [{stricter}, {{{OWN}, limits: [{{{PATH}, max: 60MB}}]}}]")) == is_overruled
