@@ -69,8 +69,9 @@ std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format) 
   return keys;
 }
 
-// Returns whether some rule applies only in certain namespaces.
+// Returns whether some rule or mode applies only in certain namespaces.
 bool tells_namespaces_apart(const Policy& policy) {
+  if (!policy.model().namespace_modes.empty()) return true;
   return std::ranges::any_of(policy.model().texts,
                              [](const TextRule& rule) { return !rule.filter.namespaces.empty(); });
 }

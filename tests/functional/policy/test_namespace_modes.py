@@ -4,6 +4,7 @@ import json
 import re
 
 import pytest
+import yaml
 from reviews import TYPO, overrides, review, service
 from rollouts import resource, review_of, workload
 from support.program import run, wait_until
@@ -65,3 +66,14 @@ def test_validate_names_the_mode_of_unlisted_namespaces_and_the_entries_without_
 @pytest.mark.parametrize("entry", ["{mode: audit}", "{namespaces: [a]}", "{namespaces: [], mode: audit}", "{namespaces: [a], mode: on}"])
 def test_an_incomplete_entry_is_an_error(policy, entry):
     assert run("policy", "validate", policy(f"{RULES}namespaceModes: [{entry}]\n")).returncode == 1
+
+
+@pytest.mark.parametrize(("namespace", "status"), [("staging", 0), ("prod", 1)])
+def test_check_takes_the_mode_of_the_namespace_that_a_kustomization_sets(policy, tmp_path, namespace, status):
+    folder = tmp_path / "repository"
+    folder.mkdir()
+    for name, one in {"runtime": overrides(TYPO), "workload": workload(mounts={"runtime": overrides(TYPO)["metadata"]["name"]})}.items():
+        (folder / f"{name}.yaml").write_text(yaml.safe_dump(one))
+    (folder / "kustomization.yaml").write_text(f"namespace: {namespace}\nresources: [runtime.yaml, workload.yaml]\n")
+    done = run("check", "--policy", policy(RULES + entries(("staging", "off"))), folder)
+    assert done.returncode == status, done.stdout.decode()
