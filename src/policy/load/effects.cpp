@@ -307,21 +307,29 @@ class EffectList {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (namespaces && mode != Mode::off) fields_by_row[{mode, *namespaces}].push_back(limit.path);
     }
+    for (const auto& [row, fields] : fields_by_row)
+      add_defaults_rows(name, rule, row.first, row.second, fields);
+  }
+
+  // The limits on `fields` apply in the namespaces `limited`, but they restrict the defaults only
+  // where a rule checks tempo.yaml.
+  void add_defaults_rows(const std::string& name, const TextRule& rule, Mode mode,
+                         const Globs& limited, const std::vector<std::string>& fields) {
     const FindingInfo& breach = code::configmap_defaults_above_limit;
     const auto coverage = coverage_of(TextFormat::config, model_);
+    const auto checked = coverage ? common_globs(coverage->namespaces, limited) : std::nullopt;
+    const Globs namespaces = checked.value_or(limited);
     // Unlike a tenant's breach, a breach by the defaults only warns until the policy makes it an
     // error. weakening_of() does not know this default severity.
-    const Mode ceiling = coverage ? ceiling_by_severity(breach) : Mode::off;
-    for (const auto& [mode_and_namespaces, fields] : fields_by_row) {
-      const auto& [mode, namespaces] = mode_and_namespaces;
-      const Weakening weakening =
-          weakening_of({.finding = &breach, .what = "", .operations = writes},
-                       {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
-      add_rows(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
-               "defaults beyond the limit on " + first_few(fields, shown_names) +
-                   (coverage ? coverage->row_suffix() : ", because no rule checks tempo.yaml") +
-                   weakening.words);
-    }
+    const Mode ceiling = checked ? ceiling_by_severity(breach) : Mode::off;
+    const Weakening weakening =
+        weakening_of({.finding = &breach, .what = "", .operations = writes},
+                     {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
+    add_rows(
+        name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
+        "defaults beyond the limit on " + first_few(fields, shown_names) +
+            (coverage && checked ? coverage->row_suffix() : ", because no rule checks tempo.yaml") +
+            weakening.words);
   }
 
   // Adds the rows of each refusal. A RefusalScope says where a refusal applies, and thus which

@@ -243,3 +243,11 @@ def test_no_tenant_gets_more_than_a_cap_unnoticed(tmp_path, cluster_with):
                 assert not (exceeded and is_allowed), json.dumps([caps, name, objects])
                 seen[name, is_allowed] += 1
     assert len(seen) == 2 * len(names), seen
+
+
+def test_the_row_about_defaults_names_only_namespaces_in_which_they_are_checked(tmp_path):
+    rules = limited(CAP) | REFUSING | {"configs": [{"name": "config", "namespaces": ["prod"]}]}
+    assert Policy(tmp_path, limited(CAP) | REFUSING).refusals(config(rate(50))) == {CODE}
+    assert Policy(tmp_path, rules).refusals(config(rate(50))) == set()
+    assert [row for row in Policy(tmp_path, rules).validated() if "defaults beyond" in row] == [
+        f"tenants/overrides: enforce prod refuses defaults beyond the limit on {RATE}"]
