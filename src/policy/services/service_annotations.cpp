@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
@@ -75,7 +76,8 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   std::vector<std::string> keys;
   if (is_exempt(policy.model().exempt, question.request)) return keys;
   const AddedAnnotations record(service.annotations().find(added_annotation).value_or(""));
-  const WantedAnnotations wanted({question, policy.model()}, service);
+  const Review review{question, policy.model()};
+  const WantedAnnotations wanted(review, service);
   const bool reports_prometheus_keys = prometheus_leftovers_matter(policy, service, wanted);
   // The rules that ship with the program add prometheus.io/ keys, and write no record of them.
   const auto is_from_built_in_rule = [&](std::string_view key) {
