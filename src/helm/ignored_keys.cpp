@@ -177,9 +177,11 @@ std::string advice_on_removing(const IgnoredKey& key, const KeyReader& reader) {
 
 // Such a key does no harm while it is ignored. In its right place it would cut Tempo off.
 bool would_move_a_port(const IgnoredKey& key) {
-  return is_one_of(as_field_of_config(key),
-                   {"server.http_listen_port", "server.grpc_listen_port"}) &&
-         key.member->value.source && !is_one_of(key.member->value.source.text(), {"3200", "9095"});
+  const auto& port = key.member->value.source;
+  if (!port) return false;
+  const std::string field = as_field_of_config(key);
+  return (field == "server.http_listen_port" && port.text() != "3200") ||
+         (field == "server.grpc_listen_port" && port.text() != "9095");
 }
 
 std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {

@@ -31,6 +31,7 @@ def errors(values, chart=None, *flags):
     (SINGLE, "colour: red", "remove it"),
     (DISTRIBUTED, "compactor: {compaction: {block_retention: 1h}, replicas: 1}", "did you mean 'compactor.config.compaction'?"),
     (DISTRIBUTED, "server: {http_listen_port: 3200, logLevel: info}", "did you mean 'server.httpListenPort'?"),
+    (DISTRIBUTED, "server: {http_listen_port: 9095, logLevel: info}", "remove it, because the chart's Services would not follow this port"),
     ("tempo@1.10.0", "tempo: {streamOverHttpEnabled: true}", "only chart versions since"),
 ])
 def test_a_key_that_the_chart_does_not_read_is_a_warning_with_the_key_that_was_meant(chart, values, hint):
