@@ -39,7 +39,7 @@ class ParsedSetup {
   // `model` is the loaded policy. `work` may have a cache of parsed files, and a budget
   // (`effort`) that bounds the CPU time of one admission request.
   ParsedSetup(const Model& model, const Setup& setup, Is stage, SharedWork work = {})
-      : setup_(setup) {
+      : setup_(setup), stage_(stage) {
     const ChosenVersion& chosen = setup.version.value();
     // To extract as much as possible, the files are parsed as by a Tempo with lenient flags: it
     // accepts the legacy format of overrides, and takes ${NAME} for an environment variable.
@@ -49,7 +49,7 @@ class ParsedSetup {
     other_possible_versions_ = chosen.others;
     // read_config() changes this version if another version fits tempo.yaml better.
     parsed_as_version_ = assumed_version_;
-    for (const Text* text : config_texts()) read_config(*text, stage);
+    for (const Text* text : config_texts()) read_config(*text);
     const auto& texts = setup.texts;
     const auto overrides_text = std::ranges::find(texts, TextFormat::overrides, &Text::format);
     if (overrides_text != texts.end())
@@ -100,9 +100,10 @@ class ParsedSetup {
   [[nodiscard]] RetentionAndStorage state_in(const Setup& setup) const {
     tempo::ConfigSources files{.version = parsed_as_version_, .layers = config_layers_};
     if (overrides_ && is_readable(*overrides_)) files.overrides = &*overrides_;
-    // This text tells the user why a setting is unknown. It says "earlier" because callers compare
-    // nothing if the file after the change is unreadable.
-    if (has_unreadable_config_) files.why_no_layers = "the earlier tempo.yaml cannot be read";
+    // This text tells the user why a setting is unknown.
+    if (has_unreadable_config_)
+      files.why_no_layers = stage_ == Is::running ? "the earlier tempo.yaml cannot be read"
+                                                  : "tempo.yaml cannot be read";
     return retention_and_storage(std::move(files), setup);
   }
 
@@ -193,10 +194,10 @@ class ParsedSetup {
     config_layers_.push_back(layer_of(contents, &text));
   }
 
-  void read_config(const Text& text, Is stage) {
+  void read_config(const Text& text) {
     if (contents_of(text).is_decoded) configs_to_validate_.push_back(&text);
     if (!fails_to_decode(text)) return add_config_layer(text);
-    if (stage == Is::running && retry_with_older_versions(text)) return add_config_layer(text);
+    if (stage_ == Is::running && retry_with_older_versions(text)) return add_config_layer(text);
     has_refused_config_ = true;
     // A refused text may still show settings. A placeholder is a ${NAME} for a block of fields.
     const tempo::ConfigContents& contents = contents_of(text);
@@ -206,6 +207,7 @@ class ParsedSetup {
   }
 
   const Setup& setup_;
+  Is stage_;
   tempo::TempoProcess parse_options_;
   tempo::Version assumed_version_;
   std::vector<tempo::Version> other_possible_versions_;

@@ -201,3 +201,8 @@ def test_the_flag_gives_tenants_their_limits(tmp_path, flags, is_reported):
     (tmp_path / "own.yaml").write_text(yaml.safe_dump({"per_tenant_overrides": tenants, "global": {"extraArgs": flags}}))
     report = check_json("--chart", "tempo-distributed@2.26.2", "--values", tmp_path / "own.yaml")[1]
     assert ("configmap/single-tenant" in [found["code"] for one in report["results"] for found in one["findings"]]) == is_reported
+
+
+def test_a_broken_tempo_yaml_is_not_called_earlier(gateway):
+    [found] = reported(check_json("-", stdin=yaml.safe_dump_all(gateway + tempo_objects("t", "server: [\n", [])))[1])
+    assert found["message"].endswith("which is not known: tempo.yaml cannot be read")
