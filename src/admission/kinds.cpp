@@ -36,6 +36,7 @@ Kind kind_of(const kube::AdmissionRequest& request) {
 // Starts the review. Returns nullopt if no rule selects the object, or if the write only lets a
 // deletion finish, as the removal of a finalizer does.
 std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Question& question) {
+  // A policy can give each namespace its own mode.
   const policy::Policy& namespace_policy = in_namespace(policy, question);
   const auto rule = policy::rollout_rule_for(namespace_policy, question);
   if (!rule || only_serves_deletion(question.request)) return std::nullopt;

@@ -42,7 +42,7 @@ namespace tempo_admission::policy {
 // an empty file breaks such a rule.
 [[nodiscard]] bool requires_wildcard_tenant(const Policy& policy);
 
-// Returns whether some rule for Tempo's files applies only in certain namespaces.
+// Returns whether a mode, or a rule for Tempo's files, applies only in certain namespaces.
 [[nodiscard]] bool tells_namespaces_apart(const Policy& policy);
 
 // Returns whether the policy lists the namespace as exempt from its rules.

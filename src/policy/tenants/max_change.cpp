@@ -130,6 +130,16 @@ std::string hint_for_smaller_steps(const MaximumChange& max_change, const tempo:
                       : std::to_string(whole_amount));
 }
 
+// `new_amount` is nullopt if the write removes the amount, or puts a placeholder in its place.
+std::string hint_for_refused_change(const MaximumChange& max_change,
+                                    const tempo::FieldValue& stored,
+                                    std::optional<long double> new_amount,
+                                    const FieldLimits& field_limits) {
+  if (!new_amount) return "set it to " + as_in_entry(stored) + ", or near that";
+  if (number_in(stored).value_or(0) == 0) return hint_for_leaving_zero(field_limits);
+  return hint_for_smaller_steps(max_change, stored, *new_amount, field_limits.refusing);
+}
+
 }  // namespace
 
 // Returns whether the field changes by more than the percentage, without regard to any limit.
@@ -183,10 +193,7 @@ std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
     }
   }
 
-  // Any other change is refused.
-  if (!new_amount) return "set it to " + as_in_entry(stored) + ", or near that";
-  if (old_amount == 0) return hint_for_leaving_zero(field_limits);
-  return hint_for_smaller_steps(max_change, stored, *new_amount, limits);
+  return hint_for_refused_change(max_change, stored, new_amount, field_limits);
 }
 
 }  // namespace tempo_admission::policy
