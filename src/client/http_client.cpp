@@ -115,10 +115,10 @@ class HttpClient::Connection {
 
   Result<void> trust(const std::string& ca_file) {
     ErrorCode error;
-    if (ca_file.empty())
-      tls_.set_default_verify_paths(error);
-    else
+    if (!ca_file.empty())
       tls_.load_verify_file(ca_file, error);
+    else if (url_.uses_tls)  // Parsing the system's certificates takes longer than a small scan.
+      tls_.set_default_verify_paths(error);
     if (error) return failure(ca_file + ": cannot read CA certificates: " + error.message());
     SSL_CTX_set_verify(tls_.native_handle(), SSL_VERIFY_PEER, nullptr);
     SSL_CTX_set_min_proto_version(tls_.native_handle(), TLS1_2_VERSION);
