@@ -254,12 +254,16 @@ std::span<const SharedRelease> newest_releases() {
   return newest;
 }
 
+const ChartRelease& listed_release_for(std::string_view name, std::string_view minor) {
+  const auto newest_first = known_releases(name) | std::views::reverse;
+  for (const ChartRelease& release : newest_first)
+    if (release.tempo_minor() == minor && release.known >= Known::config) return release;
+  const auto match = std::ranges::find(newest_first, minor, &ChartRelease::tempo_minor);
+  return match == newest_first.end() ? newest_first.front() : *match;
+}
+
 SharedRelease release_for(std::string_view name, std::string_view minor) {
-  for (const SharedRelease& release : newest_releases())
-    if (release->name == name && release->tempo_minor() == minor) return release;
-  const auto releases = known_releases(name) | std::views::reverse;
-  const auto found = std::ranges::find(releases, minor, &ChartRelease::tempo_minor);
-  return with_data(found == releases.end() ? releases.front() : *found);
+  return with_data(listed_release_for(name, minor));
 }
 
 SharedRelease release_with_template(std::string_view name, std::string_view config) {

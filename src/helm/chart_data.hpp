@@ -125,6 +125,9 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
 // newest of all.
 [[nodiscard]] SharedRelease release_for(std::string_view name, std::string_view minor);
 
+// Returns the same release with only its name and versions, which is much cheaper.
+[[nodiscard]] const ChartRelease& listed_release_for(std::string_view name, std::string_view minor);
+
 // The newest release of this chart whose own `config` is this template, apart from blanks; null if
 // there is none.
 [[nodiscard]] SharedRelease release_with_template(std::string_view name, std::string_view config);

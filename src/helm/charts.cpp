@@ -146,18 +146,18 @@ std::optional<std::string> label_of(const ChartVersion& chart) {
 
 std::optional<ChartVersion> chart_for(std::string_view name, std::string_view minor) {
   if (name != single && name != distributed) return std::nullopt;
-  return ChartVersion{std::string(name), std::string(release_for(name, minor)->version)};
+  return ChartVersion{std::string(name), std::string(listed_release_for(name, minor).version)};
 }
 
 std::string advice_on_chart(std::string_view name, std::string_view minor) {
   if (name.empty()) return {};
-  const SharedRelease own = release_for(name, minor);
-  if (own->tempo_minor() == minor)
-    return "use the chart " + own->label() + ", which installs Tempo " + std::string(own->tempo);
-  const SharedRelease other = release_for(distributed, minor);
+  const ChartRelease& own = listed_release_for(name, minor);
+  if (own.tempo_minor() == minor)
+    return "use the chart " + own.label() + ", which installs Tempo " + std::string(own.tempo);
+  const ChartRelease& other = listed_release_for(distributed, minor);
   return "no known version of the chart " + std::string(name) + " installs Tempo " +
          std::string(minor) + "; stay with the Tempo that the chart installs" +
-         (other->tempo_minor() == minor ? ", or move to the chart " + other->label() : "");
+         (other.tempo_minor() == minor ? ", or move to the chart " + other.label() : "");
 }
 
 const ChartKey* find_key(std::string_view label, std::string_view holder, std::string_view key) {
