@@ -143,12 +143,18 @@ with_no_daemon_started() {
     return "$status"
 }
 
+# Prints the Python that belongs to the installed packages. The first on the PATH may be any other, such as pyenv's,
+# which is slower and may be a version for which the pinned tools have no wheels.
+our_python() {
+    if [[ -n ${SKIP_PACKAGES:-} ]] || is_in_our_environment; then echo python3; else echo /usr/bin/python3; fi
+}
+
 # python_tools FILE: those that Debian does not have, in .venv/, by pinned version.
 python_tools() {
     local wanted=$1 stamp=.venv/${1//\//-}
     cmp -s "$wanted" "$stamp" && return
     echo "setup: Python tools into .venv: $(grep -v '^#' "$wanted" | tr '\n' ' ')"
-    python3 -m venv .venv
+    [[ -x .venv/bin/pip ]] || "$(our_python)" -m venv .venv
     .venv/bin/python -m pip install --quiet --disable-pip-version-check -r "$wanted" </dev/null
     cp "$wanted" "$stamp"
 }
