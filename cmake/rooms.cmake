@@ -90,6 +90,11 @@ function(add_room_test name)
   if(TEMPO_ADMISSION_SANITIZE) # Instrumented code is slow to optimize, and the time of a test is spent in its library.
     target_compile_options(${name}_test PRIVATE -O0)
   endif()
+  # Without this, GCC emits a function for each type that a test passes to std::move or std::forward. The preset lint
+  # has no batches, and must not get a flag that clang-tidy refuses.
+  if(TEMPO_ADMISSION_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    target_compile_options(${name}_test PRIVATE -ffold-simple-inlines)
+  endif()
   compile_in_batches(${name}_test 40)
   link_first(${name}_test ${name} test_data)
   if(TEMPO_ADMISSION_ISOLATE_TESTS)
@@ -99,4 +104,13 @@ function(add_room_test name)
     add_test(NAME unit.${name} COMMAND ${name}_test --gtest_brief=1 --gtest_output=xml:${name}-results.xml)
     set_tests_properties(unit.${name} PROPERTIES TIMEOUT 900 LABELS ${name})
   endif()
+endfunction()
+
+# add_answering_program(NAME SOURCE ROOM [LIBRARY...]): a program that gives a room's answers to tests/go_yaml.
+function(add_answering_program name source room)
+  add_executable(${name} ${source})
+  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/tests)
+  target_link_libraries(${name} PRIVATE ${room} build_settings test_settings ${ARGN})
+  set_target_properties(${name} PROPERTIES IS_TEST ON)
+  link_first(${name} ${room})
 endfunction()

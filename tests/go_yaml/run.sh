@@ -31,7 +31,10 @@ readonly program=$PWD/../../build/go_yaml
 build() {
     exec {lock}>"$program.lock"
     flock "$lock" # tests that start together would each compile Prometheus' packages
-    "$go" build -gcflags='all=-dwarf=false -l' -ldflags=-s -o "$program" . {lock}>&- || skip "the Go program could not be built"
+    # Most packages come along with Prometheus' types and never run, so optimizing them is wasted.
+    local unoptimized=(-gcflags={crypto,net,vendor,google.golang.org,golang.org,github.com/prometheus}'/...=-dwarf=false -l -N')
+    CGO_ENABLED=0 "$go" build -gcflags='all=-dwarf=false -l' "${unoptimized[@]}" -ldflags=-s -o "$program" . {lock}>&- ||
+        skip "the Go program could not be built"
     exec {lock}>&-
 }
 build

@@ -81,8 +81,6 @@ add_test(NAME policy_schema
 set_tests_properties(policy_schema PROPERTIES ENVIRONMENT PYTHONDONTWRITEBYTECODE=1 TIMEOUT 60)
 
 # A second opinion on references to environment variables: what a rule allows, it allows whatever they become.
-add_executable(env_judge env_judge_main.cpp)
-target_include_directories(env_judge PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(env_judge PRIVATE admission build_settings nlohmann_json::nlohmann_json)
+add_answering_program(env_judge env_judge_main.cpp admission nlohmann_json::nlohmann_json)
 add_test(NAME go_env_rules COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh rules $<TARGET_FILE:env_judge> 4000)
 set_tests_properties(go_env_rules PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)

@@ -9,8 +9,6 @@ add_room_test(yaml
   LINK PkgConfig::libyaml)
 
 # Compared with go-yaml's answers.
-add_executable(yaml_dump dump_main.cpp)
-target_include_directories(yaml_dump PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(yaml_dump PRIVATE yaml build_settings)
+add_answering_program(yaml_dump dump_main.cpp yaml)
 add_test(NAME go_yaml COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh yaml $<TARGET_FILE:yaml_dump>)
 set_tests_properties(go_yaml PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)

@@ -1,8 +1,9 @@
 // What an API server does with a registered webhook, for the tests.
 #pragma once
 
+#include <re2/re2.h>
+
 #include <algorithm>
-#include <regex>
 
 #include "policy/review.hpp"
 #include "policy/webhooks/key_condition.hpp"
@@ -29,8 +30,7 @@ inline bool has_key(const Json& object, const DataKeys& keys) {
 inline bool fits(const MatchCondition& condition, const Json& name) {
   const std::string& text = condition.expression;
   const auto start = text.rfind("'^") + 1;
-  return std::regex_match(name.get<std::string>(),
-                          std::regex(text.substr(start, text.size() - start - 2)));
+  return RE2::FullMatch(name.get<std::string>(), text.substr(start, text.size() - start - 2));
 }
 
 // As the API server decides it: a selector matches the new object or the stored one.
