@@ -6,7 +6,6 @@ import pytest
 from changed_installations import PullRequest, report_of, s3
 from repositories import flux, text
 from reviews import overrides, review
-from support.draws import draws
 from support.program import run
 
 POLICY = """extends: default
@@ -38,7 +37,7 @@ def errors_in(report):
 
 
 @pytest.mark.parametrize("form", [as_config_map, as_values])
-@pytest.mark.parametrize("seed", range(draws(10, 30)))
+@pytest.mark.parametrize("seed", range(30))
 def test_both_report_the_same_errors(tmp_path, policy, form, seed):
     rng = random.Random(seed)
     before = {name: drawn_block(rng) for name in rng.sample(NAMES, 3)}

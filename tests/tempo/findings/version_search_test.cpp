@@ -6,7 +6,6 @@
 
 #include <gtest/gtest.h>
 
-#include "draws.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
@@ -29,12 +28,10 @@ VersionSet recorded_loaders(const nlohmann::json& recorded) {
 // `judge` takes a text, a version and the older ones that may run.
 void expect_no_shortcut_shows(const std::string& file, const auto& judge) {
   std::size_t disputed = 0;
-  Sample sample;
   for (const auto& recorded : recorded_lines(file)) {
     const auto loading = recorded_loaders(recorded);
     if (loading.empty()) continue;
     disputed += loading == VersionSet::all() ? 0 : 1;
-    if (sample.skips_next()) continue;
     const auto text = file_of(recorded);
     const FileResult result = judge(text, known_versions.back(), all_older);
     EXPECT_EQ(list_of(result.loaded_by), list_of(loading)) << recorded.at("name");
