@@ -1,8 +1,13 @@
 """Fixtures: certificates made once, servers ended with their test."""
 
+import gc
+
 import pytest
 
 from support.program import Serve, make_certificates
+
+# The tests parse many large reports, which have no cycles. By default, Python looks for cycles after each 700 new objects.
+gc.set_threshold(100_000)
 
 
 @pytest.fixture(scope="session")
