@@ -8,6 +8,17 @@
 
 namespace tempo_admission {
 
+inline bool draws_all() {
+  const char* setting = std::getenv("DRAWS");
+  return setting != nullptr && std::string_view(setting) == "all";
+}
+
+// Returns how many inputs to generate.
+template <typename Count>
+Count draws(Count quick, Count full) {
+  return draws_all() ? full : quick;
+}
+
 // Takes every fourth input. Four samples with consecutive offsets take every input between them.
 class Sample {
  public:
@@ -16,13 +27,14 @@ class Sample {
   [[nodiscard]] bool skips_next() { return !takes_all_ && index_++ % 4 != 0; }
 
  private:
-  static bool is_asked_for_all() {
-    const char* draws = std::getenv("DRAWS");
-    return draws != nullptr && std::string_view(draws) == "all";
-  }
-
-  bool takes_all_ = is_asked_for_all();
+  bool takes_all_ = draws_all();
   std::size_t index_;
 };
+
+// The few recorded files of this size test the parser's limits. Those that are nested thousands of
+// levels deep take longer to parse than the thousands of other files together.
+inline bool is_slow_to_parse(std::string_view recorded_file) {
+  return recorded_file.size() > 10'000;
+}
 
 }  // namespace tempo_admission

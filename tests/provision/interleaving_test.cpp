@@ -15,6 +15,7 @@
 #include <thread>
 #include <vector>
 
+#include "draws.hpp"
 #include "servers.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/http_client.hpp"
@@ -370,7 +371,7 @@ class AnyHistory : public testing::TestWithParam<Backend> {};
 // --gtest_random_seed=N tries other histories.
 TEST_P(AnyHistory, KeepsHeldTokensWorkingAndRevokedOnesDeadAndEndsAsDeclared) {
   const auto first = static_cast<unsigned>(GTEST_FLAG_GET(random_seed)) * 1000;
-  for (unsigned seed = first; seed < first + 40 && !HasFailure(); ++seed) {
+  for (unsigned seed = first; seed < first + draws(15U, 40U) && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     History history(GetParam(), seed);
     history.play();
@@ -380,7 +381,7 @@ TEST_P(AnyHistory, KeepsHeldTokensWorkingAndRevokedOnesDeadAndEndsAsDeclared) {
 
 TEST(AnyHistoryWithRotations, KeepsAnOldValueForItsOverlapAndNoLonger) {
   const auto first = static_cast<unsigned>(GTEST_FLAG_GET(random_seed)) * 1000;
-  for (unsigned seed = first; seed < first + 40 && !HasFailure(); ++seed) {
+  for (unsigned seed = first; seed < first + draws(15U, 40U) && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     History history(Backend::gateway, seed, History::Rotations::some);
     history.play();

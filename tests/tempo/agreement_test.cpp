@@ -38,15 +38,13 @@ TEST_P(RecordedVerdicts, AreOurs) {
   std::size_t asked = 0;
   Sample sample(static_cast<std::size_t>(version));
   for (const auto& recorded : recorded_lines(file)) {
-    // The deeply nested files take most of the time.
-    if (recorded.at("name").get<std::string>().starts_with("bomb--") && sample.skips_next())
-      continue;
+    const auto text = file_of(recorded);
+    if (is_slow_to_parse(text) && sample.skips_next()) continue;
 
     // A version may have been asked about only some of the generated files.
     if (file == generated && !recorded.at("tempo").contains(to_string(version))) continue;
     ++asked;
     const std::string verdict = verdict_of(recorded, version);
-    const auto text = file_of(recorded);
     const auto judgement = judge_overrides(text, settings);
     if (judgement.tempo_accepts == (verdict == "accept")) continue;
     if (++differences <= shown_differences)

@@ -9,6 +9,7 @@
 
 #include "check/engine.hpp"
 #include "check/fix/fix.hpp"
+#include "draws.hpp"
 #include "recorded_text.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
@@ -69,7 +70,9 @@ TEST_P(RecordedFixes, AreDoneOnceAndBreakNothing) {
   Fixer fixer(GetParam().input, GetParam().version);
   std::istringstream lines(recorded_text("tempo/data/" + std::string(GetParam().file)));
   std::size_t changed = 0;
+  Sample sample(GetParam().version == newest ? 1 : 0);
   for (std::string line; std::getline(lines, line);) {
+    if (sample.skips_next()) continue;
     const auto recorded = Json::parse(line);
     if (!recorded.contains("yaml")) continue;
     const auto text = recorded["yaml"].get<std::string>();
@@ -86,7 +89,7 @@ TEST_P(RecordedFixes, AreDoneOnceAndBreakNothing) {
         << text << "became\n"
         << fixed;
   }
-  EXPECT_GT(changed, 100U);
+  EXPECT_GT(changed, draws(25U, 100U));
 }
 
 INSTANTIATE_TEST_SUITE_P(

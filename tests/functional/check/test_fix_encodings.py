@@ -6,6 +6,7 @@ import random
 
 import pytest
 import yaml
+from support.draws import draws
 from support.program import run
 
 ENCODINGS = {"utf-8": ("utf-8", b""), "utf-8-bom": ("utf-8", codecs.BOM_UTF8),
@@ -85,7 +86,7 @@ def documents_in(text):
 def test_a_fixed_file_has_the_intended_values_in_its_own_encoding(tmp_path, make, encoding, line_ends):
     codec, mark = ENCODINGS[encoding]
     ends = LINE_ENDS[line_ends]
-    for seed in range(3):
+    for seed in range(draws(1, 3)):
         rng = random.Random(f"{seed} {encoding} {line_ends}")
         text, intended = make(rng)
         text = "".join(line + rng.choice(ends) for line in text.split("\n")[:-1])

@@ -25,8 +25,9 @@ from changed_installations import (
     values_of,
 )
 from reviews import review
+from support.draws import draws
 
-SEED, PAIRS = 51, 100
+SEED, PAIRS = 51, draws(50, 100)
 NAMES = ["billing", "maps", "*"]
 HOURS = {"0s": 0, "90m": 1.5, "36h": 36, "48h": 48, "2880m": 48, "200h": 200, "336h": 336, "1000h": 1000}
 TEMPO_DEFAULT, CHART_DEFAULT = "336h", "48h"

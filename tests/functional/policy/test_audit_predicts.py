@@ -8,6 +8,7 @@ import pytest
 from guarded_cluster import RECOMMENDED, GuardedCluster, preflight_copy_of
 from reviews import service
 from rollouts import resource
+from support.draws import draws
 from support.sequences.releases import Values, objects_of
 
 CHOICES = {"major": [2, 3], "retention": [2, 30, 90], "defaults": [None, 60], "bucket": ["spans", "other"], "flag": [None, 1],
@@ -21,7 +22,7 @@ WAYS_TO_AUDIT = {
 
 def drawn_writes(draw):
     yield from objects_of(Values())
-    for _ in range(20):
+    for _ in range(draws(10, 20)):
         values = replace(Values(), **{name: draw.choice(CHOICES[name]) for name in draw.sample(sorted(CHOICES), 2)})
         runtime, config, *workloads = objects_of(values)
         yield from (preflight_copy_of(config), runtime, config, *workloads)

@@ -7,6 +7,7 @@ import pytest
 import recordings
 import yaml
 from program import check_json, run
+from support.draws import sample_of
 
 SAMPLE_STEP = 40  # every 40th recorded verdict; the tempo room's own test judges all of them
 # What the published charts are, under the names of ours.
@@ -119,7 +120,7 @@ def test_charts_are_judged_with_their_containers_flags(source):
 @every_source
 def test_every_recorded_review_is_answered_by_check_and_review(source, tmp_path):
     file = tmp_path / "review.json"
-    for recorded in recordings.reviews(source):
+    for recorded in sample_of(recordings.reviews(source)):
         file.write_text(recorded["body"])
         answer = run("review", "--phase", recorded["phase"], file)
         assert answer.returncode == 0, recorded["name"]

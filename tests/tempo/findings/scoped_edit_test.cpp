@@ -6,6 +6,7 @@
 #include <string>
 
 #include "apply_edits.hpp"
+#include "draws.hpp"
 #include "tempo/judged.hpp"
 #include "tempo/recorded.hpp"
 
@@ -53,6 +54,7 @@ TEST(ScopedEdit, ChangesNoLimit) {
   std::size_t changed = 0;
   for (const auto& recorded : recorded_lines("cases.jsonl.gz")) {
     const auto text = file_of(recorded);
+    if (is_slow_to_parse(text) && !draws_all()) continue;
     const auto before = judge_overrides(text, tempo);
     const auto found =
         std::ranges::find(before.diagnostics, "overrides/legacy-deprecated", &Diagnostic::code);
