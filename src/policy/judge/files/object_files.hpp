@@ -15,7 +15,9 @@
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/readings.hpp"
+#include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
@@ -54,6 +56,25 @@ inline ObjectFile file_under(const ConfigMapUnderRule* config_map, Readings& rea
     break;
   }
   return file;
+}
+
+// These two return the rule's file in the new and in the stored ConfigMap.
+inline ObjectFile file_after_write(const ConfigMapUnderRule& config_map) {
+  return file_under(&config_map, config_map.readings.after, &ConfigMapUnderRule::new_version);
+}
+
+inline ObjectFile file_before_write(const ConfigMapUnderRule& config_map) {
+  return file_under(&config_map, config_map.readings.before, &ConfigMapUnderRule::stored_version);
+}
+
+// Returns the file in the review's neighbour, which is the fetched ConfigMap with Tempo's other
+// file. The review must have a neighbour. ${VARIABLES} are treated as in `reviewed_files`.
+inline ObjectFile file_of_neighbour(const Review& review, const Readings& reviewed_files) {
+  NeighbourFile& file = neighbour_file(review, reviewed_files);
+  return {.rule = &review.neighbour->rule,
+          .readings = &file.readings,
+          .version = &file.version,
+          .text = file.text};
 }
 
 // Pairs tempo.yaml with the overrides file, either before or after the update.

@@ -93,7 +93,8 @@ class InheritedRetention {
     // The rules are done with the old files, so their unused budget can help with a large
     // neighbour.
     neighbour.effort.take_rest_of(evaluation_.readings.before.effort());
-    const ObjectFile fetched_file = file_of_neighbour();
+    const ObjectFile fetched_file =
+        file_of_neighbour(evaluation_.review, evaluation_.readings.after);
     const ObjectFiles both_before = before.beside(fetched_file);
     const ObjectFiles both_after = after.beside(fetched_file);
     const bool is_read = fetched_file.text != nullptr && !both_after.is_unreadable();
@@ -104,16 +105,6 @@ class InheritedRetention {
   }
 
  private:
-  [[nodiscard]] ObjectFile file_of_neighbour() const {
-    const auto& review = evaluation_.review;
-    // The file gets its own parser, which treats ${VARIABLES} as the parser of the new files does.
-    NeighbourFile& file = neighbour_file(review, evaluation_.readings.after);
-    return {.rule = &review.neighbour->rule,
-            .readings = &file.readings,
-            .version = &file.version,
-            .text = file.text};
-  }
-
   // Checks the files against each limit, as long as the budget lasts.
   void check(const ObjectFiles& stored, const ObjectFiles& written, Effort& budget) {
     const auto& model = evaluation_.model;

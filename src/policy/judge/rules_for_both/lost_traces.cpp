@@ -198,14 +198,10 @@ class UpdateComparison {
     // All rules have run, so the stored files no longer need their budget.
     Effort& budget_for_neighbour = neighbour.effort;
     budget_for_neighbour.take_rest_of(budget_for_stored_files_);
-    NeighbourFile& file = neighbour_file(review_, new_file_reader_);
-    const ObjectFile fetched_file{.rule = &neighbour.rule,
-                                  .readings = &file.readings,
-                                  .version = &file.version,
-                                  .text = file.text};
+    const ObjectFile fetched_file = file_of_neighbour(review_, new_file_reader_);
     const ObjectFiles both_before = before_.beside(fetched_file);
     const ObjectFiles both_after = after_.beside(fetched_file);
-    if (file.text == nullptr || both_after.is_unreadable() ||
+    if (fetched_file.text == nullptr || both_after.is_unreadable() ||
         !pay_for_loss_search(both_before, both_after, review_.model, budget_for_neighbour)) {
       // This flag tells the user that the neighbour was not read.
       neighbour.was_needed_in_vain = true;

@@ -49,11 +49,7 @@ bool is_left_to_workload(const Review& review, const Diagnostic& warning) {
 // Returns tempo.yaml and the overrides file as a pair. The neighbour supplies one of the two, and
 // `reviewed` is the other.
 ObjectFiles pair_with_neighbour(const ObjectFile& reviewed, const Neighbour& neighbour,
-                                NeighbourFile& file) {
-  const ObjectFile fetched{.rule = &neighbour.rule,
-                           .readings = &file.readings,
-                           .version = &file.version,
-                           .text = file.text};
+                                const ObjectFile& fetched) {
   return neighbour.rule.format == TextFormat::config ? ObjectFiles(fetched, reviewed)
                                                      : ObjectFiles(reviewed, fetched);
 }
@@ -122,16 +118,6 @@ bool complements_neighbour(const ConfigMapUnderRule* evaluation) {
   return evaluation->rule.format == written_format;
 }
 
-// These two return the rule's file in the new and in the stored ConfigMap. Each file comes with the
-// parser of that object (`readings`), and with the version of Tempo for which it is parsed.
-ObjectFile file_after_write(const ConfigMapUnderRule& config_map) {
-  return file_under(&config_map, config_map.readings.after, &ConfigMapUnderRule::new_version);
-}
-
-ObjectFile file_before_write(const ConfigMapUnderRule& config_map) {
-  return file_under(&config_map, config_map.readings.before, &ConfigMapUnderRule::stored_version);
-}
-
 // Adds the warnings to `neighbour.warnings`, which the user gets at the end of the review.
 void keep_neighbour_warnings(Diagnostics warnings, const ObjectFile& written,
                              const ConfigMapUnderRule& config_map) {
@@ -170,7 +156,7 @@ void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations) {
 
   const Neighbour& neighbour = *config_map.review.neighbour;
   // The neighbour's file is parsed like the written file: with or without expanding ${VARIABLES}.
-  NeighbourFile& fetched = neighbour_file(config_map.review, config_map.readings.after);
+  const ObjectFile fetched = file_of_neighbour(config_map.review, config_map.readings.after);
   if (fetched.text == nullptr) return;
   const auto findings_with = [&](const ObjectFile& reviewed) {
     return findings_of_pair(pair_with_neighbour(reviewed, neighbour, fetched), config_map);

@@ -29,31 +29,11 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns the file that the rule checks in the ConfigMap of the request. An ObjectFile has a text,
-// a caching parser (`readings`), and the version of Tempo to parse the text for.
-ObjectFile file_as_written(const ConfigMapUnderRule& config_map) {
-  constexpr auto member_with_tempo_version = &ConfigMapUnderRule::new_version;
-  return file_under(&config_map, config_map.readings.after, member_with_tempo_version);
-}
-
-// A stored ConfigMap counts as having no file if the rule did not select it.
-ObjectFile file_as_stored(const ConfigMapUnderRule& config_map) {
-  if (!config_map.was_selected) return ObjectFile();
-  constexpr auto member_with_tempo_version = &ConfigMapUnderRule::stored_version;
-  return file_under(&config_map, config_map.readings.before, member_with_tempo_version);
-}
-
+// Returns the file that the rule checks. A stored ConfigMap counts as having no file if the rule
+// did not select it.
 ObjectFile file_on(Side side, const ConfigMapUnderRule& config_map) {
-  return side == Side::written ? file_as_written(config_map) : file_as_stored(config_map);
-}
-
-ObjectFile file_of_neighbour(const ConfigMapUnderRule& config_map) {
-  // The second argument only tells whether this review expands ${VARIABLES} in files.
-  NeighbourFile& file = neighbour_file(config_map.review, config_map.readings.after);
-  return {.rule = &config_map.review.neighbour->rule,
-          .readings = &file.readings,
-          .version = &file.version,
-          .text = file.text};
+  if (side == Side::written) return file_after_write(config_map);
+  return config_map.was_selected ? file_before_write(config_map) : ObjectFile();
 }
 
 // Parsing goes through a view of both of Tempo's files. Either file of the pair may be left empty.
@@ -130,7 +110,8 @@ const ReadConfig* TempoStates::config(Side side) {
   if (side == Side::stored && !config_map.was_selected) return nullptr;
   const bool is_config_in_neighbour = has_config_elsewhere(config_map.review);
   if (!is_config_in_neighbour) return config_of_setup(config_map);
-  const ReadConfig* fetched = config_in(file_of_neighbour(config_map));
+  const ReadConfig* fetched =
+      config_in(file_of_neighbour(config_map.review, config_map.readings.after));
   return belongs_to_same_tempo(*config_map.review.neighbour, fetched) ? fetched : nullptr;
 }
 
@@ -140,7 +121,7 @@ const std::vector<tempo::Tenant>& TempoStates::entries(Side side) {
   const ConfigMapUnderRule& config_map = *under_config_rule_;
   const Review& review = config_map.review;
   if (review.neighbour != nullptr && belongs_to_same_tempo(*review.neighbour, config(side)))
-    return entries_in(file_of_neighbour(config_map));
+    return entries_in(file_of_neighbour(config_map.review, config_map.readings.after));
   return entries_of_setup(config_map);
 }
 
@@ -148,7 +129,7 @@ const std::vector<tempo::Tenant>& TempoStates::entries(Side side) {
 std::string TempoStates::key() const {
   // subject() is `under_config_rule_`, or `under_tenant_rule_` if no rule checks tempo.yaml.
   const ConfigMapUnderRule& config_map = subject();
-  const ObjectFile file = file_as_written(config_map);
+  const ObjectFile file = file_after_write(config_map);
   return file.text != nullptr ? file.text->key : config_map.rule.keys.front();
 }
 
