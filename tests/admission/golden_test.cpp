@@ -32,7 +32,7 @@ std::vector<std::string> cases() {
   return names;
 }
 
-class Golden : public testing::TestWithParam<std::string> {};
+using Golden = testing::TestWithParam<std::string>;
 
 TEST_P(Golden, IsAnsweredToTheByte) {
   const auto folder = golden / GetParam();

@@ -128,14 +128,14 @@ TEST_P(Wrong, EndsWithCode2AndAReason) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, Wrong,
-    testing::Values(std::vector<const char*>{},
-                    std::vector<const char*>{"serve", "--drain-delay", "-1s"},
-                    std::vector<const char*>{"serve", "--drain-delay", "99999999999999999h"},
-                    std::vector<const char*>{"serve", "--max-body-bytes", "1e3"},
-                    std::vector<const char*>{"serve", "--workers", "-1"},
-                    std::vector<const char*>{"serve", "--max-headers", "many"},
-                    std::vector<const char*>{"review", "-"}, std::vector<const char*>{"policy"},
-                    std::vector<const char*>{"check", "--no-such-flag", "-"}));
+    testing::ValuesIn({std::vector<const char*>{},
+                       std::vector<const char*>{"serve", "--drain-delay", "-1s"},
+                       std::vector<const char*>{"serve", "--drain-delay", "99999999999999999h"},
+                       std::vector<const char*>{"serve", "--max-body-bytes", "1e3"},
+                       std::vector<const char*>{"serve", "--workers", "-1"},
+                       std::vector<const char*>{"serve", "--max-headers", "many"},
+                       std::vector<const char*>{"review", "-"}, std::vector<const char*>{"policy"},
+                       std::vector<const char*>{"check", "--no-such-flag", "-"}}));
 
 }  // namespace
 }  // namespace tempo_admission::app

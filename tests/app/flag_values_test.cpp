@@ -22,20 +22,20 @@ TEST_P(ListenAddress, IsHostAndPort) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, ListenAddress,
-    testing::Values(Good{"127.0.0.1:8443", "127.0.0.1", 8443}, Good{"[::]:1", "::", 1},
-                    Good{":0", "::", 0}, Good{"[::1]:8443", "::1", 8443},
-                    Good{"::1:8443", "::1", 8443}, Good{"[127.0.0.1]:1", "127.0.0.1", 1},
-                    Good{"[]:1", "::", 1}, Good{"[fe80::1%eth0]:1", "fe80::1%eth0", 1}));
+    testing::ValuesIn({Good{"127.0.0.1:8443", "127.0.0.1", 8443}, Good{"[::]:1", "::", 1},
+                       Good{":0", "::", 0}, Good{"[::1]:8443", "::1", 8443},
+                       Good{"::1:8443", "::1", 8443}, Good{"[127.0.0.1]:1", "127.0.0.1", 1},
+                       Good{"[]:1", "::", 1}, Good{"[fe80::1%eth0]:1", "fe80::1%eth0", 1}}));
 
-class NoListenAddress : public testing::TestWithParam<const char*> {};
+using NoListenAddress = testing::TestWithParam<const char*>;
 
 TEST_P(NoListenAddress, IsRefused) {
   EXPECT_FALSE(parse_listen_address(GetParam()).has_value());
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, NoListenAddress,
-                         testing::Values("", "8443", "localhost", "a:", "a:65536", "a:-1",
-                                         "a:8443x", "localhost:8443", "256.0.0.1:1", "[::1"));
+                         testing::ValuesIn({"", "8443", "localhost", "a:", "a:65536", "a:-1",
+                                            "a:8443x", "localhost:8443", "256.0.0.1:1", "[::1"}));
 
 }  // namespace
 }  // namespace tempo_admission::app

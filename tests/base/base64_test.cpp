@@ -29,10 +29,10 @@ TEST_P(Base64, Decodes) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Rfc4648, Base64,
-                         testing::Values(Pair{"", ""}, Pair{"f", "Zg=="}, Pair{"fo", "Zm8="},
-                                         Pair{"foo", "Zm9v"}, Pair{"foob", "Zm9vYg=="},
-                                         Pair{"fooba", "Zm9vYmE="}, Pair{"foobar", "Zm9vYmFy"},
-                                         Pair{"\xFB\xFF\xBF", "+/+/"}));
+                         testing::ValuesIn({Pair{"", ""}, Pair{"f", "Zg=="}, Pair{"fo", "Zm8="},
+                                            Pair{"foo", "Zm9v"}, Pair{"foob", "Zm9vYg=="},
+                                            Pair{"fooba", "Zm9vYmE="}, Pair{"foobar", "Zm9vYmFy"},
+                                            Pair{"\xFB\xFF\xBF", "+/+/"}}));
 
 TEST(Base64, BringsBackRandomBytes) {
   std::mt19937 random(4);
@@ -55,15 +55,16 @@ TEST(DecodeBase64, SkipsLineBreaks) {
   EXPECT_EQ(decode_base64("Zm9v\r\nYmFy\n"), "foobar");
 }
 
-class BrokenBase64 : public testing::TestWithParam<std::string_view> {};
+using BrokenBase64 = testing::TestWithParam<std::string_view>;
 
 TEST_P(BrokenBase64, IsRefused) {
   EXPECT_EQ(decode_base64(GetParam()), std::nullopt);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, BrokenBase64,
-                         testing::Values("Zg", "Zg=", "Z===", "====", "Zm9v=Zm9", "Zm 9", "Zm-_",
-                                         "=Zm9", "Y", "YQ===", "Y=Q=", "YQ==YQ==", "-_=="));
+INSTANTIATE_TEST_SUITE_P(
+    Table, BrokenBase64,
+    testing::ValuesIn<std::string_view>({"Zg", "Zg=", "Z===", "====", "Zm9v=Zm9", "Zm 9", "Zm-_",
+                                         "=Zm9", "Y", "YQ===", "Y=Q=", "YQ==YQ==", "-_=="}));
 
 }  // namespace
 }  // namespace tempo_admission

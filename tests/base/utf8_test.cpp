@@ -28,13 +28,14 @@ TEST_P(ValidCodePoint, IsDecodedWithItsLength) {
 // The first and the last of each length, and the neighbours of the surrogates.
 INSTANTIATE_TEST_SUITE_P(
     Edges, ValidCodePoint,
-    testing::Values(Decoded{"\0"sv, 0, 1}, Decoded{"\x7f", 0x7F, 1}, Decoded{"\xC2\x80", 0x80, 2},
-                    Decoded{"\xDF\xBF", 0x7FF, 2}, Decoded{"\xE0\xA0\x80", 0x800, 3},
-                    Decoded{"\xED\x9F\xBF", 0xD7FF, 3}, Decoded{"\xEE\x80\x80", 0xE000, 3},
-                    Decoded{"\xEF\xBF\xBF", 0xFFFF, 3}, Decoded{"\xF0\x90\x80\x80", 0x10000, 4},
-                    Decoded{"\xF4\x8F\xBF\xBF", 0x10FFFF, 4}));
+    testing::ValuesIn({Decoded{"\0"sv, 0, 1}, Decoded{"\x7f", 0x7F, 1},
+                       Decoded{"\xC2\x80", 0x80, 2}, Decoded{"\xDF\xBF", 0x7FF, 2},
+                       Decoded{"\xE0\xA0\x80", 0x800, 3}, Decoded{"\xED\x9F\xBF", 0xD7FF, 3},
+                       Decoded{"\xEE\x80\x80", 0xE000, 3}, Decoded{"\xEF\xBF\xBF", 0xFFFF, 3},
+                       Decoded{"\xF0\x90\x80\x80", 0x10000, 4},
+                       Decoded{"\xF4\x8F\xBF\xBF", 0x10FFFF, 4}}));
 
-class BrokenCodePoint : public testing::TestWithParam<std::string_view> {};
+using BrokenCodePoint = testing::TestWithParam<std::string_view>;
 
 TEST_P(BrokenCodePoint, IsOneByteOfTheReplacementCharacter) {
   const auto point = first_code_point(GetParam());
@@ -43,15 +44,16 @@ TEST_P(BrokenCodePoint, IsOneByteOfTheReplacementCharacter) {
   EXPECT_EQ(point.length, 1U);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, BrokenCodePoint,
-                         testing::Values("\x80",      // a continuation alone
+INSTANTIATE_TEST_SUITE_P(
+    Table, BrokenCodePoint,
+    testing::ValuesIn<std::string_view>({"\x80",      // a continuation alone
                                          "\xC0\x80",  // not the shortest form
                                          "\xC1\xBF", "\xE0\x9F\xBF", "\xF0\x8F\xBF\xBF",
                                          "\xED\xA0\x80",                      // surrogates
                                          "\xED\xBF\xBF", "\xF4\x90\x80\x80",  // above U+10FFFF
                                          "\xF5\x80\x80\x80", "\xFF",
-                                         "\xE2\x82",     // cut off
-                                         "\xE2\x82z"));  // continued by a letter
+                                         "\xE2\x82",      // cut off
+                                         "\xE2\x82z"}));  // continued by a letter
 
 TEST(ValidUtf8, MustBeValidToTheEnd) {
   EXPECT_TRUE(is_valid_utf8(""));

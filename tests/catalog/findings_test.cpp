@@ -31,12 +31,12 @@ TEST_P(EffectOf, DecidesWhatAFindingSays) {
 
 INSTANTIATE_TEST_SUITE_P(
     All, EffectOf,
-    testing::Values(EffectCase{Effect::refused, true, Fatal::never, Severity::error},
-                    EffectCase{Effect::fatal_load, true, Fatal::load, Severity::error},
-                    EffectCase{Effect::fatal_start, false, Fatal::start, Severity::error},
-                    EffectCase{Effect::fatal_later, false, Fatal::later, Severity::error},
-                    EffectCase{Effect::error, false, Fatal::never, Severity::error},
-                    EffectCase{Effect::warning, false, Fatal::never, Severity::warning}));
+    testing::ValuesIn({EffectCase{Effect::refused, true, Fatal::never, Severity::error},
+                       EffectCase{Effect::fatal_load, true, Fatal::load, Severity::error},
+                       EffectCase{Effect::fatal_start, false, Fatal::start, Severity::error},
+                       EffectCase{Effect::fatal_later, false, Fatal::later, Severity::error},
+                       EffectCase{Effect::error, false, Fatal::never, Severity::error},
+                       EffectCase{Effect::warning, false, Fatal::never, Severity::warning}}));
 
 TEST(Catalog, FindsEachRowByItsCodeAndNothingElse) {
   for (const FindingInfo* info : all_findings()) EXPECT_EQ(find_finding(info->code), info);

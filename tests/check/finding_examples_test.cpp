@@ -163,7 +163,7 @@ bool gives(const FindingExample& example, std::string_view code) {
   return ("\n" + codes_found(example)).find("\n" + std::string(code) + "\n") != std::string::npos;
 }
 
-class ManifestExamples : public testing::TestWithParam<const FindingInfo*> {};
+using ManifestExamples = testing::TestWithParam<const FindingInfo*>;
 
 TEST_P(ManifestExamples, TheBadOneGivesTheCode) {
   EXPECT_TRUE(gives(bad_example(*GetParam()), GetParam()->code))

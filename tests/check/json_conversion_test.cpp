@@ -31,20 +31,19 @@ TEST_P(AsKubectl, ReadsYaml) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, AsKubectl,
-    testing::Values(Conversion{"a: yes", R"({"a": true})"},
-                    Conversion{"a: 'yes'", R"({"a": "yes"})"},
-                    Conversion{"a: 0123", R"({"a": 83})"}, Conversion{"a: 1e3", R"({"a": 1000.0})"},
-                    Conversion{"a: ~", R"({"a": null})"}, Conversion{"1: x", R"({"1": "x"})"},
-                    Conversion{"y: x", R"({"true": "x"})"},
-                    Conversion{"a: [1, x]", R"({"a": [1, "x"]})"},
-                    Conversion{"a: 1\na: 2", R"({"a": 2})"},
-                    Conversion{"a: 2001-01-01", R"({"a": "2001-01-01"})"},
-                    Conversion{"b: &b {x: 1, z: 1}\na: {<<: *b, z: 2}",
-                               R"({"b": {"x": 1, "z": 1}, "a": {"x": 1, "z": 2}})"},
-                    Conversion{"a: {<<: [{x: 1}, {x: 2, z: 2}]}", R"({"a": {"x": 1, "z": 2}})"},
-                    Conversion{"a: {'<<': 1}", R"({"a": {"<<": 1}})"}));
+    testing::ValuesIn(
+        {Conversion{"a: yes", R"({"a": true})"}, Conversion{"a: 'yes'", R"({"a": "yes"})"},
+         Conversion{"a: 0123", R"({"a": 83})"}, Conversion{"a: 1e3", R"({"a": 1000.0})"},
+         Conversion{"a: ~", R"({"a": null})"}, Conversion{"1: x", R"({"1": "x"})"},
+         Conversion{"y: x", R"({"true": "x"})"}, Conversion{"a: [1, x]", R"({"a": [1, "x"]})"},
+         Conversion{"a: 1\na: 2", R"({"a": 2})"},
+         Conversion{"a: 2001-01-01", R"({"a": "2001-01-01"})"},
+         Conversion{"b: &b {x: 1, z: 1}\na: {<<: *b, z: 2}",
+                    R"({"b": {"x": 1, "z": 1}, "a": {"x": 1, "z": 2}})"},
+         Conversion{"a: {<<: [{x: 1}, {x: 2, z: 2}]}", R"({"a": {"x": 1, "z": 2}})"},
+         Conversion{"a: {'<<': 1}", R"({"a": {"<<": 1}})"}}));
 
-class NotJson : public testing::TestWithParam<const char*> {};
+using NotJson = testing::TestWithParam<const char*>;
 
 TEST_P(NotJson, IsSaidWithItsPlace) {
   const auto converted = convert(GetParam());
@@ -53,8 +52,8 @@ TEST_P(NotJson, IsSaidWithItsPlace) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, NotJson,
-                         testing::Values("a: .inf", "a: .nan", "~: x", "[1]: x", "a: {<<: 1}",
-                                         "a: {<<: [1]}", "a: !!int x"));
+                         testing::ValuesIn({"a: .inf", "a: .nan", "~: x", "[1]: x", "a: {<<: 1}",
+                                            "a: {<<: [1]}", "a: !!int x"}));
 
 TEST(ToJson, StopsAtTheValuesThatAliasesMultiply) {
   const auto converted = convert("a: &a [1, 2, 3]\nb: [*a, *a, *a]", {100, 10});

@@ -135,32 +135,32 @@ spec:
 
 INSTANTIATE_TEST_SUITE_P(
     Table, EachWrapper,
-    testing::Values(
-        Wrapper{argo_object, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
-        Wrapper{argo_text, {"spec.sources.0.helm.values.per_tenant_overrides"}},
-        Wrapper{k3s, {"spec.valuesContent.tempo.overrides"}},
-        Wrapper{flux, {"spec.values.overrides"}},
-        Wrapper{
-            values_from, {"data.values.yaml.per_tenant_overrides"}, {"tempo-distributed >=1.33"}},
-        Wrapper{values_from_secrets,
-                {"items.0.stringData.values.yaml.per_tenant_overrides",
-                 "items.1.data.values.yaml.per_tenant_overrides"},
-                {"tempo-distributed >=1.33"}},
-        Wrapper{umbrella, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
-        Wrapper{kustomize, {"helmCharts.0.valuesInline.per_tenant_overrides"}},
-        Wrapper{helmfile, {"releases.0.values.per_tenant_overrides"}}, Wrapper{other_charts, {}},
-        Wrapper{"a: {b: {c: {d: {e: {per_tenant_overrides: {team-a: {}}}}}}}",
-                {"a.b.c.d.e.per_tenant_overrides"},
-                {"tempo-distributed >=1.33"}},
-        Wrapper{"tempo: {overrides: {team-a: {}}}", {"tempo.overrides"}, {"tempo <1.19"}},
-        Wrapper{"overrides: {team-a: {}}", {"overrides"}, {"tempo-distributed >=1.15.2 <1.33"}},
-        Wrapper{"global_overrides: {}\noverrides: {defaults: {}, team-a: {}}",
-                {},
-                {"tempo-distributed >=1.33"}},
-        Wrapper{"loki: {overrides: {team-a: {}}}", {}},
-        Wrapper{"provisioner: {additionalTenants: [{name: team-a}]}",
-                {"provisioner.additionalTenants"},
-                {"tempo-distributed >=1.32.6 <3"}}));
+    testing::ValuesIn(
+        {Wrapper{argo_object, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
+         Wrapper{argo_text, {"spec.sources.0.helm.values.per_tenant_overrides"}},
+         Wrapper{k3s, {"spec.valuesContent.tempo.overrides"}},
+         Wrapper{flux, {"spec.values.overrides"}},
+         Wrapper{
+             values_from, {"data.values.yaml.per_tenant_overrides"}, {"tempo-distributed >=1.33"}},
+         Wrapper{values_from_secrets,
+                 {"items.0.stringData.values.yaml.per_tenant_overrides",
+                  "items.1.data.values.yaml.per_tenant_overrides"},
+                 {"tempo-distributed >=1.33"}},
+         Wrapper{umbrella, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
+         Wrapper{kustomize, {"helmCharts.0.valuesInline.per_tenant_overrides"}},
+         Wrapper{helmfile, {"releases.0.values.per_tenant_overrides"}}, Wrapper{other_charts, {}},
+         Wrapper{"a: {b: {c: {d: {e: {per_tenant_overrides: {team-a: {}}}}}}}",
+                 {"a.b.c.d.e.per_tenant_overrides"},
+                 {"tempo-distributed >=1.33"}},
+         Wrapper{"tempo: {overrides: {team-a: {}}}", {"tempo.overrides"}, {"tempo <1.19"}},
+         Wrapper{"overrides: {team-a: {}}", {"overrides"}, {"tempo-distributed >=1.15.2 <1.33"}},
+         Wrapper{"global_overrides: {}\noverrides: {defaults: {}, team-a: {}}",
+                 {},
+                 {"tempo-distributed >=1.33"}},
+         Wrapper{"loki: {overrides: {team-a: {}}}", {}},
+         Wrapper{"provisioner: {additionalTenants: [{name: team-a}]}",
+                 {"provisioner.additionalTenants"},
+                 {"tempo-distributed >=1.32.6 <3"}}}));
 
 // The paths that the chart does not read.
 std::vector<std::string> ignored_in(const std::string& values, ChartVersion chart = {}) {

@@ -24,43 +24,46 @@ TEST_P(ChartRangeTable, MatchesTheLabel) {
 
 INSTANTIATE_TEST_SUITE_P(
     Charts, ChartRangeTable,
-    testing::Values(RangeCase{"tempo-distributed", "tempo-distributed-1.61.3", true},
-                    RangeCase{"tempo", "tempo-distributed-1.61.3", false},
-                    RangeCase{"tempo", "tempo-1.2.3", true},
-                    RangeCase{"tempo-distributed", "tempo-1.2.3", false},
-                    RangeCase{"tempo", "tempo", false}, RangeCase{"tempo", "tempo-", false},
-                    RangeCase{"tempo", "", false}, RangeCase{"tempo", "tempo-main", false},
-                    RangeCase{"tempo", "tempo-v1.2.3", true},
-                    RangeCase{"tempo", "tempo-1.2.3_build.7", true},
-                    RangeCase{"tempo =1.2.3", "tempo-1.2.3_build.7", true}));
+    testing::ValuesIn({RangeCase{"tempo-distributed", "tempo-distributed-1.61.3", true},
+                       RangeCase{"tempo", "tempo-distributed-1.61.3", false},
+                       RangeCase{"tempo", "tempo-1.2.3", true},
+                       RangeCase{"tempo-distributed", "tempo-1.2.3", false},
+                       RangeCase{"tempo", "tempo", false}, RangeCase{"tempo", "tempo-", false},
+                       RangeCase{"tempo", "", false}, RangeCase{"tempo", "tempo-main", false},
+                       RangeCase{"tempo", "tempo-v1.2.3", true},
+                       RangeCase{"tempo", "tempo-1.2.3_build.7", true},
+                       RangeCase{"tempo =1.2.3", "tempo-1.2.3_build.7", true}}));
 
 INSTANTIATE_TEST_SUITE_P(
     Bounds, ChartRangeTable,
-    testing::Values(
-        RangeCase{"t >=1.21.1 <4", "t-1.21.1", true}, RangeCase{"t >=1.21.1 <4", "t-1.21.0", false},
-        RangeCase{"t >=1.21.1 <4", "t-3.99.99", true}, RangeCase{"t >=1.21.1 <4", "t-4.0.0", false},
-        RangeCase{"t >=1.21.1 <4", "t-4.0.0-rc.1", false},
-        RangeCase{"t >=1.21.1", "t-1.22.0-weekly.1", true},
-        RangeCase{"t >=1.21.1", "t-1.21.1-rc.1", false}, RangeCase{"t 1.2", "t-1.2.9", true},
-        RangeCase{"t 1.2", "t-1.3.0", false}, RangeCase{"t !=1.2", "t-1.2.9", false},
-        RangeCase{"t !=1.2", "t-1.3.0", true}, RangeCase{"t >1.2", "t-1.2.9", false},
-        RangeCase{"t >1.2", "t-1.3.0", true}, RangeCase{"t <=1", "t-1.99.0", true},
-        RangeCase{"t <=1", "t-2.0.0", false}, RangeCase{"t  >1.2.3  <1.2.5 ", "t-1.2.4", true},
-        RangeCase{"t =1.2.3-rc.1", "t-1.2.3-rc.1", true},
-        RangeCase{"t =1.2.3-rc.1", "t-1.2.3", false}));
+    testing::ValuesIn({RangeCase{"t >=1.21.1 <4", "t-1.21.1", true},
+                       RangeCase{"t >=1.21.1 <4", "t-1.21.0", false},
+                       RangeCase{"t >=1.21.1 <4", "t-3.99.99", true},
+                       RangeCase{"t >=1.21.1 <4", "t-4.0.0", false},
+                       RangeCase{"t >=1.21.1 <4", "t-4.0.0-rc.1", false},
+                       RangeCase{"t >=1.21.1", "t-1.22.0-weekly.1", true},
+                       RangeCase{"t >=1.21.1", "t-1.21.1-rc.1", false},
+                       RangeCase{"t 1.2", "t-1.2.9", true}, RangeCase{"t 1.2", "t-1.3.0", false},
+                       RangeCase{"t !=1.2", "t-1.2.9", false},
+                       RangeCase{"t !=1.2", "t-1.3.0", true}, RangeCase{"t >1.2", "t-1.2.9", false},
+                       RangeCase{"t >1.2", "t-1.3.0", true}, RangeCase{"t <=1", "t-1.99.0", true},
+                       RangeCase{"t <=1", "t-2.0.0", false},
+                       RangeCase{"t  >1.2.3  <1.2.5 ", "t-1.2.4", true},
+                       RangeCase{"t =1.2.3-rc.1", "t-1.2.3-rc.1", true},
+                       RangeCase{"t =1.2.3-rc.1", "t-1.2.3", false}}));
 
-class BrokenChartRange : public testing::TestWithParam<std::string_view> {};
+using BrokenChartRange = testing::TestWithParam<std::string_view>;
 
 TEST_P(BrokenChartRange, IsRefused) {
   EXPECT_FALSE(parse_chart_range(GetParam()));
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, BrokenChartRange,
-                         testing::Values("", "  ", ">=1.2", "tempo >=", "tempo >= 1.2", "tempo x",
-                                         "tempo 1.2.3.4", "tempo 01.2", "tempo 1..2", "tempo 1.",
-                                         "tempo 1.2-rc", "tempo 1.2.3-", "tempo 1.2.3-a..b",
-                                         "tempo 1.2.3-a!", "tempo ~1.2", "tempo ^1", "tem/po 1",
-                                         "tempo 99999999999999999999"));
+                         testing::ValuesIn<std::string_view>(
+                             {"", "  ", ">=1.2", "tempo >=", "tempo >= 1.2", "tempo x",
+                              "tempo 1.2.3.4", "tempo 01.2", "tempo 1..2", "tempo 1.",
+                              "tempo 1.2-rc", "tempo 1.2.3-", "tempo 1.2.3-a..b", "tempo 1.2.3-a!",
+                              "tempo ~1.2", "tempo ^1", "tem/po 1", "tempo 99999999999999999999"}));
 
 TEST(ParseChartRange, NamesTheWordThatIsWrong) {
   EXPECT_EQ(parse_chart_range("tempo >=1.2 <=x").error().message,

@@ -40,14 +40,13 @@ TEST_P(HasLoneSurrogate, AsTheEscapesSay) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, HasLoneSurrogate,
-    testing::Values(SurrogateCase{R"("")", false}, SurrogateCase{R"("\n\\\"")", false},
-                    SurrogateCase{R"("\ud7ff\ue000")", false},
-                    SurrogateCase{R"("\uD83D\uDE00")", false},
-                    SurrogateCase{R"("\\\\ud800")", false}, SurrogateCase{R"("\\\ud800")", true},
-                    SurrogateCase{R"("\ud800")", true}, SurrogateCase{R"("\ud800a\udc00")", true},
-                    SurrogateCase{R"("\udbff\ud800\udc00")", true},
-                    SurrogateCase{R"("\ud800\udc00\udc00")", true},
-                    SurrogateCase{R"("\ud800\n")", true}));
+    testing::ValuesIn(
+        {SurrogateCase{R"("")", false}, SurrogateCase{R"("\n\\\"")", false},
+         SurrogateCase{R"("\ud7ff\ue000")", false}, SurrogateCase{R"("\uD83D\uDE00")", false},
+         SurrogateCase{R"("\\\\ud800")", false}, SurrogateCase{R"("\\\ud800")", true},
+         SurrogateCase{R"("\ud800")", true}, SurrogateCase{R"("\ud800a\udc00")", true},
+         SurrogateCase{R"("\udbff\ud800\udc00")", true},
+         SurrogateCase{R"("\ud800\udc00\udc00")", true}, SurrogateCase{R"("\ud800\n")", true}}));
 
 TEST(HasMoreValuesThan, CountsKeysAndValuesButNothingInsideAString) {
   constexpr std::string_view eleven =

@@ -7,8 +7,8 @@
 namespace tempo_admission::kube {
 namespace {
 
-class QualifiedName : public testing::TestWithParam<std::string> {};
-class NotQualifiedName : public testing::TestWithParam<std::string> {};
+using QualifiedName = testing::TestWithParam<std::string>;
+using NotQualifiedName = testing::TestWithParam<std::string>;
 
 TEST_P(QualifiedName, IsTaken) {
   EXPECT_TRUE(check_label_key(GetParam())) << GetParam();
@@ -22,12 +22,14 @@ const std::string max_prefix =
     max_label + "." + max_label + "." + max_label + "." + std::string(61, 'a');  // 253
 
 INSTANTIATE_TEST_SUITE_P(Table, QualifiedName,
-                         testing::Values("a", "A", "0", "a.b_c-d", "prometheus.io/port", max_label,
-                                         "a/" + max_label, max_prefix + "/a"));
+                         testing::ValuesIn<std::string>({"a", "A", "0", "a.b_c-d",
+                                                         "prometheus.io/port", max_label,
+                                                         "a/" + max_label, max_prefix + "/a"}));
 INSTANTIATE_TEST_SUITE_P(Table, NotQualifiedName,
-                         testing::Values("", "/", "a/", "/a", "a/b/c", "-a", "a-", ".a", "a b",
-                                         "\u00e4", "A.io/a", "a..io/a", "-a.io/a", "a_b.io/a",
-                                         max_label + "a", max_prefix + "a/a"));
+                         testing::ValuesIn<std::string>({"", "/", "a/", "/a", "a/b/c", "-a", "a-",
+                                                         ".a", "a b", "\u00e4", "A.io/a", "a..io/a",
+                                                         "-a.io/a", "a_b.io/a", max_label + "a",
+                                                         max_prefix + "a/a"}));
 
 TEST(NamePart, HasNoPrefix) {
   EXPECT_TRUE(check_label_value("a.b_c-D"));

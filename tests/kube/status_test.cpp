@@ -52,13 +52,13 @@ TEST_P(StatusReason, IsThatOfKubernetes) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, StatusReason,
-    testing::Values(ReasonCase{400, "BadRequest"}, ReasonCase{403, "Forbidden"},
-                    ReasonCase{404, "NotFound"}, ReasonCase{405, "MethodNotAllowed"},
-                    ReasonCase{413, "RequestEntityTooLarge"},
-                    ReasonCase{415, "UnsupportedMediaType"}, ReasonCase{422, "Invalid"},
-                    ReasonCase{429, "TooManyRequests"}, ReasonCase{500, "InternalError"},
-                    ReasonCase{501, "InternalError"}, ReasonCase{503, "ServiceUnavailable"},
-                    ReasonCase{504, "Timeout"}));
+    testing::ValuesIn({ReasonCase{400, "BadRequest"}, ReasonCase{403, "Forbidden"},
+                       ReasonCase{404, "NotFound"}, ReasonCase{405, "MethodNotAllowed"},
+                       ReasonCase{413, "RequestEntityTooLarge"},
+                       ReasonCase{415, "UnsupportedMediaType"}, ReasonCase{422, "Invalid"},
+                       ReasonCase{429, "TooManyRequests"}, ReasonCase{500, "InternalError"},
+                       ReasonCase{501, "InternalError"}, ReasonCase{503, "ServiceUnavailable"},
+                       ReasonCase{504, "Timeout"}}));
 
 std::string repeated(std::string_view piece, int times) {
   std::string text;

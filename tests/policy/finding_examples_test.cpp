@@ -32,7 +32,7 @@ std::string codes_of_policy(const FindingExample& example) {
   return codes;
 }
 
-class PolicyExamples : public testing::TestWithParam<const FindingInfo*> {};
+using PolicyExamples = testing::TestWithParam<const FindingInfo*>;
 
 TEST_P(PolicyExamples, TheBadOneGivesTheCode) {
   EXPECT_TRUE(has(codes_of_policy(bad_example(*GetParam())), GetParam()->code))
@@ -95,7 +95,7 @@ std::string codes_of_tenants(const FindingExample& example) {
   return codes;
 }
 
-class TenantExamples : public testing::TestWithParam<const FindingInfo*> {};
+using TenantExamples = testing::TestWithParam<const FindingInfo*>;
 
 TEST_P(TenantExamples, TheBadOneGivesTheCode) {
   EXPECT_TRUE(has(codes_of_tenants(bad_example(*GetParam())), GetParam()->code))
@@ -126,7 +126,7 @@ std::string codes_of_size(const FindingExample& example) {
   return codes;
 }
 
-class SizeExamples : public testing::TestWithParam<const FindingInfo*> {};
+using SizeExamples = testing::TestWithParam<const FindingInfo*>;
 
 TEST_P(SizeExamples, TheBadOneGivesTheCodeAndTheGoodOneDoesNot) {
   EXPECT_TRUE(has(codes_of_size(bad_example(*GetParam())), GetParam()->code));

@@ -34,13 +34,13 @@ auto load(const std::filesystem::path& file) {
   return load_policy(text.str());
 }
 
-class GoodFile : public testing::TestWithParam<std::filesystem::path> {};
+using GoodFile = testing::TestWithParam<std::filesystem::path>;
 TEST_P(GoodFile, Loads) {
   EXPECT_TRUE(load(GetParam()).has_value());
 }
 INSTANTIATE_TEST_SUITE_P(Files, GoodFile, testing::ValuesIn(files("good")), name_of);
 
-class BadFile : public testing::TestWithParam<std::filesystem::path> {};
+using BadFile = testing::TestWithParam<std::filesystem::path>;
 TEST_P(BadFile, IsRefusedWithOneFaultAndItsPosition) {
   const auto loaded = load(GetParam());
   ASSERT_FALSE(loaded.has_value());

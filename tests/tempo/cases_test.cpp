@@ -63,7 +63,7 @@ std::string output_of(const std::string& text) {
          ", runs with it: " + answer(judgement.tempo_runs) + "\n";
 }
 
-class OverridesCase : public testing::TestWithParam<std::string> {};
+using OverridesCase = testing::TestWithParam<std::string>;
 
 TEST_P(OverridesCase, GivesExactlyTheseFindings) {
   const auto output = output_of(case_text(GetParam()));

@@ -24,7 +24,7 @@ std::string lines_of(const Diagnostics& diagnostics) {
   return lines;
 }
 
-class ConfigVerdicts : public testing::TestWithParam<Version> {};
+using ConfigVerdicts = testing::TestWithParam<Version>;
 
 TEST_P(ConfigVerdicts, AreTempos) {
   ConfigSettings settings;
@@ -71,7 +71,7 @@ INSTANTIATE_TEST_SUITE_P(FirstPatch, ConfigVerdicts,
                          testing::Values(Version::v2_8_0, Version::v2_9_0, Version::v2_10_0),
                          name_of);
 
-class PlantedInConfig : public testing::TestWithParam<std::string> {};
+using PlantedInConfig = testing::TestWithParam<std::string>;
 
 TEST_P(PlantedInConfig, IsTheOnlyErrorAndFoundAtItsLineAndColumn) {
   std::size_t planted = 0;

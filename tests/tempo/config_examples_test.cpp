@@ -44,7 +44,7 @@ const Diagnostic* find(const FileResult& judgement, std::string_view code) {
   return found == judgement.diagnostics.end() ? nullptr : &*found;
 }
 
-class ConfigExamples : public testing::TestWithParam<const FindingInfo*> {};
+using ConfigExamples = testing::TestWithParam<const FindingInfo*>;
 
 TEST_P(ConfigExamples, TheBadOneGivesTheCodeWithTheDeclaredEffect) {
   const auto judgement = judged(bad_example(*GetParam()));

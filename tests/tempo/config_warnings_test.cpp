@@ -79,7 +79,7 @@ std::multiset<std::string> ours(const FileResult& judgement, Version version) {
   return codes;
 }
 
-class ConfigWarnings : public testing::TestWithParam<Version> {};
+using ConfigWarnings = testing::TestWithParam<Version>;
 
 TEST_P(ConfigWarnings, AreTempos) {
   ConfigSettings settings;

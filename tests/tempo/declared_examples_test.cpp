@@ -37,7 +37,7 @@ std::string codes_found(const FindingExample& example) {
   return codes;
 }
 
-class DeclaredExamples : public testing::TestWithParam<const FindingInfo*> {};
+using DeclaredExamples = testing::TestWithParam<const FindingInfo*>;
 
 TEST_P(DeclaredExamples, TheBadOneGivesTheCode) {
   EXPECT_NE(codes_found(bad_example(*GetParam())).find(std::string(GetParam()->code) + "\n"),

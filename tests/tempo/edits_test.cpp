@@ -114,18 +114,19 @@ TEST_P(WrongTypeEdits, WriteTheValueThatWasMeant) {
 
 INSTANTIATE_TEST_SUITE_P(
     Values, WrongTypeEdits,
-    testing::Values(ValueCase{"Bytes", "ingestion: {rate_limit_bytes: 30MB}",
-                              "ingestion: {rate_limit_bytes: 30000000}"},
-                    ValueCase{"Quoted", "ingestion: {rate_limit_bytes: '30'}",
-                              "ingestion: {rate_limit_bytes: 30}"},
-                    ValueCase{"Bool", "compaction: {compaction_disabled: 'yes'}",
-                              "compaction: {compaction_disabled: true}"},
-                    ValueCase{"Duration", "metrics_generator: {collection_interval: 1d}",
-                              "metrics_generator: {collection_interval: 24h}"},
-                    ValueCase{"List", "forwarders: kafka", "forwarders: [kafka]"},
-                    ValueCase{"Commas", "forwarders: 'kafka, otlp'", "forwarders: [kafka, otlp]"},
-                    ValueCase{"NoGuess", "ingestion: {rate_limit_bytes: many}",
-                              "ingestion: {rate_limit_bytes: many}"}),
+    testing::ValuesIn({ValueCase{"Bytes", "ingestion: {rate_limit_bytes: 30MB}",
+                                 "ingestion: {rate_limit_bytes: 30000000}"},
+                       ValueCase{"Quoted", "ingestion: {rate_limit_bytes: '30'}",
+                                 "ingestion: {rate_limit_bytes: 30}"},
+                       ValueCase{"Bool", "compaction: {compaction_disabled: 'yes'}",
+                                 "compaction: {compaction_disabled: true}"},
+                       ValueCase{"Duration", "metrics_generator: {collection_interval: 1d}",
+                                 "metrics_generator: {collection_interval: 24h}"},
+                       ValueCase{"List", "forwarders: kafka", "forwarders: [kafka]"},
+                       ValueCase{"Commas", "forwarders: 'kafka, otlp'",
+                                 "forwarders: [kafka, otlp]"},
+                       ValueCase{"NoGuess", "ingestion: {rate_limit_bytes: many}",
+                                 "ingestion: {rate_limit_bytes: many}"}}),
     [](const auto& info) { return std::string(info.param.name); });
 
 TEST(UnknownFieldEdits, RenameTheKey) {

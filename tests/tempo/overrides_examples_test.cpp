@@ -86,7 +86,7 @@ bool gives(const FindingExample& example, std::string_view code) {
   return ("\n" + codes_found(example)).find("\n" + std::string(code) + "\n") != std::string::npos;
 }
 
-class OverridesExamples : public testing::TestWithParam<const FindingInfo*> {};
+using OverridesExamples = testing::TestWithParam<const FindingInfo*>;
 
 TEST_P(OverridesExamples, TheBadOneGivesTheCode) {
   EXPECT_TRUE(gives(bad_example(*GetParam()), GetParam()->code))

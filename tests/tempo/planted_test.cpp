@@ -289,9 +289,9 @@ TEST_P(Plants, AreFoundAtTheirSpotAndAlone) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Random, Plants,
-                         testing::Values(Mistake::unknown_field, Mistake::wrong_type,
-                                         Mistake::wrong_item, Mistake::duplicate_key,
-                                         Mistake::null_tenant));
+                         testing::ValuesIn({Mistake::unknown_field, Mistake::wrong_type,
+                                            Mistake::wrong_item, Mistake::duplicate_key,
+                                            Mistake::null_tenant}));
 
 }  // namespace
 }  // namespace tempo_admission::tempo

@@ -18,7 +18,7 @@ std::string text_of(const Diagnostics& diagnostics) {
   return text;
 }
 
-class Planted : public testing::TestWithParam<std::string> {};
+using Planted = testing::TestWithParam<std::string>;
 
 TEST_P(Planted, IsFoundAtItsLineAndColumn) {
   std::size_t planted = 0;

@@ -61,17 +61,18 @@ TEST_P(SharedEffort, IsNotGivenTwice) {
 
 INSTANTIATE_TEST_SUITE_P(
     Shapes, SharedEffort,
-    testing::Values(
-        Shape{"flow lists in one another", "a: " + repeated("[", 2000) + repeated("]", 2000)},
-        Shape{"flow maps in one another", "a: " + repeated("{a: ", 900) + "1" + repeated("}", 900)},
-        Shape{"repairs", "a: [" + repeated("a:,", 60) + "]"},
-        Shape{"escaped apostrophes", "a: [" + repeated("\"\\'\",", 60) + "]"},
-        Shape{"a long gap, then many words",
-              "a: 'x" + std::string(5'000, ' ') + repeated("y ", 2'500) + "'"},
-        Shape{"directives", "%TAG !a! b\n---\na: [" + repeated("!a!x y,", 500) + "]\n"},
-        Shape{"a long scalar", "a: 'x" + std::string(100'000, 'y') + "\n z'"},
-        Shape{"aliases", "b: &b [1]\na: [" + repeated("*b,", 1'000) + "]"},
-        Shape{"merges", "b: &b {c: 1}\na: [" + repeated("{<<: *b},", 1'000) + "]"}),
+    testing::ValuesIn(
+        {Shape{"flow lists in one another", "a: " + repeated("[", 2000) + repeated("]", 2000)},
+         Shape{"flow maps in one another",
+               "a: " + repeated("{a: ", 900) + "1" + repeated("}", 900)},
+         Shape{"repairs", "a: [" + repeated("a:,", 60) + "]"},
+         Shape{"escaped apostrophes", "a: [" + repeated("\"\\'\",", 60) + "]"},
+         Shape{"a long gap, then many words",
+               "a: 'x" + std::string(5'000, ' ') + repeated("y ", 2'500) + "'"},
+         Shape{"directives", "%TAG !a! b\n---\na: [" + repeated("!a!x y,", 500) + "]\n"},
+         Shape{"a long scalar", "a: 'x" + std::string(100'000, 'y') + "\n z'"},
+         Shape{"aliases", "b: &b [1]\na: [" + repeated("*b,", 1'000) + "]"},
+         Shape{"merges", "b: &b {c: 1}\na: [" + repeated("{<<: *b},", 1'000) + "]"}}),
     [](const auto& instance) { return "Number" + std::to_string(instance.index); });
 
 TEST(EffortOfNests, GrowsWithTheSquareOfTheDepthAsLibyamlsWorkDoes) {

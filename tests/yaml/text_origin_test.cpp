@@ -41,7 +41,7 @@ std::optional<Position> place_of_x_in_file(const std::string& file) {
   return std::nullopt;
 }
 
-class ExactOrigin : public testing::TestWithParam<const char*> {};
+using ExactOrigin = testing::TestWithParam<const char*>;
 
 TEST_P(ExactOrigin, IsWhereTheFileSays) {
   const auto place = place_of_x(GetParam());
@@ -49,24 +49,23 @@ TEST_P(ExactOrigin, IsWhereTheFileSays) {
   EXPECT_EQ(*place, *place_of_x_in_file(GetParam()));
 }
 
-INSTANTIATE_TEST_SUITE_P(Writings, ExactOrigin,
-                         testing::Values("k: |\n  a\n  bX\n", "k: |-\n    a\n      X\n",
-                                         "k: |\n\n\n  a\n  X\n", "k: |2\n    a\n  X\n",
-                                         "# c\nk: !!str |+\n  a: X\n\n\n", "k: &a |\n a\n X\n",
-                                         "k: |\r\n  a\r\n  X\r\n", "k:   a X b\n", "k: 'a X'\n",
-                                         "k: \"a X\"\n", "j: 1\nk:\n    |\n  a\n  X\n",
-                                         "{\"k\": \"a X\"}\n"));
+INSTANTIATE_TEST_SUITE_P(
+    Writings, ExactOrigin,
+    testing::ValuesIn({"k: |\n  a\n  bX\n", "k: |-\n    a\n      X\n", "k: |\n\n\n  a\n  X\n",
+                       "k: |2\n    a\n  X\n", "# c\nk: !!str |+\n  a: X\n\n\n", "k: &a |\n a\n X\n",
+                       "k: |\r\n  a\r\n  X\r\n", "k:   a X b\n", "k: 'a X'\n", "k: \"a X\"\n",
+                       "j: 1\nk:\n    |\n  a\n  X\n", "{\"k\": \"a X\"}\n"}));
 
-class HiddenOrigin : public testing::TestWithParam<const char*> {};
+using HiddenOrigin = testing::TestWithParam<const char*>;
 
 TEST_P(HiddenOrigin, IsNotGuessed) {
   EXPECT_FALSE(place_of_x(GetParam()).has_value());
 }
 
 INSTANTIATE_TEST_SUITE_P(Writings, HiddenOrigin,
-                         testing::Values("k: >\n  a\n  X\n", "k: \"a\\nX\"\n", "k: a\n  X\n",
-                                         "k: 'it''s X'\n", "k: \"\\u0058 X\"\n",
-                                         "k: |\n  a\xC2\x85  X\n", "k: [X]\n"));
+                         testing::ValuesIn({"k: >\n  a\n  X\n", "k: \"a\\nX\"\n", "k: a\n  X\n",
+                                            "k: 'it''s X'\n", "k: \"\\u0058 X\"\n",
+                                            "k: |\n  a\xC2\x85  X\n", "k: [X]\n"}));
 
 TextOrigin assembled() {
   TextOrigin origin;

@@ -22,12 +22,13 @@ TEST_P(OfARule, IsWhatItDidOrWouldHaveDone) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, OfARule,
-    testing::Values(RuleCase{{0, Mode::enforce, true, false}, Phase::mutate, Outcome::patched},
-                    RuleCase{{0, Mode::audit, true, false}, Phase::mutate, Outcome::would_patch},
-                    RuleCase{{0, Mode::warn, true, false}, Phase::validate, Outcome::allowed},
-                    RuleCase{{0, Mode::enforce, true, true}, Phase::mutate, Outcome::denied},
-                    RuleCase{{0, Mode::warn, false, true}, Phase::validate, Outcome::would_deny},
-                    RuleCase{{0, Mode::enforce, false, false}, Phase::mutate, Outcome::allowed}));
+    testing::ValuesIn({RuleCase{{0, Mode::enforce, true, false}, Phase::mutate, Outcome::patched},
+                       RuleCase{{0, Mode::audit, true, false}, Phase::mutate, Outcome::would_patch},
+                       RuleCase{{0, Mode::warn, true, false}, Phase::validate, Outcome::allowed},
+                       RuleCase{{0, Mode::enforce, true, true}, Phase::mutate, Outcome::denied},
+                       RuleCase{{0, Mode::warn, false, true}, Phase::validate, Outcome::would_deny},
+                       RuleCase{
+                           {0, Mode::enforce, false, false}, Phase::mutate, Outcome::allowed}}));
 
 TEST(OutcomeOfADecision, IsUnselectedWithoutARule) {
   EXPECT_EQ(outcome_of(policy::Decision{}), Outcome::unselected);

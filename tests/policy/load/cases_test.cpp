@@ -21,7 +21,7 @@ std::string output_of(const Diagnostics& faults) {
   return text;
 }
 
-class PolicyCase : public testing::TestWithParam<std::string> {};
+using PolicyCase = testing::TestWithParam<std::string>;
 
 TEST_P(PolicyCase, IsReportedExactlyLikeThis) {
   const auto loaded = load_policy(case_text(GetParam()));

@@ -26,20 +26,20 @@ Json scraped(const std::string& port) {
 const Json left_alone = Json::object();
 const Json opted_out = {{"prometheus.io/scrape", "false"}};
 
-class Component : public testing::TestWithParam<const char*> {};
+using Component = testing::TestWithParam<const char*>;
 
 TEST_P(Component, IsScrapedOnItsHttpPort) {
   EXPECT_EQ(annotations_of(default_policy(), service(GetParam())), scraped("3200"));
 }
 
 INSTANTIATE_TEST_SUITE_P(DefaultPolicy, Component,
-                         testing::Values("distributor", "ingester", "querier", "query-frontend",
-                                         "compactor", "metrics-generator", "backend-scheduler",
-                                         "backend-worker", "block-builder", "live-store",
-                                         "admin-api", "enterprise-gateway",
-                                         "enterprise-federation-frontend"));
+                         testing::ValuesIn({"distributor", "ingester", "querier", "query-frontend",
+                                            "compactor", "metrics-generator", "backend-scheduler",
+                                            "backend-worker", "block-builder", "live-store",
+                                            "admin-api", "enterprise-gateway",
+                                            "enterprise-federation-frontend"}));
 
-class Cache : public testing::TestWithParam<const char*> {};
+using Cache = testing::TestWithParam<const char*>;
 
 TEST_P(Cache, IsLeftAlone) {
   const auto with_client_port = service(
@@ -108,7 +108,7 @@ TEST(DefaultPolicy, HasAReasonForEveryRule) {
   EXPECT_EQ(reasons, default_policy().rules().size() - 2);  // two modes stand for the last two
 }
 
-class Preset : public testing::TestWithParam<std::string_view> {};
+using Preset = testing::TestWithParam<std::string_view>;
 
 TEST_P(Preset, LoadsWithoutAWarningAndOnlyRecommendedEnforcesEverything) {
   const auto loaded = load_policy(*preset(GetParam()));

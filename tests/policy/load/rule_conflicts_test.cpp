@@ -37,19 +37,21 @@ TEST_P(NoConflict, IsFound) {
 
 INSTANTIATE_TEST_SUITE_P(
     Pairs, NoConflict,
-    testing::Values(
-        Case{"SameValue", "selector: {}, annotations: {a: x}", "selector: {}, annotations: {a: x}"},
-        Case{"OtherKeys", "selector: {}, annotations: {a: x}", "selector: {}, annotations: {b: z}"},
-        Case{"Template", "selector: {}, annotations: {a: x}",
-             "selector: {}, annotations: {a: '{{ name }}'}"},
-        Case{"OtherLabels", "selector: {matchLabels: {l: a}}, annotations: {a: x}",
-             "selector: {matchLabels: {l: b}}, annotations: {a: z}"},
-        Case{"OtherOperations", "selector: {}, operations: [CREATE], annotations: {a: x}",
-             "selector: {}, operations: [UPDATE], annotations: {a: z}"},
-        Case{"OtherPorts", "selector: {}, withoutPorts: [p], annotations: {a: x}",
-             "selector: {}, ports: [p], annotations: {a: z}"},
-        Case{"Off", "selector: {}, mode: off, annotations: {a: x}",
-             "selector: {}, annotations: {a: z}"}),
+    testing::ValuesIn({Case{"SameValue", "selector: {}, annotations: {a: x}",
+                            "selector: {}, annotations: {a: x}"},
+                       Case{"OtherKeys", "selector: {}, annotations: {a: x}",
+                            "selector: {}, annotations: {b: z}"},
+                       Case{"Template", "selector: {}, annotations: {a: x}",
+                            "selector: {}, annotations: {a: '{{ name }}'}"},
+                       Case{"OtherLabels", "selector: {matchLabels: {l: a}}, annotations: {a: x}",
+                            "selector: {matchLabels: {l: b}}, annotations: {a: z}"},
+                       Case{"OtherOperations",
+                            "selector: {}, operations: [CREATE], annotations: {a: x}",
+                            "selector: {}, operations: [UPDATE], annotations: {a: z}"},
+                       Case{"OtherPorts", "selector: {}, withoutPorts: [p], annotations: {a: x}",
+                            "selector: {}, ports: [p], annotations: {a: z}"},
+                       Case{"Off", "selector: {}, mode: off, annotations: {a: x}",
+                            "selector: {}, annotations: {a: z}"}}),
     [](const auto& test) { return std::string(test.param.why); });
 
 }  // namespace

@@ -24,27 +24,29 @@ TEST_P(NearestKey, IsWhereToPoint) {
 
 INSTANTIATE_TEST_SUITE_P(
     Fields, NearestKey,
-    testing::Values(
-        Case{"TheTenant", "overrides:\n  a: {}\n", "ingestion.rate_limit_bytes", {2, 3}},
-        Case{"TheSection",
-             "overrides:\n  a:\n    ingestion:\n      burst_size_bytes: 1\n",
-             "ingestion.rate_limit_bytes",
-             {3, 5}},
-        Case{"TheInnermostSection",
-             "overrides:\n  a:\n    metrics_generator:\n      processor:\n        host_info: "
-             "{metric_name: x}\n",
-             "metrics_generator.processor.span_metrics.dimensions",
-             {4, 7}},
-        Case{"OfASecondTenant",
-             "overrides:\n  a: {ingestion: {}}\n  b: {ingestion: {}}\n",
-             "ingestion.rate_limit_bytes",
-             {3, 7}},
-        Case{"OfARewrittenTenant",
-             "overrides:\n  0123: {ingestion: {}}\n",
-             "ingestion.rate_limit_bytes",
-             {2, 10}},
-        Case{
-            "OfAFieldWithoutASection", "overrides:\n  a: {ingestion: {}}\n", "forwarders", {2, 3}}),
+    testing::ValuesIn(
+        {Case{"TheTenant", "overrides:\n  a: {}\n", "ingestion.rate_limit_bytes", {2, 3}},
+         Case{"TheSection",
+              "overrides:\n  a:\n    ingestion:\n      burst_size_bytes: 1\n",
+              "ingestion.rate_limit_bytes",
+              {3, 5}},
+         Case{"TheInnermostSection",
+              "overrides:\n  a:\n    metrics_generator:\n      processor:\n        host_info: "
+              "{metric_name: x}\n",
+              "metrics_generator.processor.span_metrics.dimensions",
+              {4, 7}},
+         Case{"OfASecondTenant",
+              "overrides:\n  a: {ingestion: {}}\n  b: {ingestion: {}}\n",
+              "ingestion.rate_limit_bytes",
+              {3, 7}},
+         Case{"OfARewrittenTenant",
+              "overrides:\n  0123: {ingestion: {}}\n",
+              "ingestion.rate_limit_bytes",
+              {2, 10}},
+         Case{"OfAFieldWithoutASection",
+              "overrides:\n  a: {ingestion: {}}\n",
+              "forwarders",
+              {2, 3}}}),
     [](const auto& test) { return std::string(test.param.name); });
 
 tempo::OverridesJudgement judged(std::string_view text) {

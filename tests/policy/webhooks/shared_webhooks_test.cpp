@@ -40,7 +40,7 @@ std::vector<std::string> validating_names(const Policy& policy) {
   return names;
 }
 
-class TeamsThatDifferIn : public testing::TestWithParam<const char*> {};
+using TeamsThatDifferIn = testing::TestWithParam<const char*>;
 
 TEST_P(TeamsThatDifferIn, ShareOneWebhookWhoseNameOutlastsThem) {
   EXPECT_THAT(validating_names(policy_for_teams(0, 100, GetParam())),

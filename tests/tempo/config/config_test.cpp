@@ -49,22 +49,23 @@ TEST_P(NullInConfig, CrashesTempoWhereItsOwnCheckNeedsTheBlock) {
 
 INSTANTIATE_TEST_SUITE_P(
     Every, NullInConfig,
-    testing::Values(NullCase{"~\n", "1:1 config/dies-on-null \n"},
-                    NullCase{"---\n", "2:1 config/dies-on-null \n"},
-                    NullCase{"Null\n", "1:1 config/dies-on-null \n"},
-                    NullCase{"storage: ~\n", "1:10 config/dies-on-null storage\n"},
-                    NullCase{"storage:\n", "1:9 config/dies-on-null storage\n"},
-                    NullCase{"storage: {trace: ~}\n", "1:18 config/dies-on-null storage.trace\n"},
-                    NullCase{"storage: {trace: {block: ~}}\n",
-                             "1:26 config/dies-on-null storage.trace.block\n"},
-                    NullCase{"storage: {trace: {block: {}}}\n", ""},
-                    NullCase{"a: &a {trace: ~}\n", "1:1 config/unknown-field a\n"},
-                    NullCase{"server: ~\n", ""},
-                    NullCase{"storage: {trace: {backend: local, local: {path: /b}, s3: ~}}\n", ""},
-                    NullCase{"storage: {trace: {backend: s3, s3: ~}}\n",
-                             "1:36 config/dies-on-null storage.trace.s3\n"},
-                    NullCase{"storage: {<<: {trace: ~}, trace: {backend: local}}\n",
-                             "1:23 config/dies-on-null storage.trace.block\n"}));
+    testing::ValuesIn(
+        {NullCase{"~\n", "1:1 config/dies-on-null \n"},
+         NullCase{"---\n", "2:1 config/dies-on-null \n"},
+         NullCase{"Null\n", "1:1 config/dies-on-null \n"},
+         NullCase{"storage: ~\n", "1:10 config/dies-on-null storage\n"},
+         NullCase{"storage:\n", "1:9 config/dies-on-null storage\n"},
+         NullCase{"storage: {trace: ~}\n", "1:18 config/dies-on-null storage.trace\n"},
+         NullCase{"storage: {trace: {block: ~}}\n",
+                  "1:26 config/dies-on-null storage.trace.block\n"},
+         NullCase{"storage: {trace: {block: {}}}\n", ""},
+         NullCase{"a: &a {trace: ~}\n", "1:1 config/unknown-field a\n"},
+         NullCase{"server: ~\n", ""},
+         NullCase{"storage: {trace: {backend: local, local: {path: /b}, s3: ~}}\n", ""},
+         NullCase{"storage: {trace: {backend: s3, s3: ~}}\n",
+                  "1:36 config/dies-on-null storage.trace.s3\n"},
+         NullCase{"storage: {<<: {trace: ~}, trace: {backend: local}}\n",
+                  "1:23 config/dies-on-null storage.trace.block\n"}}));
 
 TEST(JudgeConfig, ReadsOnlyTheFirstDocument) {
   EXPECT_EQ(judged("target: all\n---\nfoo: [\n").tempo_accepts, true);

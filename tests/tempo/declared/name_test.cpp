@@ -34,20 +34,20 @@ constexpr std::string_view form = "use 3 to 64 of a-z 0-9 -, with a letter or di
 
 INSTANTIATE_TEST_SUITE_P(
     Table, BadName,
-    testing::Values(NameCase{"Team_A", "declared/bad-name", "write 'team-a'"},
-                    NameCase{"team.a", "declared/bad-name", "write 'team-a'"},
-                    NameCase{"-team", "declared/bad-name", "write 'team'"},
-                    NameCase{"a", "declared/bad-name", "use 3 to 64 characters"},
-                    NameCase{"ab", "declared/bad-name", "use 3 to 64 characters"},
-                    NameCase{"", "declared/bad-name", form},
-                    NameCase{"t\u00e9", "declared/bad-name", form},
-                    NameCase{"x;rm -rf /", "declared/shell-metacharacter", "write 'x-rm--rf'"},
-                    NameCase{"team a", "declared/shell-metacharacter", "write 'team-a'"},
-                    NameCase{"team:a", "declared/shell-metacharacter", "write 'team-a'"},
-                    NameCase{"$(id)", "declared/shell-metacharacter", form},
-                    NameCase{"team*", "declared/shell-metacharacter", "write 'team'"},
-                    NameCase{"team\\n", "declared/shell-metacharacter", "write 'team'"},
-                    NameCase{"overrides", "declared/reserved-name", "choose another name"}));
+    testing::ValuesIn({NameCase{"Team_A", "declared/bad-name", "write 'team-a'"},
+                       NameCase{"team.a", "declared/bad-name", "write 'team-a'"},
+                       NameCase{"-team", "declared/bad-name", "write 'team'"},
+                       NameCase{"a", "declared/bad-name", "use 3 to 64 characters"},
+                       NameCase{"ab", "declared/bad-name", "use 3 to 64 characters"},
+                       NameCase{"", "declared/bad-name", form},
+                       NameCase{"t\u00e9", "declared/bad-name", form},
+                       NameCase{"x;rm -rf /", "declared/shell-metacharacter", "write 'x-rm--rf'"},
+                       NameCase{"team a", "declared/shell-metacharacter", "write 'team-a'"},
+                       NameCase{"team:a", "declared/shell-metacharacter", "write 'team-a'"},
+                       NameCase{"$(id)", "declared/shell-metacharacter", form},
+                       NameCase{"team*", "declared/shell-metacharacter", "write 'team'"},
+                       NameCase{"team\\n", "declared/shell-metacharacter", "write 'team'"},
+                       NameCase{"overrides", "declared/reserved-name", "choose another name"}}));
 
 TEST(DeclaredName, TakesNamesOfThreeTo58Characters) {
   EXPECT_THAT(told("tenants: [{name: abc}, {name: " + std::string(58, 'a') + "}]"), IsEmpty());

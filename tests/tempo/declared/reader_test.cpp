@@ -53,15 +53,15 @@ TEST(DeclaredReader, ReadsThroughAliases) {
               IsEmpty());
 }
 
-class Nothing : public testing::TestWithParam<std::string_view> {};
+using Nothing = testing::TestWithParam<std::string_view>;
 
 TEST_P(Nothing, IsNoFault) {
   EXPECT_THAT(told(GetParam()), IsEmpty());
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, Nothing,
-                         testing::Values("", "# only a comment\n", "---\n", "{}", "tenants:\n",
-                                         "tenants: []"));
+                         testing::ValuesIn<std::string_view>({"", "# only a comment\n", "---\n",
+                                                              "{}", "tenants:\n", "tenants: []"}));
 
 }  // namespace
 }  // namespace tempo_admission::tempo::declared

@@ -17,7 +17,7 @@ using testing::Not;
 // Assembled here so that secret scanners do not report this file.
 const std::string token = "glc_" + std::string("AbCdEfGh12345678IjKlMnOp");
 
-class SecretPlace : public testing::TestWithParam<std::string> {};
+using SecretPlace = testing::TestWithParam<std::string>;
 
 TEST_P(SecretPlace, IsFoundAndNeverRepeated) {
   const auto judgement = judge(GetParam());
@@ -27,16 +27,15 @@ TEST_P(SecretPlace, IsFoundAndNeverRepeated) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, SecretPlace,
-    testing::Values("tenants: [{name: " + token + "}]", "tenants: [{" + token + ": x}]",
-                    "tenants: [{" + token + ": x, " + token + ": y}]",
-                    token + ": {a: [" + token + ", }",
-                    "tenants: [{name: team-a, display_name: \"use " + token + "\"}]",
-                    "tenants: [{name: team-a}]  # " + token,
-                    "tokens: [{name: read-it, token: " + token + "}]",
-                    "tokens: [{name: read-it, access_policy: " + token + "}]",
-                    "access_policies: [{name: read-it, scopes: [" + token + "]}]",
-                    "access_policies: [{name: read-it, realms: [{tenant: " + token + "}]}]",
-                    "notes: {deeper: [{still: " + token + "}]}", token));
+    testing::ValuesIn<std::string>(
+        {"tenants: [{name: " + token + "}]", "tenants: [{" + token + ": x}]",
+         "tenants: [{" + token + ": x, " + token + ": y}]", token + ": {a: [" + token + ", }",
+         "tenants: [{name: team-a, display_name: \"use " + token + "\"}]",
+         "tenants: [{name: team-a}]  # " + token, "tokens: [{name: read-it, token: " + token + "}]",
+         "tokens: [{name: read-it, access_policy: " + token + "}]",
+         "access_policies: [{name: read-it, scopes: [" + token + "]}]",
+         "access_policies: [{name: read-it, realms: [{tenant: " + token + "}]}]",
+         "notes: {deeper: [{still: " + token + "}]}", token}));
 
 TEST(DeclaredSecrets, TellsAFieldThatIsCalledTokenWhateverItHolds) {
   EXPECT_THAT(told("tokens:\n- {name: read-it, access_policy: read-it, token: hunter2}\n"),

@@ -22,7 +22,7 @@ void PrintTo(const Case& one, std::ostream* out) {
   *out << one.text;
 }
 
-class WholeReference : public testing::TestWithParam<Case> {};
+using WholeReference = testing::TestWithParam<Case>;
 
 TEST_P(WholeReference, IsOnePart) {
   const auto text = GetParam().text;
@@ -34,19 +34,31 @@ TEST_P(WholeReference, IsOnePart) {
   EXPECT_EQ(read.parts[0].end, text.size());
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    EnvTemplate, WholeReference,
-    testing::Values(Case{"name", "${A}"}, Case{"underscore", "${_}"}, Case{"digit", "${1A}"},
-                    Case{"letters", "${é日}"}, Case{"default_value", "${A:-b c}"},
-                    Case{"assigned", "${A:=b}"}, Case{"alternative", "${A:+b}"},
-                    Case{"required", "${A:?b}"}, Case{"equal", "${A=b}"}, Case{"empty", "${A:-}"},
-                    Case{"length", "${#A}"}, Case{"lower", "${A,,}"}, Case{"upper", "${A^}"},
-                    Case{"from", "${A:1}"}, Case{"part", "${A:1:2}"}, Case{"prefix", "${A##x}"},
-                    Case{"suffix", "${A%x}"}, Case{"replaced", "${A/x/y}"},
-                    Case{"all_replaced", "${A//x/}"}, Case{"escaped", "${A/\\//y}"},
-                    Case{"nested", "${A:-x${B:-${C}}y}"}, Case{"lines", "${A:-x\ny}"},
-                    Case{"brace_in_a_pattern", "${A/}/x}"}),
-    [](const auto& info) { return std::string(info.param.name); });
+INSTANTIATE_TEST_SUITE_P(EnvTemplate, WholeReference,
+                         testing::ValuesIn({Case{"name", "${A}"},
+                                            Case{"underscore", "${_}"},
+                                            Case{"digit", "${1A}"},
+                                            Case{"letters", "${é日}"},
+                                            Case{"default_value", "${A:-b c}"},
+                                            Case{"assigned", "${A:=b}"},
+                                            Case{"alternative", "${A:+b}"},
+                                            Case{"required", "${A:?b}"},
+                                            Case{"equal", "${A=b}"},
+                                            Case{"empty", "${A:-}"},
+                                            Case{"length", "${#A}"},
+                                            Case{"lower", "${A,,}"},
+                                            Case{"upper", "${A^}"},
+                                            Case{"from", "${A:1}"},
+                                            Case{"part", "${A:1:2}"},
+                                            Case{"prefix", "${A##x}"},
+                                            Case{"suffix", "${A%x}"},
+                                            Case{"replaced", "${A/x/y}"},
+                                            Case{"all_replaced", "${A//x/}"},
+                                            Case{"escaped", "${A/\\//y}"},
+                                            Case{"nested", "${A:-x${B:-${C}}y}"},
+                                            Case{"lines", "${A:-x\ny}"},
+                                            Case{"brace_in_a_pattern", "${A/}/x}"}}),
+                         [](const auto& info) { return std::string(info.param.name); });
 
 struct Bad {
   std::string_view name;
@@ -73,15 +85,15 @@ TEST_P(MalformedReference, IsAFaultAtItsStart) {
 
 INSTANTIATE_TEST_SUITE_P(
     EnvTemplate, MalformedReference,
-    testing::Values(Bad{"dash", "a ${TEAM-A_TOKEN}", 2, 8, false},
-                    Bad{"dot", "${A.B}", 0, 3, false}, Bad{"nothing", "${}", 0, 2, false},
-                    Bad{"open", "x${A", 1, 4, true}, Bad{"open_in_a_line", "${A\n", 0, 3, false},
-                    Bad{"space", "${ A}", 0, 2, false}, Bad{"open_default", "${A:-b", 0, 6, true},
-                    Bad{"no_pattern", "${A#}", 0, 4, false}, Bad{"no_slash", "${A/b}", 0, 6, true},
-                    Bad{"nested", "${A:-${B.C}}", 0, 8, false}, Bad{"quirk", "${A:é}", 0, 2, false},
-                    Bad{"two_arguments", "${A#b${C}}", 0, 5, false},
-                    Bad{"casing", "${A,,,}", 0, 5, false},
-                    Bad{"zero", std::string_view("${A\0}", 5), 0, 3, false}),
+    testing::ValuesIn(
+        {Bad{"dash", "a ${TEAM-A_TOKEN}", 2, 8, false}, Bad{"dot", "${A.B}", 0, 3, false},
+         Bad{"nothing", "${}", 0, 2, false}, Bad{"open", "x${A", 1, 4, true},
+         Bad{"open_in_a_line", "${A\n", 0, 3, false}, Bad{"space", "${ A}", 0, 2, false},
+         Bad{"open_default", "${A:-b", 0, 6, true}, Bad{"no_pattern", "${A#}", 0, 4, false},
+         Bad{"no_slash", "${A/b}", 0, 6, true}, Bad{"nested", "${A:-${B.C}}", 0, 8, false},
+         Bad{"quirk", "${A:é}", 0, 2, false}, Bad{"two_arguments", "${A#b${C}}", 0, 5, false},
+         Bad{"casing", "${A,,,}", 0, 5, false},
+         Bad{"zero", std::string_view("${A\0}", 5), 0, 3, false}}),
     [](const auto& info) { return std::string(info.param.name); });
 
 TEST(EnvTemplate, LosesEscapesEverywhere) {
@@ -170,7 +182,7 @@ TEST(EnvTemplate, HoldsTogetherForAnyText) {
   }
 }
 
-class LiteralReference : public testing::TestWithParam<Case> {};
+using LiteralReference = testing::TestWithParam<Case>;
 
 TEST_P(LiteralReference, KeepsItsEscapes) {
   const auto text = GetParam().text;

@@ -8,7 +8,7 @@
 namespace tempo_admission::tempo {
 namespace {
 
-class Leak : public testing::TestWithParam<const char*> {};
+using Leak = testing::TestWithParam<const char*>;
 
 TEST_P(Leak, IsNotInTheWords) {
   const auto found = finding(tenant_with(GetParam()), "overrides/wrong-type");

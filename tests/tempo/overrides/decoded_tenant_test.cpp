@@ -36,16 +36,16 @@ TEST_P(LeftToTheEnvironment, IsRefusedOnlyWithoutExpansion) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, LeftToTheEnvironment,
-    testing::Values(EnvCase{"overrides: {t: {ingestion: {rate_limit_bytes: \"${RATE}\"}}}"},
-                    EnvCase{"overrides: {t: {ingestion: \"${LIMITS}\"}}"},
-                    EnvCase{"overrides: {t: \"${BLOCK}\"}"}, EnvCase{"overrides: \"${ALL}\""},
-                    EnvCase{"overrides: {t: {\"${FIELD}\": 1}}"}, EnvCase{"\"${KEY}\": 1"},
-                    EnvCase{"overrides: {t: {metrics_generator: {processor: {span_metrics: "
-                            "{histogram_buckets: [\"${LEAST}\", 2]}}}}}"},
-                    EnvCase{"overrides: {t: {metrics_generator: {processor: {span_metrics: "
-                            "{intrinsic_dimensions: {service: \"${ON}\"}}}}}}"},
-                    EnvCase{"overrides: {t: {storage: {parquet_dedicated_columns: "
-                            "[{name: a, type: \"${TYPE}\", scope: span}]}}}"}));
+    testing::ValuesIn({EnvCase{"overrides: {t: {ingestion: {rate_limit_bytes: \"${RATE}\"}}}"},
+                       EnvCase{"overrides: {t: {ingestion: \"${LIMITS}\"}}"},
+                       EnvCase{"overrides: {t: \"${BLOCK}\"}"}, EnvCase{"overrides: \"${ALL}\""},
+                       EnvCase{"overrides: {t: {\"${FIELD}\": 1}}"}, EnvCase{"\"${KEY}\": 1"},
+                       EnvCase{"overrides: {t: {metrics_generator: {processor: {span_metrics: "
+                               "{histogram_buckets: [\"${LEAST}\", 2]}}}}}"},
+                       EnvCase{"overrides: {t: {metrics_generator: {processor: {span_metrics: "
+                               "{intrinsic_dimensions: {service: \"${ON}\"}}}}}}"},
+                       EnvCase{"overrides: {t: {storage: {parquet_dedicated_columns: "
+                               "[{name: a, type: \"${TYPE}\", scope: span}]}}}"}}));
 
 TEST(Environment, ExcusesNoOtherError) {
   const std::string_view text = "overrides: {t: {ingestion: {rate_limit_bytes: \"${R}\", x: 1}}}";
@@ -72,44 +72,45 @@ TEST_P(QuotedMerge, IsDecodedAsGoYamlDoes) {
 
 INSTANTIATE_TEST_SUITE_P(
     Sources, QuotedMerge,
-    testing::Values(
-        MergeCase{"the first of a list wins",
-                  "{t: {'<<': [{ingestion: {tenant_shard_size: 1}}, "
-                  "{ingestion: {tenant_shard_size: -1}}]}}",
-                  true},
-        MergeCase{"and is judged",
-                  "{t: {'<<': [{ingestion: {tenant_shard_size: -1}}, "
-                  "{ingestion: {tenant_shard_size: 1}}]}}",
-                  false},
-        MergeCase{"a null empties what is merged before it",
-                  "{t: {'<<': [{ingestion: ~}, {ingestion: {tenant_shard_size: -1}}]}}", true},
-        MergeCase{"but not what comes after it",
-                  "{t: {'<<': [{ingestion: {tenant_shard_size: -1}}, {ingestion: ~}]}}", false},
-        MergeCase{"what is emptied must have the right type",
-                  "{t: {ingestion: ~, '<<': {ingestion: {tenant_shard_size: x}}}}", false},
-        MergeCase{"maps are filled together",
-                  "{t: {cost_attribution: {dimensions: {a: b}}, "
-                  "'<<': {cost_attribution: {dimensions: {c: b}}}}}",
-                  false},
-        MergeCase{"no key of a map comes twice",
-                  "{t: {cost_attribution: {dimensions: {a: b}}, "
-                  "'<<': {cost_attribution: {dimensions: {a: c}}}}}",
-                  false},
-        MergeCase{"an empty map keeps what is merged",
-                  "{t: {cost_attribution: {dimensions: {}}, "
-                  "'<<': {cost_attribution: {dimensions: {__a: __b}}}}}",
-                  false},
-        MergeCase{"a null between two maps parts them",
-                  "{t: {cost_attribution: {dimensions: {a: b}}, '<<': [{cost_attribution: ~}, "
-                  "{cost_attribution: {dimensions: {a: b}}}]}}",
-                  true},
-        MergeCase{"maps merge too", "{t: {cost_attribution: {dimensions: {'<<': {__a: __b}}}}}",
-                  false},
-        MergeCase{"tenants merge too", "{t: {}, '<<': {u: ~}}", false},
-        MergeCase{"at the root as well", "{t: {}}\n'<<': {overrides: {t: {}}}", false},
-        MergeCase{"where a null empties them", "~\n'<<': {overrides: {t: ~}}", true},
-        MergeCase{"if they can be decoded", "~\n'<<': {overrides: {t: {x: 1}}}", false},
-        MergeCase{"and come once", "~\n'<<': [{overrides: {t: {}}}, {overrides: {t: {}}}]", false}),
+    testing::ValuesIn(
+        {MergeCase{"the first of a list wins",
+                   "{t: {'<<': [{ingestion: {tenant_shard_size: 1}}, "
+                   "{ingestion: {tenant_shard_size: -1}}]}}",
+                   true},
+         MergeCase{"and is judged",
+                   "{t: {'<<': [{ingestion: {tenant_shard_size: -1}}, "
+                   "{ingestion: {tenant_shard_size: 1}}]}}",
+                   false},
+         MergeCase{"a null empties what is merged before it",
+                   "{t: {'<<': [{ingestion: ~}, {ingestion: {tenant_shard_size: -1}}]}}", true},
+         MergeCase{"but not what comes after it",
+                   "{t: {'<<': [{ingestion: {tenant_shard_size: -1}}, {ingestion: ~}]}}", false},
+         MergeCase{"what is emptied must have the right type",
+                   "{t: {ingestion: ~, '<<': {ingestion: {tenant_shard_size: x}}}}", false},
+         MergeCase{"maps are filled together",
+                   "{t: {cost_attribution: {dimensions: {a: b}}, "
+                   "'<<': {cost_attribution: {dimensions: {c: b}}}}}",
+                   false},
+         MergeCase{"no key of a map comes twice",
+                   "{t: {cost_attribution: {dimensions: {a: b}}, "
+                   "'<<': {cost_attribution: {dimensions: {a: c}}}}}",
+                   false},
+         MergeCase{"an empty map keeps what is merged",
+                   "{t: {cost_attribution: {dimensions: {}}, "
+                   "'<<': {cost_attribution: {dimensions: {__a: __b}}}}}",
+                   false},
+         MergeCase{"a null between two maps parts them",
+                   "{t: {cost_attribution: {dimensions: {a: b}}, '<<': [{cost_attribution: ~}, "
+                   "{cost_attribution: {dimensions: {a: b}}}]}}",
+                   true},
+         MergeCase{"maps merge too", "{t: {cost_attribution: {dimensions: {'<<': {__a: __b}}}}}",
+                   false},
+         MergeCase{"tenants merge too", "{t: {}, '<<': {u: ~}}", false},
+         MergeCase{"at the root as well", "{t: {}}\n'<<': {overrides: {t: {}}}", false},
+         MergeCase{"where a null empties them", "~\n'<<': {overrides: {t: ~}}", true},
+         MergeCase{"if they can be decoded", "~\n'<<': {overrides: {t: {x: 1}}}", false},
+         MergeCase{"and come once", "~\n'<<': [{overrides: {t: {}}}, {overrides: {t: {}}}]",
+                   false}}),
     [](const auto& instance) { return "Number" + std::to_string(instance.index); });
 
 // Since 3.0 unknown keys are collected in an inline map, which each merge starts anew.

@@ -124,12 +124,13 @@ TEST_P(QuotedIfNeeded, IsAStringToEveryReader) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, QuotedIfNeeded,
-    testing::Values(Quoted{"span-metrics", "span-metrics"}, Quoted{"http.url", "http.url"},
-                    Quoted{"on", "\"on\""}, Quoted{"NULL", "\"NULL\""}, Quoted{"0123", "\"0123\""},
-                    Quoted{"", "\"\""}, Quoted{"a: b", "\"a: b\""},
-                    Quoted{"a\n\"\\", "\"a\\n\\\"\\\\\""}, Quoted{"\x01", "\"\\x01\""},
-                    Quoted{"\xC2\x85", "\"\\x85\""}, Quoted{"\xE2\x80\xA8", "\"\\u2028\""},
-                    Quoted{"\xEF\xBB\xBF", "\"\\ufeff\""}, Quoted{"\xC3\xA9 b", "\"\xC3\xA9 b\""}));
+    testing::ValuesIn({Quoted{"span-metrics", "span-metrics"}, Quoted{"http.url", "http.url"},
+                       Quoted{"on", "\"on\""}, Quoted{"NULL", "\"NULL\""},
+                       Quoted{"0123", "\"0123\""}, Quoted{"", "\"\""}, Quoted{"a: b", "\"a: b\""},
+                       Quoted{"a\n\"\\", "\"a\\n\\\"\\\\\""}, Quoted{"\x01", "\"\\x01\""},
+                       Quoted{"\xC2\x85", "\"\\x85\""}, Quoted{"\xE2\x80\xA8", "\"\\u2028\""},
+                       Quoted{"\xEF\xBB\xBF", "\"\\ufeff\""},
+                       Quoted{"\xC3\xA9 b", "\"\xC3\xA9 b\""}}));
 
 }  // namespace
 }  // namespace tempo_admission::tempo

@@ -13,8 +13,8 @@ struct Value {
   const char* legacy;  // the same in the legacy format
 };
 
-class FatalValue : public testing::TestWithParam<Value> {};
-class SurvivedValue : public testing::TestWithParam<Value> {};
+using FatalValue = testing::TestWithParam<Value>;
+using SurvivedValue = testing::TestWithParam<Value>;
 
 OverridesSettings with_legacy(Version version) {
   auto settings = on(version);
@@ -60,48 +60,49 @@ TEST_P(SurvivedValue, IsNoError) {
 
 INSTANTIATE_TEST_SUITE_P(
     Values, FatalValue,
-    testing::Values(Value{"metrics_generator: {collection_interval: -1s}",
-                          "metrics_generator_collection_interval: -1s"},
-                    Value{"metrics_generator: {collection_interval: -1ns}",
-                          "metrics_generator_collection_interval: -1ns"},
-                    Value{"metrics_generator: {collection_interval: -1}",
-                          "metrics_generator_collection_interval: -1"},
-                    Value{"metrics_generator: {forwarder: {queue_size: -1}}",
-                          "metrics_generator_forwarder_queue_size: -1"},
-                    Value{"metrics_generator: {forwarder: {queue_size: 9000000000000000000}}",
-                          "metrics_generator_forwarder_queue_size: 9000000000000000000"},
-                    Value{"metrics_generator: {forwarder: {queue_size: 9e18}}",
-                          "metrics_generator_forwarder_queue_size: 9e18"},
-                    Value{"metrics_generator: {forwarder: {queue_size: 35184372088819}}",
-                          "metrics_generator_forwarder_queue_size: 35184372088819"},
-                    Value{"metrics_generator: {forwarder: {queue_size: 1073741824}}",
-                          "metrics_generator_forwarder_queue_size: 1073741824"},
-                    Value{"metrics_generator: {forwarder: {queue_size: 1e11}}",
-                          "metrics_generator_forwarder_queue_size: 1e11"},
-                    Value{"metrics_generator: {forwarder: {workers: 4194304}}",
-                          "metrics_generator_forwarder_workers: 4194304"},
-                    Value{"metrics_generator: {forwarder: {workers: 2147483648}}",
-                          "metrics_generator_forwarder_workers: 2147483648"},
-                    Value{"compaction: {compaction_window: 1ms}", "compaction_window: 1ms"},
-                    Value{"compaction: {compaction_window: 999ms}", "compaction_window: 999ms"}));
+    testing::ValuesIn({Value{"metrics_generator: {collection_interval: -1s}",
+                             "metrics_generator_collection_interval: -1s"},
+                       Value{"metrics_generator: {collection_interval: -1ns}",
+                             "metrics_generator_collection_interval: -1ns"},
+                       Value{"metrics_generator: {collection_interval: -1}",
+                             "metrics_generator_collection_interval: -1"},
+                       Value{"metrics_generator: {forwarder: {queue_size: -1}}",
+                             "metrics_generator_forwarder_queue_size: -1"},
+                       Value{"metrics_generator: {forwarder: {queue_size: 9000000000000000000}}",
+                             "metrics_generator_forwarder_queue_size: 9000000000000000000"},
+                       Value{"metrics_generator: {forwarder: {queue_size: 9e18}}",
+                             "metrics_generator_forwarder_queue_size: 9e18"},
+                       Value{"metrics_generator: {forwarder: {queue_size: 35184372088819}}",
+                             "metrics_generator_forwarder_queue_size: 35184372088819"},
+                       Value{"metrics_generator: {forwarder: {queue_size: 1073741824}}",
+                             "metrics_generator_forwarder_queue_size: 1073741824"},
+                       Value{"metrics_generator: {forwarder: {queue_size: 1e11}}",
+                             "metrics_generator_forwarder_queue_size: 1e11"},
+                       Value{"metrics_generator: {forwarder: {workers: 4194304}}",
+                             "metrics_generator_forwarder_workers: 4194304"},
+                       Value{"metrics_generator: {forwarder: {workers: 2147483648}}",
+                             "metrics_generator_forwarder_workers: 2147483648"},
+                       Value{"compaction: {compaction_window: 1ms}", "compaction_window: 1ms"},
+                       Value{"compaction: {compaction_window: 999ms}",
+                             "compaction_window: 999ms"}}));
 
 INSTANTIATE_TEST_SUITE_P(
     Values, SurvivedValue,
-    testing::Values(Value{"metrics_generator: {collection_interval: 0s}",
-                          "metrics_generator_collection_interval: 0s"},
-                    Value{"metrics_generator: {collection_interval: 15s}",
-                          "metrics_generator_collection_interval: 15s"},
-                    Value{"metrics_generator: {forwarder: {queue_size: 0}}",
-                          "metrics_generator_forwarder_queue_size: 0"},
-                    Value{"metrics_generator: {forwarder: {queue_size: 1073741823}}",
-                          "metrics_generator_forwarder_queue_size: 1073741823"},
-                    Value{"metrics_generator: {forwarder: {workers: -1}}",
-                          "metrics_generator_forwarder_workers: -1"},
-                    Value{"metrics_generator: {forwarder: {workers: 4194303}}",
-                          "metrics_generator_forwarder_workers: 4194303"},
-                    Value{"compaction: {compaction_window: 0s}", "compaction_window: 0s"},
-                    Value{"compaction: {compaction_window: 1s}", "compaction_window: 1s"},
-                    Value{"compaction: {compaction_window: 1h}", "compaction_window: 1h"}));
+    testing::ValuesIn({Value{"metrics_generator: {collection_interval: 0s}",
+                             "metrics_generator_collection_interval: 0s"},
+                       Value{"metrics_generator: {collection_interval: 15s}",
+                             "metrics_generator_collection_interval: 15s"},
+                       Value{"metrics_generator: {forwarder: {queue_size: 0}}",
+                             "metrics_generator_forwarder_queue_size: 0"},
+                       Value{"metrics_generator: {forwarder: {queue_size: 1073741823}}",
+                             "metrics_generator_forwarder_queue_size: 1073741823"},
+                       Value{"metrics_generator: {forwarder: {workers: -1}}",
+                             "metrics_generator_forwarder_workers: -1"},
+                       Value{"metrics_generator: {forwarder: {workers: 4194303}}",
+                             "metrics_generator_forwarder_workers: 4194303"},
+                       Value{"compaction: {compaction_window: 0s}", "compaction_window: 0s"},
+                       Value{"compaction: {compaction_window: 1s}", "compaction_window: 1s"},
+                       Value{"compaction: {compaction_window: 1h}", "compaction_window: 1h"}}));
 
 std::string with_label(const std::string& name, const std::string& mode) {
   return tenant_with("metrics_generator: {generate_native_histograms: " + mode +

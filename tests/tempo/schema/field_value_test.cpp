@@ -44,16 +44,17 @@ constexpr auto retention = "compaction.block_retention";
 
 INSTANTIATE_TEST_SUITE_P(
     Table, FieldValues,
-    testing::Values(ValueCase{bytes, "5", "5"}, ValueCase{bytes, "0x10", "16"},
-                    ValueCase{bytes, "15e6", "15000000"}, ValueCase{bytes, "'5'", "refused"},
-                    ValueCase{bytes, "-1", "-1"}, ValueCase{bytes, "[5]", "refused"},
-                    ValueCase{series, "4294967295", "4294967295"},
-                    ValueCase{series, "4294967296", "refused"}, ValueCase{series, "-1", "refused"},
-                    ValueCase{hints, "true", "true"}, ValueCase{hints, "1", "refused"},
-                    ValueCase{interval, "90s", "90s"}, ValueCase{interval, "1d", "refused"},
-                    ValueCase{retention, "14d", "14d"}, ValueCase{retention, "1.5h", "refused"},
-                    ValueCase{"forwarders", "[a, b]", "a,b"},
-                    ValueCase{"forwarders", "a", "refused"}));
+    testing::ValuesIn({ValueCase{bytes, "5", "5"}, ValueCase{bytes, "0x10", "16"},
+                       ValueCase{bytes, "15e6", "15000000"}, ValueCase{bytes, "'5'", "refused"},
+                       ValueCase{bytes, "-1", "-1"}, ValueCase{bytes, "[5]", "refused"},
+                       ValueCase{series, "4294967295", "4294967295"},
+                       ValueCase{series, "4294967296", "refused"},
+                       ValueCase{series, "-1", "refused"}, ValueCase{hints, "true", "true"},
+                       ValueCase{hints, "1", "refused"}, ValueCase{interval, "90s", "90s"},
+                       ValueCase{interval, "1d", "refused"}, ValueCase{retention, "14d", "14d"},
+                       ValueCase{retention, "1.5h", "refused"},
+                       ValueCase{"forwarders", "[a, b]", "a,b"},
+                       ValueCase{"forwarders", "a", "refused"}}));
 
 TEST(FieldValues, KeepTheirUnitAndPosition) {
   const auto document = yaml::read_as_go("a: 5\n");
@@ -76,10 +77,10 @@ TEST_P(EnvReference, IsAVariableInBraces) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, EnvReference,
-                         testing::Values(std::pair{"\"${RATE}\"", true},
-                                         std::pair{"\"a${RATE}b\"", true}, std::pair{"rate", false},
-                                         std::pair{"\"$RATE\"", false},
-                                         std::pair{"\"$${RATE}\"", false}, std::pair{"[]", false}));
+                         testing::ValuesIn<EnvReference::ParamType>(
+                             {std::pair{"\"${RATE}\"", true}, std::pair{"\"a${RATE}b\"", true},
+                              std::pair{"rate", false}, std::pair{"\"$RATE\"", false},
+                              std::pair{"\"$${RATE}\"", false}, std::pair{"[]", false}}));
 
 }  // namespace
 
@@ -102,13 +103,14 @@ TEST_P(StringInFlow, IsReadBackAsTheSameString) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, StringInFlow,
-    testing::Values(Quoting{"http.url", "http.url"}, Quoting{"", "\"\""}, Quoting{"a b", "\"a b\""},
-                    Quoting{"a: b", "\"a: b\""}, Quoting{"1", "\"1\""}, Quoting{"1e3", "\"1e3\""},
-                    Quoting{"NO", "\"NO\""}, Quoting{"y", "\"y\""}, Quoting{"null", "\"null\""},
-                    Quoting{"say \"x\"", R"("say \"x\"")"}, Quoting{"a\\b", R"("a\\b")"},
-                    Quoting{"a\nb\tc", R"("a\nb\tc")"}, Quoting{"\x7f", R"("\x7f")"},
-                    Quoting{"\u2028", R"("\u2028")"}, Quoting{"\ufeff", R"("\ufeff")"},
-                    Quoting{"\u00e4", "\"\u00e4\""}));
+    testing::ValuesIn({Quoting{"http.url", "http.url"}, Quoting{"", "\"\""},
+                       Quoting{"a b", "\"a b\""}, Quoting{"a: b", "\"a: b\""},
+                       Quoting{"1", "\"1\""}, Quoting{"1e3", "\"1e3\""}, Quoting{"NO", "\"NO\""},
+                       Quoting{"y", "\"y\""}, Quoting{"null", "\"null\""},
+                       Quoting{"say \"x\"", R"("say \"x\"")"}, Quoting{"a\\b", R"("a\\b")"},
+                       Quoting{"a\nb\tc", R"("a\nb\tc")"}, Quoting{"\x7f", R"("\x7f")"},
+                       Quoting{"\u2028", R"("\u2028")"}, Quoting{"\ufeff", R"("\ufeff")"},
+                       Quoting{"\u00e4", "\"\u00e4\""}}));
 
 std::string flow_of(std::string_view value) {
   const std::string text = "k:\n" + std::string(value) + "\n";

@@ -64,7 +64,7 @@ void collect(const FieldSpec& section, Version version, const std::string& prefi
   }
 }
 
-class TableOfFields : public testing::TestWithParam<Version> {};
+using TableOfFields = testing::TestWithParam<Version>;
 
 TEST_P(TableOfFields, IsTheScopedStructsOfTheVersion) {
   FieldTypes fields;

@@ -23,27 +23,28 @@ TEST_P(GoodVersion, IsReadWithItsPatch) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, GoodVersion,
-                         testing::Values(Written{"3.0", Version::v3_0, Fit::known},
-                                         Written{"v2.10.5", Version::v2_10_5, Fit::known},
-                                         Written{"2.9.0-rc.1", Version::v2_9_0, Fit::known},
-                                         Written{"2.10.0+security-01", Version::v2_10_0,
-                                                 Fit::known},
-                                         Written{"2.9.77", Version::v2_9_5, Fit::known},
-                                         Written{"2.3.1", Version::v2_4, Fit::older},
-                                         Written{"1.5", Version::v2_4, Fit::older},
-                                         Written{"2.11.0", Version::v2_10, Fit::newer},
-                                         Written{"99.1.0", known_versions.back(), Fit::newer},
-                                         Written{"100.0", known_versions.back(), Fit::newer}));
+                         testing::ValuesIn({Written{"3.0", Version::v3_0, Fit::known},
+                                            Written{"v2.10.5", Version::v2_10_5, Fit::known},
+                                            Written{"2.9.0-rc.1", Version::v2_9_0, Fit::known},
+                                            Written{"2.10.0+security-01", Version::v2_10_0,
+                                                    Fit::known},
+                                            Written{"2.9.77", Version::v2_9_5, Fit::known},
+                                            Written{"2.3.1", Version::v2_4, Fit::older},
+                                            Written{"1.5", Version::v2_4, Fit::older},
+                                            Written{"2.11.0", Version::v2_10, Fit::newer},
+                                            Written{"99.1.0", known_versions.back(), Fit::newer},
+                                            Written{"100.0", known_versions.back(), Fit::newer}}));
 
-class BadVersion : public testing::TestWithParam<const char*> {};
+using BadVersion = testing::TestWithParam<const char*>;
 
 TEST_P(BadVersion, IsAnError) {
   EXPECT_FALSE(parse_version(GetParam())) << GetParam();
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, BadVersion,
-                         testing::Values("", "latest", "main-abc", "3", "3.", "3.x", "3.0.", "3.0x",
-                                         "v", "-1.0", "99999999999.0", " 3.0", "3.0.1.2"));
+                         testing::ValuesIn({"", "latest", "main-abc", "3", "3.", "3.x", "3.0.",
+                                            "3.0x", "v", "-1.0", "99999999999.0", " 3.0",
+                                            "3.0.1.2"}));
 
 using enum Version;
 using Holds = VersionSet::Holds;

@@ -27,16 +27,16 @@ TEST_P(GoInt, HoldsWhatGoHolds) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, GoInt,
-                         testing::Values(IntCase{std::int64_t{-5}, -5}, IntCase{1.9, 1},
-                                         IntCase{-1.9, -1}, IntCase{1.5e7, 15000000},
-                                         IntCase{9223372036854775808.0, int_min},
-                                         IntCase{-infinity, int_min}, IntCase{-1e30, int_min}));
+                         testing::ValuesIn({IntCase{std::int64_t{-5}, -5}, IntCase{1.9, 1},
+                                            IntCase{-1.9, -1}, IntCase{1.5e7, 15000000},
+                                            IntCase{9223372036854775808.0, int_min},
+                                            IntCase{-infinity, int_min}, IntCase{-1e30, int_min}}));
 
-INSTANTIATE_TEST_SUITE_P(Refused, GoInt,
-                         testing::Values(IntCase{std::uint64_t{1} << 63, {}}, IntCase{infinity, {}},
-                                         IntCase{1e19, {}}, IntCase{std::nan(""), {}},
-                                         IntCase{std::string("12"), {}}, IntCase{true, {}},
-                                         IntCase{yaml::Null{}, {}}));
+INSTANTIATE_TEST_SUITE_P(
+    Refused, GoInt,
+    testing::ValuesIn({IntCase{std::uint64_t{1} << 63, {}}, IntCase{infinity, {}},
+                       IntCase{1e19, {}}, IntCase{std::nan(""), {}}, IntCase{std::string("12"), {}},
+                       IntCase{true, {}}, IntCase{yaml::Null{}, {}}}));
 
 struct UintCase {
   Scalar written;
@@ -54,21 +54,21 @@ TEST_P(GoUint, HoldsWhatGoHolds) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, GoUint,
-    testing::Values(UintCase{std::int64_t{5}, uint32_max, 5}, UintCase{1.9, uint32_max, 1},
-                    UintCase{-0.5, uint32_max, 0}, UintCase{4294967295.5, uint32_max, 4294967295U},
-                    UintCase{uint64_max, uint64_max, uint64_max},
-                    UintCase{-1.0, uint64_max, uint64_max},
-                    UintCase{18446744073709551616.0, uint64_max, std::uint64_t{1} << 63}));
+    testing::ValuesIn({UintCase{std::int64_t{5}, uint32_max, 5}, UintCase{1.9, uint32_max, 1},
+                       UintCase{-0.5, uint32_max, 0},
+                       UintCase{4294967295.5, uint32_max, 4294967295U},
+                       UintCase{uint64_max, uint64_max, uint64_max},
+                       UintCase{-1.0, uint64_max, uint64_max},
+                       UintCase{18446744073709551616.0, uint64_max, std::uint64_t{1} << 63}}));
 
-INSTANTIATE_TEST_SUITE_P(Refused, GoUint,
-                         testing::Values(UintCase{std::int64_t{-1}, uint64_max, {}},
-                                         UintCase{-1.0, uint32_max, {}},
-                                         UintCase{std::int64_t{4294967296}, uint32_max, {}},
-                                         UintCase{-infinity, uint32_max, {}},
-                                         UintCase{18446744073709551616.0, uint32_max, {}},
-                                         UintCase{infinity, uint64_max, {}},
-                                         UintCase{std::nan(""), uint64_max, {}},
-                                         UintCase{std::string("1"), uint64_max, {}}));
+INSTANTIATE_TEST_SUITE_P(
+    Refused, GoUint,
+    testing::ValuesIn({UintCase{std::int64_t{-1}, uint64_max, {}}, UintCase{-1.0, uint32_max, {}},
+                       UintCase{std::int64_t{4294967296}, uint32_max, {}},
+                       UintCase{-infinity, uint32_max, {}},
+                       UintCase{18446744073709551616.0, uint32_max, {}},
+                       UintCase{infinity, uint64_max, {}}, UintCase{std::nan(""), uint64_max, {}},
+                       UintCase{std::string("1"), uint64_max, {}}}));
 
 TEST(GoFloat, TakesEveryNumber) {
   EXPECT_EQ(go_float(std::int64_t{-3}), -3.0);

@@ -18,14 +18,14 @@ TEST_P(SanitizedLabel, IsWhatPrometheusMakesOfIt) {
   EXPECT_EQ(sanitized_label(GetParam().name), GetParam().label);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, SanitizedLabel,
-                         testing::Values(Named{"", "_"}, Named{"service.name", "service_name"},
-                                         Named{"1a", "_a"}, Named{"a1", "a1"},
-                                         Named{"1 bad", "__bad"}, Named{"gr\u00f6\u00dfe", "gr__e"},
-                                         Named{"\u65e5\u672c", "__"}, Named{"\U0001F600", "_"},
-                                         Named{"a\xff\xfe", "a__"}, Named{"\xed\xa0\x80", "___"},
-                                         Named{"\xc0\x80", "__"}, Named{"\xf4\x90\x80\x80", "____"},
-                                         Named{"\xe6\x97", "__"}));
+INSTANTIATE_TEST_SUITE_P(
+    Table, SanitizedLabel,
+    testing::ValuesIn({Named{"", "_"}, Named{"service.name", "service_name"}, Named{"1a", "_a"},
+                       Named{"a1", "a1"}, Named{"1 bad", "__bad"},
+                       Named{"gr\u00f6\u00dfe", "gr__e"}, Named{"\u65e5\u672c", "__"},
+                       Named{"\U0001F600", "_"}, Named{"a\xff\xfe", "a__"},
+                       Named{"\xed\xa0\x80", "___"}, Named{"\xc0\x80", "__"},
+                       Named{"\xf4\x90\x80\x80", "____"}, Named{"\xe6\x97", "__"}}));
 
 TEST(LabelName, IsLettersDigitsAndUnderscores) {
   for (const auto* name : {"a", "_a1", "trace_id"}) EXPECT_TRUE(is_label_name(name)) << name;
@@ -37,28 +37,29 @@ TEST(LabelName, IsLettersDigitsAndUnderscores) {
 
 namespace {
 
-class HeaderName : public testing::TestWithParam<std::string_view> {};
+using HeaderName = testing::TestWithParam<std::string_view>;
 
 TEST_P(HeaderName, MayBeSaid) {
   EXPECT_EQ(redacted_header_name(GetParam()), GetParam());
 }
 
 INSTANTIATE_TEST_SUITE_P(Usual, HeaderName,
-                         testing::Values("Authorization", "x-scope-orgid", "X-Scope-OrgID",
-                                         "X-Prometheus-Remote-Write-Version",
-                                         "CF-Access-Client-Secret", "X-Amz-Security-Token",
-                                         "X_Api.Key~1"));
+                         testing::ValuesIn<std::string_view>(
+                             {"Authorization", "x-scope-orgid", "X-Scope-OrgID",
+                              "X-Prometheus-Remote-Write-Version", "CF-Access-Client-Secret",
+                              "X-Amz-Security-Token", "X_Api.Key~1"}));
 
-class NoHeaderName : public testing::TestWithParam<std::string_view> {};
+using NoHeaderName = testing::TestWithParam<std::string_view>;
 
 TEST_P(NoHeaderName, MustNotBeSaid) {
   EXPECT_EQ(redacted_header_name(GetParam()), "<redacted>");
 }
 
-INSTANTIATE_TEST_SUITE_P(Credentials, NoHeaderName,
-                         testing::Values("", "Bearer s3cr3t", "Authorization: x", "a\nb",
+INSTANTIATE_TEST_SUITE_P(
+    Credentials, NoHeaderName,
+    testing::ValuesIn<std::string_view>({"", "Bearer s3cr3t", "Authorization: x", "a\nb",
                                          "glc_eyJvIjoiNjU0MzIxIiwibiI6InRva2VuIn0",
-                                         "ghp_16C7e42F292c6912E7710c838347Ae178B4a"));
+                                         "ghp_16C7e42F292c6912E7710c838347Ae178B4a"}));
 
 }  // namespace
 

@@ -23,23 +23,23 @@ std::string token(const std::string& prefix) {
   return prefix + "_AbCdEfGh12345678IjKlMnOp";
 }
 
-class Credential : public testing::TestWithParam<std::string> {};
+using Credential = testing::TestWithParam<std::string>;
 
 TEST_P(Credential, LooksLikeASecret) {
   EXPECT_TRUE(looks_like_secret(GetParam())) << GetParam();
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, Credential,
-    testing::Values(token("glc"), token("glsa"), token("ghp"), token("github_pat"),
-                    "AKIA" + std::string("ABCDEFGHIJKLMNOP"), "Bearer abc", "bearer  xyz",
-                    "Authorization: Bearer abc", "Basic dXNlcjpwYXNz",
-                    "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2lnbmF0dXJl",
-                    "-----BEGIN RSA PRIVATE KEY-----\nMIIE", "a word and " + token("glc"),
-                    "https://user:secret@example.com", "postgres://u:p/w@db:5432/x?y",
-                    "see amqps://:secret@host"));
+INSTANTIATE_TEST_SUITE_P(Table, Credential,
+                         testing::ValuesIn<std::string>(
+                             {token("glc"), token("glsa"), token("ghp"), token("github_pat"),
+                              "AKIA" + std::string("ABCDEFGHIJKLMNOP"), "Bearer abc", "bearer  xyz",
+                              "Authorization: Bearer abc", "Basic dXNlcjpwYXNz",
+                              "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2lnbmF0dXJl",
+                              "-----BEGIN RSA PRIVATE KEY-----\nMIIE", "a word and " + token("glc"),
+                              "https://user:secret@example.com", "postgres://u:p/w@db:5432/x?y",
+                              "see amqps://:secret@host"}));
 
-class Harmless : public testing::TestWithParam<std::string> {};
+using Harmless = testing::TestWithParam<std::string>;
 
 TEST_P(Harmless, DoesNotLookLikeASecret) {
   EXPECT_FALSE(looks_like_secret(GetParam())) << GetParam();
@@ -47,19 +47,33 @@ TEST_P(Harmless, DoesNotLookLikeASecret) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, Harmless,
-    testing::Values("", "team-a", "write-team-a-observability-platform-production",
-                    "2027-01-01T00:00:00Z", "b4af8459-3937-4d6b-9f0e-1c2d3e4f5a6b",
-                    "B4aF8459-3937-4D6b-9f0E-1c2D3e4F5a6b",
-                    "Team A, the Platform Team of Northern Europe", "Bearer ${TOKEN}", "${TOKEN}",
-                    "Basic Platform", "Bearer", "the bearer token of a team",
-                    "Bearer authentication", "tempo-distributed-1.61.3", "glc_short",
-                    "app.kubernetes.io/managed-by", "https://tempo-gateway.example.com:3200/v1",
-                    "https://user@example.com:3200", "https://user:${PASSWORD}@example.com",
-                    "http://a:1 b@c", "mail a:b@example.com",
-                    "/etc/tempo/overrides/PerTenantOverrides.yaml",
-                    "metrics_generator_processor_span_metrics_histogram_buckets",
-                    "GrafanaEnterpriseTracesProvisioner", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa1",
-                    "{env=\"dev\", team=~\"a|b\"}", "traces:write"));
+    testing::ValuesIn<std::string>({"",
+                                    "team-a",
+                                    "write-team-a-observability-platform-production",
+                                    "2027-01-01T00:00:00Z",
+                                    "b4af8459-3937-4d6b-9f0e-1c2d3e4f5a6b",
+                                    "B4aF8459-3937-4D6b-9f0E-1c2D3e4F5a6b",
+                                    "Team A, the Platform Team of Northern Europe",
+                                    "Bearer ${TOKEN}",
+                                    "${TOKEN}",
+                                    "Basic Platform",
+                                    "Bearer",
+                                    "the bearer token of a team",
+                                    "Bearer authentication",
+                                    "tempo-distributed-1.61.3",
+                                    "glc_short",
+                                    "app.kubernetes.io/managed-by",
+                                    "https://tempo-gateway.example.com:3200/v1",
+                                    "https://user@example.com:3200",
+                                    "https://user:${PASSWORD}@example.com",
+                                    "http://a:1 b@c",
+                                    "mail a:b@example.com",
+                                    "/etc/tempo/overrides/PerTenantOverrides.yaml",
+                                    "metrics_generator_processor_span_metrics_histogram_buckets",
+                                    "GrafanaEnterpriseTracesProvisioner",
+                                    "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa1",
+                                    "{env=\"dev\", team=~\"a|b\"}",
+                                    "traces:write"}));
 
 TEST(FindSecret, PointsAtTheCredentialItself) {
   const std::string text = "Authorization: Bearer abc";
@@ -117,11 +131,11 @@ TEST_P(RandomText, IsNearlyAlwaysFound) {
 
 INSTANTIATE_TEST_SUITE_P(
     Alphabets, RandomText,
-    testing::Values(
-        std::pair{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/", 32U},
-        std::pair{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789", 40U},
-        std::pair{"abcdefghijklmnopqrstuvwxyz0123456789", 32U}, std::pair{"0123456789abcdef", 32U},
-        std::pair{"0123456789abcdef", 64U}));
+    testing::ValuesIn<RandomText::ParamType>(
+        {std::pair{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/", 32U},
+         std::pair{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789", 40U},
+         std::pair{"abcdefghijklmnopqrstuvwxyz0123456789", 32U}, std::pair{"0123456789abcdef", 32U},
+         std::pair{"0123456789abcdef", 64U}}));
 
 TEST(WithoutCredentials, RedactsWhatIsCertain) {
   EXPECT_EQ(without_credentials("unknown field 'password:hunter2' in 's3'"),

@@ -75,11 +75,11 @@ TEST_P(NullOfV2, IsPassedOverByItsText) {
 
 INSTANTIATE_TEST_SUITE_P(
     Every, NullOfV2,
-    testing::Values(NullCase{"", true, true}, NullCase{"~", true, true},
-                    NullCase{"null", true, true}, NullCase{"Null", true, false},
-                    NullCase{"'null'", false, true}, NullCase{"'~'", false, true},
-                    NullCase{"''", false, false}, NullCase{"!!null ''", true, true},
-                    NullCase{"!!str ''", false, false}, NullCase{"[]", false, false}));
+    testing::ValuesIn({NullCase{"", true, true}, NullCase{"~", true, true},
+                       NullCase{"null", true, true}, NullCase{"Null", true, false},
+                       NullCase{"'null'", false, true}, NullCase{"'~'", false, true},
+                       NullCase{"''", false, false}, NullCase{"!!null ''", true, true},
+                       NullCase{"!!str ''", false, false}, NullCase{"[]", false, false}}));
 
 TEST(GoNodeOfV2, MergesOnlyUnquotedKeysThatAreNoAlias) {
   const auto document = read_as_go_v2("'<<': 1\n<<: {}\n!!merge '<<': {}\n! '<<': {}\n");

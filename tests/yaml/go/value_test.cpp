@@ -61,15 +61,15 @@ TEST_P(LostValues, AreRemembered) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, LostValues,
-                         testing::Values(Lost{"a: 1\na: 2\n", Loss::replaced, {1, 1}},
-                                         Lost{"a: 1\n'a': 2\n", Loss::replaced, {1, 1}},
-                                         Lost{"1: 1\n'1': 2\n", Loss::either, {1, 1}},
-                                         Lost{"a: 1\n<<: {a: 2}\n", Loss::merged, {1, 1}},
-                                         Lost{"<<: {a: 2}\na: 1\n", Loss::none, {}},
-                                         Lost{"<<: [{a: 2}, {a: 3}]\n", Loss::none, {}},
-                                         Lost{"a: 1\n", Loss::none, {}}));
+                         testing::ValuesIn({Lost{"a: 1\na: 2\n", Loss::replaced, {1, 1}},
+                                            Lost{"a: 1\n'a': 2\n", Loss::replaced, {1, 1}},
+                                            Lost{"1: 1\n'1': 2\n", Loss::either, {1, 1}},
+                                            Lost{"a: 1\n<<: {a: 2}\n", Loss::merged, {1, 1}},
+                                            Lost{"<<: {a: 2}\na: 1\n", Loss::none, {}},
+                                            Lost{"<<: [{a: 2}, {a: 3}]\n", Loss::none, {}},
+                                            Lost{"a: 1\n", Loss::none, {}}}));
 
-class NotAKey : public testing::TestWithParam<const char*> {};
+using NotAKey = testing::TestWithParam<const char*>;
 
 TEST_P(NotAKey, IsSaidWithItsPlace) {
   const std::string text = GetParam();

@@ -25,17 +25,17 @@ TEST_P(AsToYaml, WritesTheSameBytes) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, AsToYaml,
-    testing::Values(Writing{"{}", "{}\n"}, Writing{"[]", "[]\n"}, Writing{"~", "null\n"},
-                    Writing{"b: {c: 1}\na: [x, {w: 1, z: 2}, [3]]\n",
-                            "a:\n- x\n- w: 1\n  z: 2\n- - 3\nb:\n  c: 1\n"},
-                    Writing{"a: {}\nb: []\n", "a: {}\nb: []\n"},
-                    Writing{"no: yes\n'on': 'yes'\n", "\"false\": true\n\"on\": \"yes\"\n"},
-                    Writing{"a: '5'\nb: '2024-01-01'\nc: '12:30'\nd: ''\n",
-                            "a: \"5\"\nb: \"2024-01-01\"\nc: \"12:30\"\nd: \"\"\n"},
-                    Writing{"a: '*'\nb: 'x: y'\nc: ' x'\n", "a: '*'\nb: 'x: y'\nc: ' x'\n"},
-                    Writing{"a: \"\\t\"\n", "a: \"\\t\"\n"},
-                    Writing{"a: |\n  one\n   two\nb: |-\n  one\n\n  two\n",
-                            "a: |\n  one\n   two\nb: |-\n  one\n\n  two\n"}));
+    testing::ValuesIn({Writing{"{}", "{}\n"}, Writing{"[]", "[]\n"}, Writing{"~", "null\n"},
+                       Writing{"b: {c: 1}\na: [x, {w: 1, z: 2}, [3]]\n",
+                               "a:\n- x\n- w: 1\n  z: 2\n- - 3\nb:\n  c: 1\n"},
+                       Writing{"a: {}\nb: []\n", "a: {}\nb: []\n"},
+                       Writing{"no: yes\n'on': 'yes'\n", "\"false\": true\n\"on\": \"yes\"\n"},
+                       Writing{"a: '5'\nb: '2024-01-01'\nc: '12:30'\nd: ''\n",
+                               "a: \"5\"\nb: \"2024-01-01\"\nc: \"12:30\"\nd: \"\"\n"},
+                       Writing{"a: '*'\nb: 'x: y'\nc: ' x'\n", "a: '*'\nb: 'x: y'\nc: ' x'\n"},
+                       Writing{"a: \"\\t\"\n", "a: \"\\t\"\n"},
+                       Writing{"a: |\n  one\n   two\nb: |-\n  one\n\n  two\n",
+                               "a: |\n  one\n   two\nb: |-\n  one\n\n  two\n"}}));
 
 TEST(WriteAsGo, KnowsWhereKeysAndValuesWere) {
   const std::string text = "b: {d: 1}\na: [x]\n";

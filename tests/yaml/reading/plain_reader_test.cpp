@@ -21,7 +21,7 @@ std::string name_of(const testing::TestParamInfo<Named>& info) {
   return std::string(info.param.name);
 }
 
-class PlainText : public testing::TestWithParam<Named> {};
+using PlainText = testing::TestWithParam<Named>;
 
 TEST_P(PlainText, IsReadAsLibyamlReadsIt) {
   const Twins twins = read_twice(GetParam().text);
@@ -58,7 +58,7 @@ constexpr Named usual_texts[] = {
 };
 INSTANTIATE_TEST_SUITE_P(All, PlainText, testing::ValuesIn(usual_texts), name_of);
 
-class UnusualText : public testing::TestWithParam<Named> {};
+using UnusualText = testing::TestWithParam<Named>;
 
 TEST_P(UnusualText, IsLeftToLibyaml) {
   EXPECT_EQ(read_plain_text(std::make_shared<const Source>(GetParam().text), {}), nullptr);

@@ -33,12 +33,12 @@ TEST_P(SkipFirstColumns, TakesOneCharacterOfEachLineThatIsScanned) {
 
 INSTANTIATE_TEST_SUITE_P(
     Lines, SkipFirstColumns,
-    testing::Values(SkippedCase{"a: b\n", "a: b\n"}, SkippedCase{"a:\n  b: c\n", "a:\n  b: c\n"},
-                    SkippedCase{"a: b\ncd: e\n", "a: b\n d: e\n"},
-                    SkippedCase{"a: |\n  x\n\n  y\ncd: e\n", "a: |\n  x\n\n  y\n d: e\n"},
-                    SkippedCase{"a: 'b\nc'\nde: f\n", "a: 'b\nc'\n e: f\n"},
-                    SkippedCase{"# a\n# b\n  c: d\n", "# a\n# b\n  c: d\n"},
-                    SkippedCase{"a:\n\n  b: c\n", "a:\n   b: c\n"}));
+    testing::ValuesIn({SkippedCase{"a: b\n", "a: b\n"}, SkippedCase{"a:\n  b: c\n", "a:\n  b: c\n"},
+                       SkippedCase{"a: b\ncd: e\n", "a: b\n d: e\n"},
+                       SkippedCase{"a: |\n  x\n\n  y\ncd: e\n", "a: |\n  x\n\n  y\n d: e\n"},
+                       SkippedCase{"a: 'b\nc'\nde: f\n", "a: 'b\nc'\n e: f\n"},
+                       SkippedCase{"# a\n# b\n  c: d\n", "# a\n# b\n  c: d\n"},
+                       SkippedCase{"a:\n\n  b: c\n", "a:\n   b: c\n"}}));
 
 TEST(SkipFirstColumns, FindsWhatBecomesAScalarAfterAnother) {
   Effort effort(1'000'000);

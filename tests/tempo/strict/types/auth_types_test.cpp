@@ -10,7 +10,7 @@ struct BlockCase {
   const char* said;
 };
 
-class AzureAd : public testing::TestWithParam<BlockCase> {};
+using AzureAd = testing::TestWithParam<BlockCase>;
 
 TEST_P(AzureAd, IsChecked) {
   EXPECT_EQ(said_by("*azuread.AzureADConfig", GetParam().value), GetParam().said);
@@ -20,31 +20,31 @@ TEST_P(AzureAd, IsChecked) {
 
 INSTANTIATE_TEST_SUITE_P(
     Blocks, AzureAd,
-    testing::Values(
-        BlockCase{"{sdk: {}}", "accepted"},
-        BlockCase{"{cloud: AzureChina, managed_identity: {client_id: " AN_ID "}}", "accepted"},
-        BlockCase{
-            "{cloud: azure, sdk: {}}",
-            "expected a cloud (AzurePublic, AzureGovernment or AzureChina), found another string"},
-        BlockCase{"{scope: 'a,b', sdk: {}}",
-                  "expected a scope of letters, digits, spaces and the characters _ : / . -"},
-        BlockCase{"{}", "expected a way to authenticate, such as 'managed_identity'"},
-        BlockCase{"{sdk: {}, managed_identity: {}}",
-                  "both 'managed_identity' and 'sdk'; keep one of them"},
-        BlockCase{"{managed_identity: {}}", "accepted"},
-        BlockCase{"{managed_identity: {client_id: x}}",
-                  "expected 'client_id' to be a UUID; for example " AN_ID},
-        BlockCase{"{workload_identity: {client_id: " AN_ID "}}",
-                  "expected 'tenant_id' in 'workload_identity'"},
-        BlockCase{"{workload_identity: {client_id: " AN_ID ", tenant_id: x}}",
-                  "expected 'tenant_id' to be a UUID; for example " AN_ID},
-        BlockCase{"{oauth: {client_id: " AN_ID ", client_secret: s, tenant_id: '?'}}", "accepted"},
-        BlockCase{"{oauth: {client_id: " AN_ID ", tenant_id: x}}",
-                  "expected 'client_secret' in 'oauth'"}));
+    testing::ValuesIn(
+        {BlockCase{"{sdk: {}}", "accepted"},
+         BlockCase{"{cloud: AzureChina, managed_identity: {client_id: " AN_ID "}}", "accepted"},
+         BlockCase{
+             "{cloud: azure, sdk: {}}",
+             "expected a cloud (AzurePublic, AzureGovernment or AzureChina), found another string"},
+         BlockCase{"{scope: 'a,b', sdk: {}}",
+                   "expected a scope of letters, digits, spaces and the characters _ : / . -"},
+         BlockCase{"{}", "expected a way to authenticate, such as 'managed_identity'"},
+         BlockCase{"{sdk: {}, managed_identity: {}}",
+                   "both 'managed_identity' and 'sdk'; keep one of them"},
+         BlockCase{"{managed_identity: {}}", "accepted"},
+         BlockCase{"{managed_identity: {client_id: x}}",
+                   "expected 'client_id' to be a UUID; for example " AN_ID},
+         BlockCase{"{workload_identity: {client_id: " AN_ID "}}",
+                   "expected 'tenant_id' in 'workload_identity'"},
+         BlockCase{"{workload_identity: {client_id: " AN_ID ", tenant_id: x}}",
+                   "expected 'tenant_id' to be a UUID; for example " AN_ID},
+         BlockCase{"{oauth: {client_id: " AN_ID ", client_secret: s, tenant_id: '?'}}", "accepted"},
+         BlockCase{"{oauth: {client_id: " AN_ID ", tenant_id: x}}",
+                   "expected 'client_secret' in 'oauth'"}}));
 
 #undef AN_ID
 
-class SigV4 : public testing::TestWithParam<BlockCase> {};
+using SigV4 = testing::TestWithParam<BlockCase>;
 
 TEST_P(SigV4, IsChecked) {
   EXPECT_EQ(said_by("*sigv4.SigV4Config", GetParam().value), GetParam().said);
@@ -60,7 +60,7 @@ INSTANTIATE_TEST_SUITE_P(
                               "them, AWS' default credentials are used"},
                     BlockCase{"{external_id: a}", "'external_id' requires 'role_arn'"}));
 
-class ClientTls : public testing::TestWithParam<BlockCase> {};
+using ClientTls = testing::TestWithParam<BlockCase>;
 
 TEST_P(ClientTls, IsChecked) {
   EXPECT_EQ(said_by("config.TLSConfig", GetParam().value), GetParam().said);
@@ -68,16 +68,17 @@ TEST_P(ClientTls, IsChecked) {
 
 INSTANTIATE_TEST_SUITE_P(
     Blocks, ClientTls,
-    testing::Values(BlockCase{"{}", "accepted"}, BlockCase{"Null", "accepted"},
-                    BlockCase{"{cert_file: a, key: b, ca_ref: c}", "accepted"},
-                    BlockCase{"{ca: a, ca_file: b}",
-                              "more than one of 'ca', 'ca_file' and 'ca_ref'; keep one of them"},
-                    BlockCase{"{cert: a}",
-                              "a client certificate requires 'key' or 'key_file'; a client "
-                              "certificate needs both"},
-                    BlockCase{"{key_ref: a}",
-                              "a client key requires 'cert' or 'cert_file'; a client certificate "
-                              "needs both"}));
+    testing::ValuesIn({BlockCase{"{}", "accepted"}, BlockCase{"Null", "accepted"},
+                       BlockCase{"{cert_file: a, key: b, ca_ref: c}", "accepted"},
+                       BlockCase{"{ca: a, ca_file: b}",
+                                 "more than one of 'ca', 'ca_file' and 'ca_ref'; keep one of them"},
+                       BlockCase{"{cert: a}",
+                                 "a client certificate requires 'key' or 'key_file'; a client "
+                                 "certificate needs both"},
+                       BlockCase{
+                           "{key_ref: a}",
+                           "a client key requires 'cert' or 'cert_file'; a client certificate "
+                           "needs both"}}));
 
 }  // namespace
 }  // namespace tempo_admission::tempo
