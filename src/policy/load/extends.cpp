@@ -184,11 +184,13 @@ PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report) {
   return preset;
 }
 
-void remove_rules_that_are_off(PolicyTree& policy) {
+std::size_t remove_rules_that_are_off(PolicyTree& policy) {
+  std::size_t removed = 0;
   for (const auto name : rule_sections)
     if (auto* const section = policy.find(name))
-      std::erase_if(section->children,
-                    [](const PolicyTree& rule) { return rule.text_of("mode") == "off"; });
+      removed += std::erase_if(
+          section->children, [](const PolicyTree& rule) { return rule.text_of("mode") == "off"; });
+  return removed;
 }
 
 }  // namespace tempo_admission::policy

@@ -3,6 +3,8 @@
 // the editable YAML of a policy.
 #pragma once
 
+#include <cstddef>
+
 #include "policy/load/policy_tree.hpp"
 #include "policy/policy_reader.hpp"
 
@@ -16,7 +18,8 @@ namespace tempo_admission::policy {
 // A rule with a new name must say which objects it selects. Otherwise `report` gets an error.
 [[nodiscard]] PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report);
 
-// Removes the rules that have `mode: off`. That setting is how a file drops a preset's rule.
-void remove_rules_that_are_off(PolicyTree& policy);
+// Removes the rules that have `mode: off`, and returns their number. That setting is how a file
+// drops a preset's rule.
+std::size_t remove_rules_that_are_off(PolicyTree& policy);
 
 }  // namespace tempo_admission::policy

@@ -323,24 +323,30 @@ Result<LoadedPolicy, Diagnostics> load_flat(const FlatPolicy& flat, const LoadOp
   return loaded;
 }
 
-// The preset as a file that stands alone.
-Result<std::string, Diagnostics> extended_text(const yaml::Node& name) {
-  const auto text = preset(name.text());
-  if (!text)
-    return refused(diagnostic(
-        code::policy_bad_value, name.written_at(),
-        "unknown preset " + in_quotes(name.text()) + did_you_mean(name.text(), preset_names()),
-        "extends takes one of " + joined(preset_names()), "extends"));
-  return load_policy(*text).map([&](const LoadedPolicy& loaded) {
-    return loaded.extends.empty() ? std::string(*text) : loaded.merged;
-  });
+// Returns a preset as a file that stands alone. Presets are part of the program, and its tests show
+// that they load.
+std::string standalone_preset(std::string_view name) {
+  const std::string_view text = preset(name).value_or("");
+  const auto document = yaml::read(text).value();
+  PolicyTree own = tree_of(document.root(), PolicyTree::From::file);
+  if (own.find("extends") == nullptr) return std::string(text);
+  const std::string base_text = standalone_preset(own.text_of("extends"));
+  const auto base = yaml::read(base_text).value();
+  LoadReport report;
+  auto merged = extend(tree_of(base.root(), PolicyTree::From::preset), std::move(own), report);
+  remove_rules_that_are_off(merged);
+  return FlatPolicy(merged, /*root_origin=*/{}, file_limits.max_bytes).text();
 }
 
 Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOptions& options) {
   const yaml::Node name = file.find("extends")->value;
-  const auto text = extended_text(name);
-  if (!text) return tl::unexpected(text.error());
-  const auto document = yaml::read(*text).value();
+  if (!preset(name.text()))
+    return refused(diagnostic(
+        code::policy_bad_value, name.written_at(),
+        "unknown preset " + in_quotes(name.text()) + did_you_mean(name.text(), preset_names()),
+        "extends takes one of " + joined(preset_names()), "extends"));
+  const std::string text = standalone_preset(name.text());
+  const auto document = yaml::read(text).value();
   LoadReport report;
   auto inherited = tree_of(document.root(), PolicyTree::From::preset);
   warn_of_weakened_preset(inherited, file, report);
@@ -349,15 +355,14 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
     return load_flat(FlatPolicy(merged, name.written_at(), file_limits.max_bytes), options);
   };
   // The first pass also finds the mistakes in rules that are off.
-  const auto whole = load_merged();
-  if (!whole || !report.errors.empty())
-    return tl::unexpected(in_file_order(report.errors, whole ? Diagnostics() : whole.error()));
-  remove_rules_that_are_off(merged);
-  return load_merged().map([&](LoadedPolicy loaded) {
-    loaded.warnings = in_file_order(report.warnings, loaded.warnings);
-    loaded.extends = name.text();
-    return loaded;
-  });
+  auto loaded = load_merged();
+  if (!loaded || !report.errors.empty())
+    return tl::unexpected(in_file_order(report.errors, loaded ? Diagnostics() : loaded.error()));
+  if (remove_rules_that_are_off(merged) > 0) loaded = load_merged();
+  if (!loaded) return loaded;
+  loaded->warnings = in_file_order(report.warnings, loaded->warnings);
+  loaded->extends = name.text();
+  return loaded;
 }
 
 Result<LoadedPolicy, Diagnostics> load_tree(PolicyTree file, const LoadOptions& options) {

@@ -121,6 +121,13 @@ TEST_P(Preset, LoadsWithoutAWarningAndOnlyRecommendedEnforcesEverything) {
         << rule.name;
 }
 
+TEST_P(Preset, JudgesAlikeWhetherItIsLoadedOrExtended) {
+  const std::string text(*preset(GetParam()));
+  const auto loaded = load_policy(text).value();
+  const auto extended = load_policy(policy_text("extends: " + std::string(GetParam()))).value();
+  EXPECT_TRUE(judge_alike(loaded.extends.empty() ? text : loaded.merged, extended.merged));
+}
+
 INSTANTIATE_TEST_SUITE_P(All, Preset, testing::ValuesIn(preset_names()));
 
 TEST(ScrapeGossipRing, IsTheRecipeAsPublished) {
