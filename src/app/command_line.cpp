@@ -449,6 +449,7 @@ struct CommandRow {
   std::string_view name;
   std::string_view summary;
   void (*add_flags)(CLI::App& sub, std::optional<Command>& chosen);
+  bool describes_other_commands = false;
 };
 
 constexpr std::array command_rows = {
@@ -464,12 +465,25 @@ constexpr std::array command_rows = {
     CommandRow{"policy", "Validate, test and print policies", add_policy},
     CommandRow{"schema", "Print a JSON Schema for editors", add_schema},
     CommandRow{"health", "Ask a running server whether it is ready", add_health},
-    CommandRow{"completion", "Print a script that completes commands and flags", add_completion},
-    CommandRow{"man", "Print the manual page", [](auto&, auto&) {}},
+    CommandRow{"completion", "Print a script that completes commands and flags", add_completion,
+               /*describes_other_commands=*/true},
+    CommandRow{"man", "Print the manual page", [](auto&, auto&) {},
+               /*describes_other_commands=*/true},
     CommandRow{"version", "Print the version",
                [](auto& sub, auto& chosen) { command_of<VersionCommand>(sub, chosen); }},
-    CommandRow{"help", "Print the help of a command", add_help},
+    CommandRow{"help", "Print the help of a command", add_help, /*describes_other_commands=*/true},
 };
+
+// Defining the flags of all commands takes as long as checking a small file. So a command that is
+// named first is the only one with flags, unless it describes the others.
+void add_commands(CLI::App& app, std::string_view first_word, std::optional<Command>& chosen) {
+  const auto* const named = std::ranges::find(command_rows, first_word, &CommandRow::name);
+  const bool needs_all_flags = named == command_rows.end() || named->describes_other_commands;
+  for (const CommandRow& row : command_rows) {
+    CLI::App& sub = *app.add_subcommand(std::string(row.name), std::string(row.summary));
+    if (needs_all_flags || row.name == first_word) row.add_flags(sub, chosen);
+  }
+}
 
 }  // namespace
 
@@ -482,8 +496,7 @@ Result<Command, CommandLineEnd> parse_command_line(int argc, const char* const* 
   app.require_subcommand(0, 1);
   const CLI::Option* const version = app.add_flag("--version")->description("Print the version");
   app.failure_message(CLI::FailureMessage::simple);
-  for (const auto& row : command_rows)
-    row.add_flags(*app.add_subcommand(std::string(row.name), std::string(row.summary)), chosen);
+  add_commands(app, argc > 1 ? argv[1] : "", chosen);
   try {
     app.parse(argc, argv);
   } catch (const CLI::CallForHelp& call) {
