@@ -22,12 +22,13 @@ auto start_one(std::launch where, const Work& work, std::size_t index) {
 }
 
 // Calls work(0) to work(count - 1), at most `threads` at a time, and take(result) for each in this
-// order on the calling thread. No more than `threads` results wait to be taken. With one thread,
-// everything runs on the calling one. An exception of `work` is thrown again, in its turn.
+// order on the calling thread. No more than `threads` results wait to be taken. With one thread or
+// one piece of work, everything runs on the calling thread. An exception of `work` is thrown again,
+// in its turn.
 template <class Work, class Take>
 void work_in_order(std::size_t count, std::size_t threads, const Work& work, const Take& take) {
   using Result = std::invoke_result_t<const Work&, std::size_t>;
-  const auto where = threads > 1 ? std::launch::async : std::launch::deferred;
+  const auto where = threads > 1 && count > 1 ? std::launch::async : std::launch::deferred;
   std::deque<std::future<Result>> running;
   std::size_t next = 0;
   const auto start = [&] {

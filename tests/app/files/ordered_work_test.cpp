@@ -33,6 +33,14 @@ TEST(OrderedWork, StaysOnTheCallingThreadIfItIsTheOnlyOne) {
       [&](std::thread::id where) { EXPECT_EQ(where, here); });
 }
 
+TEST(OrderedWork, StartsNoThreadForOnePieceOfWork) {
+  std::thread::id worker;
+  work_in_order(
+      1, 4, [](std::size_t) { return std::this_thread::get_id(); },
+      [&](std::thread::id where) { worker = where; });
+  EXPECT_EQ(worker, std::this_thread::get_id());
+}
+
 TEST(OrderedWork, NeverRunsAheadOfWhoTakesIt) {
   std::atomic<std::size_t> started = 0;
   std::size_t taken = 0;
