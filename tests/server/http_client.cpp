@@ -67,6 +67,8 @@ bool HttpClient::handshake(const TlsOptions& options) {
   SSL_CTX_set_security_level(context_.get(), 0);  // the server must be the one that refuses
   SSL_CTX_set_min_proto_version(context_.get(), options.lowest_version);
   SSL_CTX_set_max_proto_version(context_.get(), options.highest_version);
+  // A system may prefer P-384, whose handshakes cost several times as much.
+  SSL_CTX_set1_groups_list(context_.get(), "X25519:P-256:P-384");
   if (!options.ciphers.empty()) SSL_CTX_set_cipher_list(context_.get(), options.ciphers.c_str());
   if (options.certificate != nullptr) {
     SSL_CTX_use_certificate(context_.get(),

@@ -1,5 +1,6 @@
 """The program under test, from outside: its commands, and `serve` as a process with two ports."""
 
+import functools
 import http.client
 import json
 import os
@@ -35,6 +36,7 @@ def run(*arguments, stdin="", env=None, cwd=None):
     )
 
 
+@functools.cache
 def is_sanitized():
     """Whether the program keeps what it freed, so that its memory says nothing."""
     with open(BINARY, "rb") as program:
@@ -99,6 +101,7 @@ class Serve:
     def __init__(self, certs, log_file, *arguments, env=None):
         self.log_file = Path(log_file)
         self.tls = ssl.create_default_context(cafile=str(certs / "ca.crt"))
+        self.tls.set_ecdh_curve("prime256v1")  # A system may prefer P-384, whose handshakes cost several times as much.
         self.process = subprocess.Popen(
             [BINARY, "serve", "--tls-cert", str(certs / "tls.crt"), "--tls-key", str(certs / "tls.key"),
              "--listen", "127.0.0.1:0", "--health-listen", "127.0.0.1:0", "--workers", "2",
