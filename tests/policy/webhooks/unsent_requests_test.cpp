@@ -1,5 +1,6 @@
 #include <gmock/gmock.h>
 
+#include "draws.hpp"
 #include "policy/webhooks/random_cases.hpp"
 #include "policy/webhooks/registered.hpp"
 
@@ -46,7 +47,7 @@ TEST(UnsentRequests, AreReportedWheneverWebhooksOfAnotherPolicyLoseOne) {
     for (const Webhook& other : webhooks_for(policy_of(cases.policy())).validating)
       registered.validating.push_back(other);
     if (!unsent_requests(policy, registered).empty()) continue;
-    for (int j = 0; j < 100; ++j) {
+    for (int j = 0; j < draws(30, 100); ++j) {
       const auto review = cases.review();
       if (validate(policy, review).rules.empty()) continue;
       ++judged;

@@ -1,5 +1,6 @@
 #include <gmock/gmock.h>
 
+#include "draws.hpp"
 #include "policy/webhooks/random_cases.hpp"
 #include "policy/webhooks/registered.hpp"
 
@@ -117,7 +118,7 @@ TEST(WebhooksFor, RandomPoliciesSendAllThatIsJudged) {
     const auto text = cases.policy();
     const auto policy = policy_of(text, {.exempt_namespaces = {"own"}});
     const auto webhooks = validating_for(policy);
-    for (int j = 0; j < 30; ++j) {
+    for (int j = 0; j < draws(15, 30); ++j) {
       const auto review = cases.review();
       if (validate(policy, review).rules.empty()) continue;
       ++judged;

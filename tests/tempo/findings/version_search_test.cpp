@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "draws.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
@@ -17,6 +18,9 @@ namespace tempo_admission::tempo::version_search_test {
 namespace {
 
 const std::vector<Version> all_older(known_versions.begin(), known_versions.end() - 1);
+
+// Parsing this one for each version takes several times as long as all other files together.
+constexpr const char* deepest_file = "syntax--deeper";
 
 VersionSet recorded_loaders(const nlohmann::json& recorded) {
   VersionSet loading;
@@ -31,6 +35,7 @@ void expect_no_shortcut_shows(const std::string& file, const auto& judge) {
   for (const auto& recorded : recorded_lines(file)) {
     const auto loading = recorded_loaders(recorded);
     if (loading.empty()) continue;
+    if (recorded.at("name") == deepest_file && !draws_all()) continue;
     disputed += loading == VersionSet::all() ? 0 : 1;
     const auto text = file_of(recorded);
     const FileResult result = judge(text, known_versions.back(), all_older);
