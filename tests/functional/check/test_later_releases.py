@@ -3,6 +3,7 @@
 "2.9 or later" is judged by the records of 2.9 alone, so it shows what the program would have said before it knew 2.10.
 """
 
+import functools
 import gzip
 import json
 from itertools import pairwise
@@ -85,11 +86,15 @@ def test_no_field_that_a_release_added_is_an_error_without_its_records(known, hi
     assert false_errors("overrides.yaml", [GOOD_TENANT, *tenants], known, hidden) == {}
 
 
+@functools.cache
+def verdicts_in(file):
+    return [(case["yaml"], case["tempo"]) for case in recordings.lines(DATA / file) if "yaml" in case]
+
+
 @pytest.mark.parametrize(("known", "hidden"), STEPS)
 @pytest.mark.parametrize(("key", "file"), [("overrides.yaml", "cases.jsonl.gz"), ("tempo.yaml", "config_cases.jsonl.gz")])
 def test_no_file_that_a_real_tempo_came_to_load_is_an_error_without_its_records(key, file, known, hidden):
-    verdicts = [(case["yaml"], case["tempo"]) for case in recordings.lines(DATA / file) if "yaml" in case]
-    texts = [text for text, tempo in verdicts
+    texts = [text for text, tempo in verdicts_in(file)
              if tempo.get(hidden, "").startswith("accept") and not tempo.get(known, "").startswith("accept")]
     wrong = false_errors(key, [*texts, "{}"], known, hidden)
     assert [text for text in wrong if not text.startswith(RETYPED.get(hidden, ()))] == []

@@ -36,11 +36,12 @@ def in_fish(line, file):
 
 def in_zsh(line, file):
     """What the terminal shows once the line and a tab were typed."""
+    dump = file.parents[1] / "zcompdump"  # Tests share it, so that only the first reads all of zsh's own completions.
     child, terminal = pty.fork()
     if child == 0:
         os.execvp("zsh", ["zsh", "-f", "-i"])
     try:
-        os.write(terminal, f"autoload -U compinit; compinit -u -D; source {file}; print re''ady\n".encode())
+        os.write(terminal, f"autoload -U compinit; compinit -u -d {dump}; source {file}; print re''ady\n".encode())
         read_for(terminal, b"ready")
         os.write(terminal, f"{line}\t; print do''ne\n".encode())  # the line has a completed word, and fails
         return read_for(terminal, b"done").decode()

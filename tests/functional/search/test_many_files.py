@@ -4,6 +4,7 @@ import json
 import os
 import pty
 import subprocess
+import time
 
 import pytest
 import yaml
@@ -139,13 +140,18 @@ def test_memory_does_not_grow_with_the_number_of_files(write, format):
 
 
 def test_a_terminal_shows_how_far_a_long_check_is(write):
-    text = yaml.safe_dump_all([service(name=f"tempo-{number}") for number in range(400)])
+    text = yaml.safe_dump_all([service(name=f"tempo-{number}") for number in range(10)])
     for number in range(100):
         directory = write(f"{number}.yaml", text)
     screen, terminal = pty.openpty()
-    process = subprocess.Popen([BINARY, "check", "--jobs", "1", directory], stdout=subprocess.DEVNULL, stderr=terminal,
-                               env=clean_environment())
+    process = subprocess.Popen([BINARY, "check", "--jobs", "1", "--format", "json", directory], stdout=subprocess.PIPE,
+                               stderr=terminal, env=clean_environment())
     os.close(terminal)
+    # The report does not fit into the pipe, so a slow reader makes the check long on any machine.
+    with process.stdout as report:
+        report.read(1)
+        time.sleep(0.6)
+        report.read()
     shown = b""
     try:
         while part := os.read(screen, 4096):
