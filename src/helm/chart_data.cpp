@@ -176,6 +176,13 @@ bool ChartRelease::reads(std::string_view path) const {
   return !ignores(path.substr(0, dot), path.substr(dot + 1)) && reads(path.substr(0, dot));
 }
 
+std::optional<std::int64_t> ChartRelease::default_http_port() const {
+  const Value* port = find_path(
+      defaults, name == "tempo" ? "tempo.server.http_listen_port" : "server.httpListenPort");
+  if (port == nullptr) return std::nullopt;
+  return std::get<std::int64_t>(port->scalar);
+}
+
 bool is_in_range(std::string_view label, std::string_view range) {
   return kube::matches(kube::parse_chart_range(range).value(), label);
 }

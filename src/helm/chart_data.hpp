@@ -83,6 +83,8 @@ struct ChartRelease {
   [[nodiscard]] bool ignores(std::string_view parent, std::string_view key) const;
   // Whether it ignores neither the key at this path nor one above it.
   [[nodiscard]] bool reads(std::string_view path) const;
+  // The port that the chart's probes and Services expect; nullopt if the records have none.
+  [[nodiscard]] std::optional<std::int64_t> default_http_port() const;
   [[nodiscard]] std::string_view tempo_minor() const { return tempo.substr(0, tempo.rfind('.')); }
 };
 

@@ -176,17 +176,16 @@ std::string advice_on_removing(const IgnoredKey& key, const KeyReader& reader) {
 }
 
 // Such a key does no harm while it is ignored. In its right place it would cut Tempo off.
-bool would_move_a_port(const IgnoredKey& key) {
+bool would_move_a_port(const IgnoredKey& key, const ChartRelease& release) {
   const auto& port = key.member->value.source;
   if (!port) return false;
   const std::string field = as_field_of_config(key);
-  return (field == "server.http_listen_port" && port.text() != "3200") ||
+  const auto http = release.default_http_port();
+  return (field == "server.http_listen_port" && http && port.text() != std::to_string(*http)) ||
          (field == "server.grpc_listen_port" && port.text() != "9095");
 }
 
-std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
-  if (would_move_a_port(key))
-    return "remove it, because the chart's Services would not follow this port";
+std::string advice_on_meant_key(const IgnoredKey& key, const KeyReader& reader) {
   const ChartRelease& release = *reader.values.release;
   const auto ask = [&](const std::string& path) {
     return "did you mean '" + reader.root + path + "'?";
@@ -205,6 +204,25 @@ std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
     if (const auto same = same_key_elsewhere({key.path(), &below}, release))
       return ask(*same) + " move '" + reader.root + path_below(key.path(), below.key) + "' there";
   return advice_on_removing(key, reader);
+}
+
+// Of a block, only what remains without the harmful ports is worth moving.
+std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
+  const ChartRelease& release = *reader.values.release;
+  const std::string reason = ", because the chart's Services keep their own ports";
+  if (would_move_a_port(key, release)) return "remove it" + reason;
+  const auto is_harmful = [&](const Member& member) {
+    return would_move_a_port({key.path(), &member}, release);
+  };
+  std::vector<std::string> ports;
+  for (const Member& member : key.member->value.members)
+    if (is_harmful(member)) ports.push_back(in_quotes(member.key));
+  if (ports.empty()) return advice_on_meant_key(key, reader);
+  Member rest = *key.member;
+  std::erase_if(rest.value.members, is_harmful);
+  if (rest.value.members.empty()) return "remove it" + reason;
+  return "remove " + joined(ports, " and ") + reason + "; for the rest, " +
+         advice_on_meant_key({key.parent, &rest}, reader);
 }
 
 // A value that decides how long traces stay, or where.

@@ -54,10 +54,7 @@ std::optional<std::int64_t> number_of(const Value* value) {
 // nullopt unless the chart's release is known.
 std::optional<std::int64_t> default_http_port(const Installation& installation,
                                               const ChartRelease& release) {
-  if (!installation.label) return std::nullopt;
-  return number_of(find_path(release.defaults, release.name == "tempo"
-                                                   ? "tempo.server.http_listen_port"
-                                                   : "server.httpListenPort"));
+  return installation.label ? release.default_http_port() : std::nullopt;
 }
 
 // The name of the chart's Service for spans; empty if it is headless.

@@ -31,13 +31,34 @@ def errors(values, chart=None, *flags):
     (SINGLE, "colour: red", "remove it"),
     (DISTRIBUTED, "compactor: {compaction: {block_retention: 1h}, replicas: 1}", "did you mean 'compactor.config.compaction'?"),
     (DISTRIBUTED, "server: {http_listen_port: 3200, logLevel: info}", "did you mean 'server.httpListenPort'?"),
-    (DISTRIBUTED, "server: {http_listen_port: 9095, logLevel: info}", "remove it, because the chart's Services would not follow this port"),
+    (DISTRIBUTED, "server: {http_listen_port: 9095, logLevel: info}", "remove it, because the chart's Services keep their own ports"),
     ("tempo@1.10.0", "tempo: {streamOverHttpEnabled: true}", "only chart versions since"),
 ])
 def test_a_key_that_the_chart_does_not_read_is_a_warning_with_the_key_that_was_meant(chart, values, hint):
     code, [found] = judged(values, chart)
     assert (code, found["code"], found["severity"]) == (0, "values/ignored-key", "warning")
     assert found["hint"].startswith(hint)
+
+
+# The charts, values in which they ignore a port, and values in which they read it. The older of each pair expects 3100.
+IGNORED_PORTS = [
+    (["tempo-distributed@1.30.0", DISTRIBUTED], "server: {http_listen_port: %d, logLevel: info}", "server: {httpListenPort: %d}"),
+    (["tempo@1.10.0", SINGLE], "server: {http_listen_port: %d}", "tempo: {server: {http_listen_port: %d}}"),
+    (["tempo@1.10.0", SINGLE], "server: {log_level: info, http_listen_port: %d}", "tempo: {server: {http_listen_port: %d}}")]
+
+
+@pytest.mark.parametrize("port", [3100, 3200, 8080])
+@pytest.mark.parametrize(("chart", "ignored", "read"), [(chart, *values) for charts, *values in IGNORED_PORTS for chart in charts])
+def test_a_hint_advises_against_an_ignored_port_exactly_if_it_would_do_harm(chart, ignored, read, port):
+    mark_of_values = "\nfullnameOverride: lake"
+    _, [found] = judged(ignored % port + mark_of_values, chart)
+    _, harm = judged(read % port + mark_of_values, chart)
+    assert ("keep their own ports" in found["hint"]) == bool(harm), found["hint"]
+
+
+def test_the_rest_of_a_block_with_such_a_port_is_still_moved():
+    _, [found] = judged("server: {log_level: info, http_listen_port: 8080}\nfullnameOverride: lake", SINGLE)
+    assert found["hint"].startswith("remove 'http_listen_port', because") and found["hint"].endswith("did you mean 'tempo.server'?")
 
 
 @pytest.mark.parametrize(("chart", "values"), [
