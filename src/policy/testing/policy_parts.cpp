@@ -332,8 +332,7 @@ class PartList {
     std::set<Position> seen_positions;
     for (const Limit& limit : limits) {
       if (is_past(limit.until, now_) || !seen_positions.insert(limit.written_at).second) continue;
-      // A limit binds the defaults in tempo.yaml whatever the `operations` of its rule are.
-      const RefusalScope scope{.filter = binds_defaults(limit) ? nullptr : filter,
+      const RefusalScope scope{.filter = filter,
                                .namespaces = limit.namespaces,
                                .tenants = limit.tenants,
                                .path = limit.path};

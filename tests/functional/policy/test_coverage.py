@@ -62,6 +62,7 @@ def test_a_severity_that_changes_no_answer_of_the_webhook_is_not_counted(tmp_pat
 
 @pytest.mark.parametrize(("keys", "part", "idle", "active"), [
     ({"limits": [{"path": RATE, "min": "2MB"}]}, "below 2MB", "DELETE", "CREATE"),
+    ({"limits": [{"path": RATE, "max": "2MB"}]}, "above 2MB", "DELETE", "CREATE"),
     ({"maxTenants": 3}, "maxTenants", "DELETE", "UPDATE"),
     ({"changes": {"immutable": ["ingestion"]}}, "changes.immutable", "CREATE", "UPDATE"),
     ({"deleteProtection": True}, "deleteProtection", "UPDATE", "DELETE")])

@@ -60,6 +60,11 @@ def cluster_with(certs, tmp_path_factory):
     return lambda rules: GuardedCluster(certs, tmp_path_factory.mktemp("cluster"), yaml.safe_dump(rules))
 
 
+@pytest.mark.parametrize(("operation", "refusals"), [("CREATE", {CODE}), ("UPDATE", set())])
+def test_the_operations_of_a_rule_hold_for_the_defaults_too(tmp_path, operation, refusals):
+    assert Policy(tmp_path, limited(CAP, operations=[operation]) | REFUSING).refusals(config()) == refusals
+
+
 def generator(**fields):
     return {"metrics_generator": fields}
 
