@@ -42,7 +42,8 @@ Decision decide(const Policy& policy, const Question& question) {
   if (only_serves_deletion(request)) return decision;
   Review review{question, model};
   std::vector<TextRule> rules;
-  if (!question.holder.keys.empty()) review.rules = rules = rules_for_holder(model, question);
+  if (question.holder.is_known_to_be_read_by_tempo())
+    review.rules = rules = rules_for_holder(model, question);
   if (request.is_core("Service")) judge_service(review, decision);
   if (request.is_core("ConfigMap") || request.is_core("Secret")) judge_config_map(review, decision);
   if (request.is_core("Secret")) forget_secret(decision);

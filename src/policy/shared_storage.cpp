@@ -120,8 +120,7 @@ std::optional<Store> store_of(const Policy& policy, const Setup& setup,
   const ParsedSetup files = parse_as_running(policy.model(), setup);
   if (files.is_unreadable()) return std::nullopt;
   const RetentionAndStorage state = files.state();
-  const bool are_all_tenants_known = state.more_blocks.is_known();
-  if (!names_known_bucket(state) || !are_all_tenants_known) return std::nullopt;
+  if (!names_known_bucket(state) || !state.has_all_entries()) return std::nullopt;
   const std::string host = normalized_endpoint(state, namespace_name);
   // The scope says whether the host means the same server everywhere, or only within one cluster.
   const EndpointScope scope = scope_of_endpoint(host);

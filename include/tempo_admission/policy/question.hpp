@@ -46,6 +46,8 @@ struct Holder {
   // Whatever is not known about the future object matches every selector.
   kube::PlannedObject planned = {};
 
+  [[nodiscard]] bool is_known_to_be_read_by_tempo() const { return !keys.empty(); }
+
   friend bool operator==(const Holder&, const Holder&) = default;
 };
 

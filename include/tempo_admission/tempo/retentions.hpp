@@ -33,6 +33,9 @@ struct Retentions {
   Setting overrides_path;
   Setting more_blocks;  // it is known if there are no others
 
+  // False if `blocks` may lack some, as when the overrides file is not at hand or a ${VARIABLE}
+  // adds tenants.
+  [[nodiscard]] bool has_all_entries() const { return more_blocks.is_known(); }
   // Null if the tenant has none of its own.
   [[nodiscard]] const TenantBlock* block_of(std::string_view tenant) const;
   // For a tenant with this block of its own, or without one.

@@ -30,8 +30,6 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/model/text_rule.hpp"
-#include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -220,8 +218,7 @@ class EffectList {
  private:
   // Returns whether the policy treats the finding as an error. Only an error can refuse a write.
   [[nodiscard]] bool is_error(const FindingInfo& info) const {
-    return FindingCollector(model_, now_).severity_of(diagnostic(info, Position(), "")) ==
-           Severity::error;
+    return FindingCollector(model_, now_).is_error(info);
   }
 
   [[nodiscard]] Mode ceiling_by_severity(const FindingInfo& info) const {

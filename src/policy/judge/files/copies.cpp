@@ -28,12 +28,6 @@ std::string_view copy_mark_of(const kube::Object& object) {
   return object.annotations().find(copy_annotation).value_or("");
 }
 
-// A ConfigMap that Tempo uses is real despite any mark. `holder.keys` lists the data keys in use.
-// The list is empty unless the caller has outside evidence, such as the mounts of Tempo's pods.
-bool is_known_to_be_in_use(const Review& review) {
-  return !review.holder.keys.empty();
-}
-
 // Returns whether a rule of the policy selects `name` but not the original. The policy then expects
 // a real ConfigMap of that name, which must not escape its rule by posing as a copy.
 bool has_separate_rule(const Review& review, std::string_view name, std::string_view original) {
@@ -47,7 +41,9 @@ bool has_separate_rule(const Review& review, std::string_view name, std::string_
 // Returns the name of the object's original, or "" if the object is not a valid copy.
 std::string_view original_of(const Review& review, const kube::Object& object) {
   const std::string_view original = copy_mark_of(object);
-  if (original.empty() || !review.request.is_core("ConfigMap") || is_known_to_be_in_use(review))
+  // A ConfigMap that Tempo reads is real despite any mark.
+  if (original.empty() || !review.request.is_core("ConfigMap") ||
+      review.holder.is_known_to_be_read_by_tempo())
     return std::string_view();
   const bool has_name_of_copy = object.name() == std::string(original) + copy_ending;
   return has_name_of_copy && !has_separate_rule(review, object.name(), original) ? original : "";
@@ -66,7 +62,8 @@ std::optional<Diagnostic> check_copy_mark(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   const std::string_view mark = copy_mark_of(request.object);
   const bool changes_mark = request.object.present() && mark != copy_mark_of(request.old_object);
-  if (!changes_mark || !request.is_core("ConfigMap") || is_known_to_be_in_use(review))
+  if (!changes_mark || !request.is_core("ConfigMap") ||
+      review.holder.is_known_to_be_read_by_tempo())
     return std::nullopt;
   // The caller sets `is_of_copy` only for a CREATE, and only if original_of() accepts the object.
   if (review.is_of_copy) return std::nullopt;

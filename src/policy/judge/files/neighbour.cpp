@@ -98,8 +98,8 @@ bool has_selected_file(const Review& review, TextFormat format) {
 std::optional<NeighbourName> neighbour_of(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   // No search is needed if the caller already knows Tempo's files, as from a pod's mounts.
-  const bool are_files_known = !review.holder.keys.empty();
-  if (!request.is_core("ConfigMap") || are_files_known) return std::nullopt;
+  if (!request.is_core("ConfigMap") || review.holder.is_known_to_be_read_by_tempo())
+    return std::nullopt;
   const bool has_config = has_selected_file(review, TextFormat::config);
   const bool has_overrides = has_selected_file(review, TextFormat::overrides);
   if (has_config && has_overrides) return std::nullopt;

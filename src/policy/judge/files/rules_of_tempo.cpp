@@ -26,8 +26,8 @@ namespace {
 // about that object, such as the data keys from which Tempo reads its files.
 bool selects_reviewed_object(const TextRule& rule, const Review& review,
                              const kube::Object& object) {
-  const bool is_known_to_be_read_by_tempo = !review.holder.keys.empty();
-  if (!is_known_to_be_read_by_tempo) return selects(rule.filter, object, review.request);
+  if (!review.holder.is_known_to_be_read_by_tempo())
+    return selects(rule.filter, object, review.request);
   ObjectFilter filter = rule.filter;
   // The object need not prove by the label app.kubernetes.io/name that it is Tempo's.
   filter.drop_name_requirement();

@@ -48,11 +48,6 @@ bool has_stored_files_to_compare(const ConfigMapUnderRule& evaluation) {
   return evaluation.was_selected;
 }
 
-// Returns false if there may be more entries than were read, as when a ${VARIABLE} adds tenants.
-bool has_complete_list_of_entries(const RetentionAndStorage& state) {
-  return state.more_blocks.is_known();
-}
-
 // Returns the policy's limits on retention for this namespace. A limit for some tenants, such as
 // "archive-*", is restricted to their entries if no default retention could meet all limits.
 std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluation) {
@@ -114,7 +109,7 @@ class InheritedRetention {
       return;
     const RetentionAndStorage before = stored.state();
     const RetentionAndStorage after = written.state();
-    if (!has_complete_list_of_entries(after)) return;
+    if (!after.has_all_entries()) return;
     // The path in tempo.yaml may show that Tempo gets its overrides from some other ConfigMap.
     if (fetched_format_ && !evaluation_.review.neighbour->is_paired_for(after.overrides_path))
       return;

@@ -62,11 +62,6 @@ struct ComparedStates {
   RetentionAndStorage after;
 };
 
-// Returns false if some entries were not read, as when the overrides file is in another ConfigMap.
-bool includes_every_entry(const RetentionAndStorage& state) {
-  return state.more_blocks.is_known();
-}
-
 // Returns whether the cause is about one tenant, and `state` has no entry for that tenant.
 bool names_tenant_absent_from(const RetentionAndStorage& state, const LossCause& cause) {
   return !cause.tenant.empty() && state.block_of(cause.tenant) == nullptr;
@@ -258,7 +253,7 @@ class UpdateComparison {
   // does. Such a loss only warns.
   [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
     if (review_.history == nullptr || !review_.history->is_undo()) return false;
-    const bool has_all_files = after_.has_config() && includes_every_entry(object_alone_.after);
+    const bool has_all_files = after_.has_config() && object_alone_.after.has_all_entries();
     const bool is_set_in_reviewed_entry =
         !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
     const bool depends_on_neighbour =

@@ -44,19 +44,13 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Retentions lists the tenants' entries in `blocks`. The list may be incomplete, as when the
-// overrides file is not at hand. These two functions read and clear the mark for that.
-bool is_entry_list_complete(const tempo::Retentions& retentions) {
-  return retentions.more_blocks.is_known();
-}
-
 void mark_entry_list_complete(tempo::Retentions& retentions) {
   retentions.more_blocks = tempo::Setting();
 }
 
 // The check of tempo.yaml uses either all entries or none.
 void drop_entries_unless_complete(tempo::Retentions& retentions, const Setup& setup) {
-  if (is_entry_list_complete(retentions)) return;
+  if (retentions.has_all_entries()) return;
   retentions.blocks.clear();
   // The setup may know that Tempo's overrides file is empty. The empty list is then the truth.
   const auto& empty_overrides_files = setup.files_without_tenants;

@@ -230,12 +230,12 @@ class RetentionCheck {
   void check_config() const {
     if (!comes_from_config(default_retention_)) return;  // The entry "*" sets their retention.
     // Entries can satisfy a limit for "archive-*" or "audit", so check_overrides() takes it over.
-    const bool may_have_entries = !are_all_entries_known() || !retentions_.blocks.empty();
+    const bool may_have_entries = !retentions_.has_all_entries() || !retentions_.blocks.empty();
     if (!is_general_limit(limit_) && may_have_entries) return;
     if (!binds_default(limit_))
       return check_named_tenants_without_entry(default_retention_.position);
     check_default_in_config();
-    if (!are_all_entries_known()) warn_of_global_retention();
+    if (!retentions_.has_all_entries()) warn_of_global_retention();
   }
 
   // Checks the entries, and then the tenants without an entry: by name for a limit such as [audit],
@@ -258,7 +258,6 @@ class RetentionCheck {
   }
 
  private:
-  [[nodiscard]] bool are_all_entries_known() const { return retentions_.more_blocks.is_known(); }
   [[nodiscard]] bool is_compactor_disabled() const { return retentions_.is_stopped.is_on(); }
   [[nodiscard]] const Setting& global_retention() const { return retentions_.of_process; }
 
@@ -279,7 +278,7 @@ class RetentionCheck {
   void check_default_in_config() const {
     auto violation = retention_violation(limit_, default_retention_, who_keeps_default());
     if (!violation) return;
-    if (!are_all_entries_known())
+    if (!retentions_.has_all_entries())
       add_advice(*violation,
                  "change it here, even if the overrides give every tenant another retention");
     report_({.diagnostic = *std::move(violation),
