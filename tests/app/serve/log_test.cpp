@@ -1,5 +1,6 @@
 #include "app/serve/log.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -7,7 +8,6 @@
 #include <fstream>
 #include <iterator>
 #include <nlohmann/json.hpp>
-#include <regex>
 #include <thread>
 #include <vector>
 
@@ -93,9 +93,9 @@ TEST(LogOpen, SaysWhyAFileCannotBeWritten) {
 
 TEST(LogTime, IsRfc3339WithMicroseconds) {
   LogTime time;
-  const std::regex shape(R"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z)");
+  const char* shape = R"([0-9]{4}(-[0-9]{2}){2}T[0-9]{2}(:[0-9]{2}){2}\.[0-9]{6}Z)";
   const std::string first(time.now());
-  EXPECT_TRUE(std::regex_match(first, shape)) << first;
+  EXPECT_THAT(first, testing::MatchesRegex(shape));
   EXPECT_LE(first, std::string(time.now()));
 }
 
