@@ -83,8 +83,7 @@ function(add_room_test name)
   cmake_parse_arguments(TEST "" "" "SOURCES;LINK" ${ARGN})
   add_executable(${name}_test ${TEST_SOURCES})
   target_include_directories(${name}_test PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/tests)
-  target_link_libraries(${name}_test PRIVATE ${name} build_settings test_settings test_data GTest::gmock_main
-                                             ${TEST_LINK})
+  target_link_libraries(${name}_test PRIVATE ${name} build_settings test_settings test_data test_main ${TEST_LINK})
   precompile(${name}_test base_test <fstream> <gmock/gmock.h> <gtest/gtest.h> <nlohmann/json.hpp> <random> <sstream>)
   set_target_properties(${name}_test PROPERTIES IS_TEST ON)
   if(TEMPO_ADMISSION_SANITIZE) # Instrumented code is slow to optimize, and the time of a test is spent in its library.

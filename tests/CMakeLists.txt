@@ -12,6 +12,10 @@ compile_in_batches(test_data 40)
 set_source_files_properties(test_data.cpp PROPERTIES COMPILE_DEFINITIONS
   "TEMPO_ADMISSION_TEST_DATA=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
 
+add_library(test_main STATIC main.cpp table.cpp)
+target_link_libraries(test_main PUBLIC GTest::gmock PRIVATE build_settings test_settings)
+compile_in_batches(test_main 40)
+
 foreach(room base catalog yaml kube helm discovery tempo policy check admission crypto server client provision app)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
     add_subdirectory(${room})

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "policy/review.hpp"
+#include "table.hpp"
 #include "test_data.hpp"
 
 namespace tempo_admission::admission {
@@ -32,9 +33,9 @@ std::vector<std::string> cases() {
   return names;
 }
 
-using Golden = testing::TestWithParam<std::string>;
+using Golden = TableTest<std::string>;
 
-TEST_P(Golden, IsAnsweredToTheByte) {
+TEST_EACH_ROW(Golden, IsAnsweredToTheByte) {
   const auto folder = golden / GetParam();
   const auto policy = std::filesystem::exists(folder / "policy.yaml")
                           ? policy_of(content_of(folder / "policy.yaml"))
@@ -51,7 +52,7 @@ TEST_P(Golden, IsAnsweredToTheByte) {
   EXPECT_EQ(admission.body + "\n", content_of(folder / "answer.json"));
 }
 
-INSTANTIATE_TEST_SUITE_P(Cases, Golden, testing::ValuesIn(cases()), [](const auto& test) {
+ROWS(Cases, Golden, cases(), [](const auto& test) {
   std::string name = test.param;
   std::replace(name.begin(), name.end(), '-', '_');
   return name;

@@ -4,6 +4,8 @@
 
 #include <vector>
 
+#include "table.hpp"
+
 namespace tempo_admission::app {
 namespace {
 
@@ -117,25 +119,23 @@ TEST(CommandLine, GivesHelpOnTheStandardOutput) {
   EXPECT_EQ(end.error().exit_code, 0);
 }
 
-class Wrong : public testing::TestWithParam<std::vector<const char*>> {};
+using Wrong = TableTest<std::vector<const char*>>;
 
-TEST_P(Wrong, EndsWithCode2AndAReason) {
+TEST_EACH_ROW(Wrong, EndsWithCode2AndAReason) {
   const auto end = parse(GetParam());
   ASSERT_FALSE(end.has_value());
   EXPECT_EQ(end.error().exit_code, 2);
   EXPECT_FALSE(end.error().text.empty());
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, Wrong,
-    testing::ValuesIn({std::vector<const char*>{},
-                       std::vector<const char*>{"serve", "--drain-delay", "-1s"},
-                       std::vector<const char*>{"serve", "--drain-delay", "99999999999999999h"},
-                       std::vector<const char*>{"serve", "--max-body-bytes", "1e3"},
-                       std::vector<const char*>{"serve", "--workers", "-1"},
-                       std::vector<const char*>{"serve", "--max-headers", "many"},
-                       std::vector<const char*>{"review", "-"}, std::vector<const char*>{"policy"},
-                       std::vector<const char*>{"check", "--no-such-flag", "-"}}));
+ROWS(Table, Wrong,
+     {std::vector<const char*>{}, std::vector<const char*>{"serve", "--drain-delay", "-1s"},
+      std::vector<const char*>{"serve", "--drain-delay", "99999999999999999h"},
+      std::vector<const char*>{"serve", "--max-body-bytes", "1e3"},
+      std::vector<const char*>{"serve", "--workers", "-1"},
+      std::vector<const char*>{"serve", "--max-headers", "many"},
+      std::vector<const char*>{"review", "-"}, std::vector<const char*>{"policy"},
+      std::vector<const char*>{"check", "--no-such-flag", "-"}});
 
 }  // namespace
 }  // namespace tempo_admission::app

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "table.hpp"
+
 namespace tempo_admission::app {
 namespace {
 
@@ -11,31 +13,30 @@ struct Good {
   std::uint16_t port;
 };
 
-class ListenAddress : public testing::TestWithParam<Good> {};
+using ListenAddress = TableTest<Good>;
 
-TEST_P(ListenAddress, IsHostAndPort) {
+TEST_EACH_ROW(ListenAddress, IsHostAndPort) {
   const auto address = parse_listen_address(GetParam().text);
   ASSERT_TRUE(address.has_value());
   EXPECT_EQ(address->host, GetParam().host);
   EXPECT_EQ(address->port, GetParam().port);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, ListenAddress,
-    testing::ValuesIn({Good{"127.0.0.1:8443", "127.0.0.1", 8443}, Good{"[::]:1", "::", 1},
-                       Good{":0", "::", 0}, Good{"[::1]:8443", "::1", 8443},
-                       Good{"::1:8443", "::1", 8443}, Good{"[127.0.0.1]:1", "127.0.0.1", 1},
-                       Good{"[]:1", "::", 1}, Good{"[fe80::1%eth0]:1", "fe80::1%eth0", 1}}));
+ROWS(Table, ListenAddress,
+     {Good{"127.0.0.1:8443", "127.0.0.1", 8443}, Good{"[::]:1", "::", 1}, Good{":0", "::", 0},
+      Good{"[::1]:8443", "::1", 8443}, Good{"::1:8443", "::1", 8443},
+      Good{"[127.0.0.1]:1", "127.0.0.1", 1}, Good{"[]:1", "::", 1},
+      Good{"[fe80::1%eth0]:1", "fe80::1%eth0", 1}});
 
-using NoListenAddress = testing::TestWithParam<const char*>;
+using NoListenAddress = TableTest<const char*>;
 
-TEST_P(NoListenAddress, IsRefused) {
+TEST_EACH_ROW(NoListenAddress, IsRefused) {
   EXPECT_FALSE(parse_listen_address(GetParam()).has_value());
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, NoListenAddress,
-                         testing::ValuesIn({"", "8443", "localhost", "a:", "a:65536", "a:-1",
-                                            "a:8443x", "localhost:8443", "256.0.0.1:1", "[::1"}));
+ROWS(Table, NoListenAddress,
+     {"", "8443", "localhost", "a:", "a:65536", "a:-1", "a:8443x", "localhost:8443", "256.0.0.1:1",
+      "[::1"});
 
 }  // namespace
 }  // namespace tempo_admission::app

@@ -10,6 +10,7 @@ add_room_test(base
     line_index_test.cpp
     nearest_name_test.cpp
     rfc3339_test.cpp
+    table_test.cpp
     text_buffer_test.cpp
     ascii_test.cpp
     diagnostic_test.cpp

@@ -4,6 +4,8 @@
 
 #include <random>
 
+#include "table.hpp"
+
 namespace tempo_admission {
 namespace {
 
@@ -19,20 +21,19 @@ struct Pair {
 };
 
 // RFC 4648, section 10.
-class Base64 : public testing::TestWithParam<Pair> {};
+using Base64 = TableTest<Pair>;
 
-TEST_P(Base64, Encodes) {
+TEST_EACH_ROW(Base64, Encodes) {
   EXPECT_EQ(encoded(GetParam().bytes), GetParam().text);
 }
-TEST_P(Base64, Decodes) {
+TEST_EACH_ROW(Base64, Decodes) {
   EXPECT_EQ(decode_base64(GetParam().text), GetParam().bytes);
 }
 
-INSTANTIATE_TEST_SUITE_P(Rfc4648, Base64,
-                         testing::ValuesIn({Pair{"", ""}, Pair{"f", "Zg=="}, Pair{"fo", "Zm8="},
-                                            Pair{"foo", "Zm9v"}, Pair{"foob", "Zm9vYg=="},
-                                            Pair{"fooba", "Zm9vYmE="}, Pair{"foobar", "Zm9vYmFy"},
-                                            Pair{"\xFB\xFF\xBF", "+/+/"}}));
+ROWS(Rfc4648, Base64,
+     {Pair{"", ""}, Pair{"f", "Zg=="}, Pair{"fo", "Zm8="}, Pair{"foo", "Zm9v"},
+      Pair{"foob", "Zm9vYg=="}, Pair{"fooba", "Zm9vYmE="}, Pair{"foobar", "Zm9vYmFy"},
+      Pair{"\xFB\xFF\xBF", "+/+/"}});
 
 TEST(Base64, BringsBackRandomBytes) {
   std::mt19937 random(4);
@@ -55,16 +56,15 @@ TEST(DecodeBase64, SkipsLineBreaks) {
   EXPECT_EQ(decode_base64("Zm9v\r\nYmFy\n"), "foobar");
 }
 
-using BrokenBase64 = testing::TestWithParam<std::string_view>;
+using BrokenBase64 = TableTest<std::string_view>;
 
-TEST_P(BrokenBase64, IsRefused) {
+TEST_EACH_ROW(BrokenBase64, IsRefused) {
   EXPECT_EQ(decode_base64(GetParam()), std::nullopt);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, BrokenBase64,
-    testing::ValuesIn<std::string_view>({"Zg", "Zg=", "Z===", "====", "Zm9v=Zm9", "Zm 9", "Zm-_",
-                                         "=Zm9", "Y", "YQ===", "Y=Q=", "YQ==YQ==", "-_=="}));
+ROWS(Table, BrokenBase64,
+     {"Zg", "Zg=", "Z===", "====", "Zm9v=Zm9", "Zm 9", "Zm-_", "=Zm9", "Y",
+      "YQ===", "Y=Q=", "YQ==YQ==", "-_=="});
 
 }  // namespace
 }  // namespace tempo_admission

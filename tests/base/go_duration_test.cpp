@@ -4,6 +4,8 @@
 
 #include <limits>
 
+#include "table.hpp"
+
 namespace tempo_admission {
 namespace {
 
@@ -17,43 +19,41 @@ struct Written {
   std::optional<std::int64_t> nanoseconds;
 };
 
-class GoDuration : public testing::TestWithParam<Written> {};
+using GoDuration = TableTest<Written>;
 
 // The expected values come from time.ParseDuration of Go 1.26.
-TEST_P(GoDuration, IsReadAsGoReadsIt) {
+TEST_EACH_ROW(GoDuration, IsReadAsGoReadsIt) {
   EXPECT_EQ(parse_go_duration(GetParam().text), GetParam().nanoseconds) << GetParam().text;
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, GoDuration,
-                         testing::ValuesIn({Written{"0", 0},
-                                            Written{"+0", 0},
-                                            Written{"30s", 30 * second},
-                                            Written{"1h30m", hour + hour / 2},
-                                            Written{"1.5h", hour + hour / 2},
-                                            Written{"-1h", -hour},
-                                            Written{"+1h", hour},
-                                            Written{".5s", second / 2},
-                                            Written{"5.s", 5 * second},
-                                            Written{"1m1h", hour + 60 * second},
-                                            Written{"1us", 1000},
-                                            Written{"1\u00b5s", 1000},
-                                            Written{"1\u03bcs", 1000},
-                                            Written{"1m0s", 60 * second},
-                                            Written{"500ms", second / 2},
-                                            Written{"+3us", 3000},
-                                            Written{"0.1ns", 0},
-                                            Written{"1.9999999999999999999s", 2 * second},
-                                            Written{"9223372036854775807ns", largest},
-                                            Written{"-9223372036854775808ns", smallest}}));
+ROWS(Table, GoDuration,
+     {Written{"0", 0},
+      Written{"+0", 0},
+      Written{"30s", 30 * second},
+      Written{"1h30m", hour + hour / 2},
+      Written{"1.5h", hour + hour / 2},
+      Written{"-1h", -hour},
+      Written{"+1h", hour},
+      Written{".5s", second / 2},
+      Written{"5.s", 5 * second},
+      Written{"1m1h", hour + 60 * second},
+      Written{"1us", 1000},
+      Written{"1\u00b5s", 1000},
+      Written{"1\u03bcs", 1000},
+      Written{"1m0s", 60 * second},
+      Written{"500ms", second / 2},
+      Written{"+3us", 3000},
+      Written{"0.1ns", 0},
+      Written{"1.9999999999999999999s", 2 * second},
+      Written{"9223372036854775807ns", largest},
+      Written{"-9223372036854775808ns", smallest}});
 
-INSTANTIATE_TEST_SUITE_P(
-    Refused, GoDuration,
-    testing::ValuesIn({Written{"", {}}, Written{"-", {}}, Written{"1", {}}, Written{"1d", {}},
-                       Written{".s", {}}, Written{"s", {}}, Written{"1h.m", {}}, Written{"5 m", {}},
-                       Written{"1H", {}}, Written{"--1h", {}}, Written{"9223372036854775808ns", {}},
-                       Written{"99999999999999999999h", {}}, Written{"2562048h", {}},
-                       Written{"1s ", {}}, Written{"abc", {}},
-                       Written{"9223372036854775807ns1ns", {}}}));
+ROWS(Refused, GoDuration,
+     {Written{"", {}}, Written{"-", {}}, Written{"1", {}}, Written{"1d", {}}, Written{".s", {}},
+      Written{"s", {}}, Written{"1h.m", {}}, Written{"5 m", {}}, Written{"1H", {}},
+      Written{"--1h", {}}, Written{"9223372036854775808ns", {}},
+      Written{"99999999999999999999h", {}}, Written{"2562048h", {}}, Written{"1s ", {}},
+      Written{"abc", {}}, Written{"9223372036854775807ns1ns", {}}});
 
 }  // namespace
 }  // namespace tempo_admission

@@ -4,32 +4,31 @@
 
 #include <string_view>
 
+#include "table.hpp"
+
 namespace tempo_admission {
 namespace {
 
-using Ipv6 = testing::TestWithParam<std::string_view>;
+using Ipv6 = TableTest<std::string_view>;
 
-TEST_P(Ipv6, IsAccepted) {
+TEST_EACH_ROW(Ipv6, IsAccepted) {
   EXPECT_TRUE(is_ipv6(GetParam()));
 }
 
-INSTANTIATE_TEST_SUITE_P(Addresses, Ipv6,
-                         testing::ValuesIn<std::string_view>({"::", "::1", "1::", "fe80::1%eth0",
-                                                              "1:2:3:4:5:6:7:8", "::ffff:1.2.3.4",
-                                                              "1:2:3:4:5:6:1.2.3.4", "1::2:3",
-                                                              "ABCD:EF01::", "1:2:3:4:5:6:7::"}));
+ROWS(Addresses, Ipv6,
+     {"::", "::1", "1::", "fe80::1%eth0", "1:2:3:4:5:6:7:8", "::ffff:1.2.3.4",
+      "1:2:3:4:5:6:1.2.3.4", "1::2:3", "ABCD:EF01::", "1:2:3:4:5:6:7::"});
 
-using NoIpv6 = testing::TestWithParam<std::string_view>;
+using NoIpv6 = TableTest<std::string_view>;
 
-TEST_P(NoIpv6, IsRefused) {
+TEST_EACH_ROW(NoIpv6, IsRefused) {
   EXPECT_FALSE(is_ipv6(GetParam()));
 }
 
-INSTANTIATE_TEST_SUITE_P(Others, NoIpv6,
-                         testing::ValuesIn<std::string_view>(
-                             {"", "1.2.3.4", ":", ":::", "1:2:3:4:5:6:7", "1::2::3",
-                              "12345::", "1:2:3:4:5:6:7:8:9", "1:2:3:4:5:6:7:8::", "fe80::1%",
-                              "::1.2.3", "::1.2.3.256", "::01.2.3.4", "1.2.3.4::", "g::", "1:"}));
+ROWS(Others, NoIpv6,
+     {"", "1.2.3.4", ":", ":::", "1:2:3:4:5:6:7", "1::2::3", "12345::", "1:2:3:4:5:6:7:8:9",
+      "1:2:3:4:5:6:7:8::", "fe80::1%", "::1.2.3", "::1.2.3.256", "::01.2.3.4",
+      "1.2.3.4::", "g::", "1:"});
 
 TEST(Ipv4, IsFourNumbers) {
   for (const auto* address : {"0.0.0.0", "10.1.2.255"}) EXPECT_TRUE(is_ipv4(address)) << address;

@@ -1,6 +1,7 @@
 
 #include <gtest/gtest.h>
 
+#include "table.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission {
@@ -13,9 +14,9 @@ struct EffectCase {
   Severity severity;
 };
 
-class EffectOf : public testing::TestWithParam<EffectCase> {};
+using EffectOf = TableTest<EffectCase>;
 
-TEST_P(EffectOf, DecidesWhatAFindingSays) {
+TEST_EACH_ROW(EffectOf, DecidesWhatAFindingSays) {
   const auto [effect, refused, fatal, severity] = GetParam();
   EXPECT_EQ(is_refused(effect), refused);
   EXPECT_EQ(fatal_of(effect), fatal);
@@ -29,14 +30,13 @@ TEST_P(EffectOf, DecidesWhatAFindingSays) {
   EXPECT_EQ(made.severity, severity);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    All, EffectOf,
-    testing::ValuesIn({EffectCase{Effect::refused, true, Fatal::never, Severity::error},
-                       EffectCase{Effect::fatal_load, true, Fatal::load, Severity::error},
-                       EffectCase{Effect::fatal_start, false, Fatal::start, Severity::error},
-                       EffectCase{Effect::fatal_later, false, Fatal::later, Severity::error},
-                       EffectCase{Effect::error, false, Fatal::never, Severity::error},
-                       EffectCase{Effect::warning, false, Fatal::never, Severity::warning}}));
+ROWS(All, EffectOf,
+     {EffectCase{Effect::refused, true, Fatal::never, Severity::error},
+      EffectCase{Effect::fatal_load, true, Fatal::load, Severity::error},
+      EffectCase{Effect::fatal_start, false, Fatal::start, Severity::error},
+      EffectCase{Effect::fatal_later, false, Fatal::later, Severity::error},
+      EffectCase{Effect::error, false, Fatal::never, Severity::error},
+      EffectCase{Effect::warning, false, Fatal::never, Severity::warning}});
 
 TEST(Catalog, FindsEachRowByItsCodeAndNothingElse) {
   for (const FindingInfo* info : all_findings()) EXPECT_EQ(find_finding(info->code), info);

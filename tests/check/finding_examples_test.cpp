@@ -14,6 +14,7 @@
 #include "check/input/subject.hpp"
 #include "check/installations.hpp"
 #include "finding_example.hpp"
+#include "table.hpp"
 #include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
@@ -163,14 +164,14 @@ bool gives(const FindingExample& example, std::string_view code) {
   return ("\n" + codes_found(example)).find("\n" + std::string(code) + "\n") != std::string::npos;
 }
 
-using ManifestExamples = testing::TestWithParam<const FindingInfo*>;
+using ManifestExamples = TableTest<const FindingInfo*>;
 
-TEST_P(ManifestExamples, TheBadOneGivesTheCode) {
+TEST_EACH_ROW(ManifestExamples, TheBadOneGivesTheCode) {
   EXPECT_TRUE(gives(bad_example(*GetParam()), GetParam()->code))
       << codes_found(bad_example(*GetParam()));
 }
 
-TEST_P(ManifestExamples, TheGoodOneGivesNothing) {
+TEST_EACH_ROW(ManifestExamples, TheGoodOneGivesNothing) {
   EXPECT_EQ(codes_found(good_example(*GetParam())), "");
 }
 
@@ -181,8 +182,7 @@ std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(All, ManifestExamples, testing::ValuesIn(findings_of_manifests()),
-                         name_of);
+ROWS(All, ManifestExamples, findings_of_manifests(), name_of);
 
 }  // namespace
 }  // namespace tempo_admission::check::finding_examples_test

@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::check {
 namespace {
 
@@ -21,39 +23,36 @@ struct Conversion {
   const char* json;
 };
 
-class AsKubectl : public testing::TestWithParam<Conversion> {};
+using AsKubectl = TableTest<Conversion>;
 
-TEST_P(AsKubectl, ReadsYaml) {
+TEST_EACH_ROW(AsKubectl, ReadsYaml) {
   const auto converted = convert(GetParam().yaml);
   ASSERT_TRUE(converted.has_value()) << converted.error().message;
   EXPECT_EQ(*converted, nlohmann::json::parse(GetParam().json));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, AsKubectl,
-    testing::ValuesIn(
-        {Conversion{"a: yes", R"({"a": true})"}, Conversion{"a: 'yes'", R"({"a": "yes"})"},
-         Conversion{"a: 0123", R"({"a": 83})"}, Conversion{"a: 1e3", R"({"a": 1000.0})"},
-         Conversion{"a: ~", R"({"a": null})"}, Conversion{"1: x", R"({"1": "x"})"},
-         Conversion{"y: x", R"({"true": "x"})"}, Conversion{"a: [1, x]", R"({"a": [1, "x"]})"},
-         Conversion{"a: 1\na: 2", R"({"a": 2})"},
-         Conversion{"a: 2001-01-01", R"({"a": "2001-01-01"})"},
-         Conversion{"b: &b {x: 1, z: 1}\na: {<<: *b, z: 2}",
-                    R"({"b": {"x": 1, "z": 1}, "a": {"x": 1, "z": 2}})"},
-         Conversion{"a: {<<: [{x: 1}, {x: 2, z: 2}]}", R"({"a": {"x": 1, "z": 2}})"},
-         Conversion{"a: {'<<': 1}", R"({"a": {"<<": 1}})"}}));
+ROWS(Table, AsKubectl,
+     {Conversion{"a: yes", R"({"a": true})"}, Conversion{"a: 'yes'", R"({"a": "yes"})"},
+      Conversion{"a: 0123", R"({"a": 83})"}, Conversion{"a: 1e3", R"({"a": 1000.0})"},
+      Conversion{"a: ~", R"({"a": null})"}, Conversion{"1: x", R"({"1": "x"})"},
+      Conversion{"y: x", R"({"true": "x"})"}, Conversion{"a: [1, x]", R"({"a": [1, "x"]})"},
+      Conversion{"a: 1\na: 2", R"({"a": 2})"},
+      Conversion{"a: 2001-01-01", R"({"a": "2001-01-01"})"},
+      Conversion{"b: &b {x: 1, z: 1}\na: {<<: *b, z: 2}",
+                 R"({"b": {"x": 1, "z": 1}, "a": {"x": 1, "z": 2}})"},
+      Conversion{"a: {<<: [{x: 1}, {x: 2, z: 2}]}", R"({"a": {"x": 1, "z": 2}})"},
+      Conversion{"a: {'<<': 1}", R"({"a": {"<<": 1}})"}});
 
-using NotJson = testing::TestWithParam<const char*>;
+using NotJson = TableTest<const char*>;
 
-TEST_P(NotJson, IsSaidWithItsPlace) {
+TEST_EACH_ROW(NotJson, IsSaidWithItsPlace) {
   const auto converted = convert(GetParam());
   ASSERT_FALSE(converted.has_value());
   EXPECT_TRUE(converted.error().position.known());
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, NotJson,
-                         testing::ValuesIn({"a: .inf", "a: .nan", "~: x", "[1]: x", "a: {<<: 1}",
-                                            "a: {<<: [1]}", "a: !!int x"}));
+ROWS(Table, NotJson,
+     {"a: .inf", "a: .nan", "~: x", "[1]: x", "a: {<<: 1}", "a: {<<: [1]}", "a: !!int x"});
 
 TEST(ToJson, StopsAtTheValuesThatAliasesMultiply) {
   const auto converted = convert("a: &a [1, 2, 3]\nb: [*a, *a, *a]", {100, 10});

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "helm/chart_data.hpp"
+#include "table.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 
 namespace tempo_admission::helm::charts_test {
@@ -16,45 +17,42 @@ struct Constraint {
   std::optional<std::string> label;
 };
 
-class NewestVersion : public testing::TestWithParam<Constraint> {};
+using NewestVersion = TableTest<Constraint>;
 
-TEST_P(NewestVersion, IsWhatTheConstraintAllows) {
+TEST_EACH_ROW(NewestVersion, IsWhatTheConstraintAllows) {
   EXPECT_EQ(label_of(GetParam().chart), GetParam().label);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, NewestVersion,
-    testing::ValuesIn(
-        {Constraint{{"tempo-distributed", "1.61.3"}, "tempo-distributed-1.61.3"},
-         Constraint{{"grafana/tempo", "v1.19.0"}, "tempo-1.19.0"},
-         Constraint{{"oci://ghcr.io/charts/tempo", "1.19.0"}, "tempo-1.19.0"},
-         Constraint{{"https://example.com/tempo-1.2.3.tgz", "1.2.3"}, "tempo-1.2.3"},
-         Constraint{{"https://example.com/tempo-1.2.3.tgz", ""}, "tempo-1.2.3"},
-         Constraint{{"tempo", "1.19.0-rc.1"}, std::nullopt},
-         Constraint{{"tempo", "1.18.x"}, "tempo-1.18.3"},
-         Constraint{{"tempo", "~1.18.2"}, "tempo-1.18.3"},
-         Constraint{{"tempo", "~> 1.10.1"}, "tempo-1.10.3"},
-         Constraint{{"tempo", "1.10 - 1.23"}, "tempo-1.23.3"},
-         Constraint{{"tempo", "^1.18"}, "tempo-1.26.7"},
-         Constraint{{"tempo", "^1.18 >=1.20, !=1.26.x"}, "tempo-1.25.0"},
-         Constraint{{"tempo", "1"}, "tempo-1.26.7"},
-         Constraint{{"tempo", ">=1.0.0 <1.19.0"}, "tempo-1.18.3"},
-         Constraint{{"tempo", "~1.4"}, "tempo-1.4.0"},
-         Constraint{{"tempo", ">=30.0.0, <40"}, "tempo-30.0.0"},
-         Constraint{{"tempo", "*", "https://grafana.github.io/helm-charts/"}, "tempo-1.24.4"},
-         Constraint{{"tempo-distributed", ">=1.50", "https://grafana.github.io/helm-charts"},
-                    "tempo-distributed-1.61.3"},
-         Constraint{
-             {"tempo-distributed", "^1.50", "https://grafana-community.github.io/helm-charts"},
-             "tempo-distributed-1.64.0"},
-         Constraint{{"tempo", "<= 1.18.3"}, "tempo-1.18.3"},
-         Constraint{{"tempo", "<0"}, std::nullopt},
-         Constraint{{"tempo", "1.0.0 || 2.0.0"}, "tempo-2.0.0"},
-         Constraint{{"tempo", "~>"}, std::nullopt},
-         Constraint{{"tempo", "{{version}}"}, std::nullopt},
-         Constraint{{"tempo", ""}, std::nullopt},
-         Constraint{{"loki", "6.0.0"}, std::nullopt},
-         Constraint{{"", "1.0.0"}, std::nullopt}}));
+ROWS(Table, NewestVersion,
+     {Constraint{{"tempo-distributed", "1.61.3"}, "tempo-distributed-1.61.3"},
+      Constraint{{"grafana/tempo", "v1.19.0"}, "tempo-1.19.0"},
+      Constraint{{"oci://ghcr.io/charts/tempo", "1.19.0"}, "tempo-1.19.0"},
+      Constraint{{"https://example.com/tempo-1.2.3.tgz", "1.2.3"}, "tempo-1.2.3"},
+      Constraint{{"https://example.com/tempo-1.2.3.tgz", ""}, "tempo-1.2.3"},
+      Constraint{{"tempo", "1.19.0-rc.1"}, std::nullopt},
+      Constraint{{"tempo", "1.18.x"}, "tempo-1.18.3"},
+      Constraint{{"tempo", "~1.18.2"}, "tempo-1.18.3"},
+      Constraint{{"tempo", "~> 1.10.1"}, "tempo-1.10.3"},
+      Constraint{{"tempo", "1.10 - 1.23"}, "tempo-1.23.3"},
+      Constraint{{"tempo", "^1.18"}, "tempo-1.26.7"},
+      Constraint{{"tempo", "^1.18 >=1.20, !=1.26.x"}, "tempo-1.25.0"},
+      Constraint{{"tempo", "1"}, "tempo-1.26.7"},
+      Constraint{{"tempo", ">=1.0.0 <1.19.0"}, "tempo-1.18.3"},
+      Constraint{{"tempo", "~1.4"}, "tempo-1.4.0"},
+      Constraint{{"tempo", ">=30.0.0, <40"}, "tempo-30.0.0"},
+      Constraint{{"tempo", "*", "https://grafana.github.io/helm-charts/"}, "tempo-1.24.4"},
+      Constraint{{"tempo-distributed", ">=1.50", "https://grafana.github.io/helm-charts"},
+                 "tempo-distributed-1.61.3"},
+      Constraint{{"tempo-distributed", "^1.50", "https://grafana-community.github.io/helm-charts"},
+                 "tempo-distributed-1.64.0"},
+      Constraint{{"tempo", "<= 1.18.3"}, "tempo-1.18.3"},
+      Constraint{{"tempo", "<0"}, std::nullopt},
+      Constraint{{"tempo", "1.0.0 || 2.0.0"}, "tempo-2.0.0"},
+      Constraint{{"tempo", "~>"}, std::nullopt},
+      Constraint{{"tempo", "{{version}}"}, std::nullopt},
+      Constraint{{"tempo", ""}, std::nullopt},
+      Constraint{{"loki", "6.0.0"}, std::nullopt},
+      Constraint{{"", "1.0.0"}, std::nullopt}});
 
 TEST(Constraints, OneThatALaterReleaseMayMeetIsNotExact) {
   const auto newest = known_releases("tempo").back();
@@ -81,28 +79,26 @@ struct Row {
   std::optional<Meaning> meaning;
 };
 
-class EachVersion : public testing::TestWithParam<Row> {};
+using EachVersion = TableTest<Row>;
 
-TEST_P(EachVersion, ReadsItsOwnKeys) {
+TEST_EACH_ROW(EachVersion, ReadsItsOwnKeys) {
   const auto* row = find_key(GetParam().label, GetParam().holder, GetParam().key);
   EXPECT_EQ(row == nullptr ? std::nullopt : std::optional(row->meaning), GetParam().meaning);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, EachVersion,
-    testing::ValuesIn(
-        {Row{"tempo-distributed-1.15.1", "", "overrides", Meaning::file},
-         Row{"tempo-distributed-1.15.2", "", "overrides", Meaning::tenants},
-         Row{"tempo-distributed-1.32.7", "", "overrides", Meaning::tenants},
-         Row{"tempo-distributed-1.33.0", "", "overrides", Meaning::config},
-         Row{"tempo-distributed-1.32.7", "", "per_tenant_overrides", std::nullopt},
-         Row{"tempo-distributed-3.3.0", "", "per_tenant_overrides", Meaning::tenants},
-         Row{"tempo-distributed-3.3.0", "", "global_overrides", std::nullopt},
-         Row{"tempo-1.18.3", "tempo", "overrides", Meaning::tenants},
-         Row{"tempo-1.19.0", "tempo", "per_tenant_overrides", Meaning::tenants},
-         Row{"tempo-1.19.0", "", "per_tenant_overrides", std::nullopt},
-         Row{"tempo-distributed-2.26.2", "provisioner", "additionalTenants", Meaning::declared},
-         Row{"tempo-distributed-3.0.0", "provisioner", "additionalTenants", std::nullopt}}));
+ROWS(Table, EachVersion,
+     {Row{"tempo-distributed-1.15.1", "", "overrides", Meaning::file},
+      Row{"tempo-distributed-1.15.2", "", "overrides", Meaning::tenants},
+      Row{"tempo-distributed-1.32.7", "", "overrides", Meaning::tenants},
+      Row{"tempo-distributed-1.33.0", "", "overrides", Meaning::config},
+      Row{"tempo-distributed-1.32.7", "", "per_tenant_overrides", std::nullopt},
+      Row{"tempo-distributed-3.3.0", "", "per_tenant_overrides", Meaning::tenants},
+      Row{"tempo-distributed-3.3.0", "", "global_overrides", std::nullopt},
+      Row{"tempo-1.18.3", "tempo", "overrides", Meaning::tenants},
+      Row{"tempo-1.19.0", "tempo", "per_tenant_overrides", Meaning::tenants},
+      Row{"tempo-1.19.0", "", "per_tenant_overrides", std::nullopt},
+      Row{"tempo-distributed-2.26.2", "provisioner", "additionalTenants", Meaning::declared},
+      Row{"tempo-distributed-3.0.0", "provisioner", "additionalTenants", std::nullopt}});
 
 }  // namespace
 }  // namespace tempo_admission::helm::charts_test

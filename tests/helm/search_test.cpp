@@ -6,6 +6,7 @@
 
 #include "helm/installation.hpp"
 #include "helm/rendered.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::helm::search_test {
 namespace {
@@ -16,9 +17,9 @@ struct Wrapper {
   std::vector<std::string> assumed = {};
 };
 
-class EachWrapper : public testing::TestWithParam<Wrapper> {};
+using EachWrapper = TableTest<Wrapper>;
 
-TEST_P(EachWrapper, IsLookedInto) {
+TEST_EACH_ROW(EachWrapper, IsLookedInto) {
   const std::vector<std::string> files{GetParam().text};
   const auto all = rendered(files);
   ASSERT_TRUE(all.has_value()) << all.error().message;
@@ -133,34 +134,31 @@ spec:
   values: {overrides: {team-a: {}}}
 )";
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, EachWrapper,
-    testing::ValuesIn(
-        {Wrapper{argo_object, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
-         Wrapper{argo_text, {"spec.sources.0.helm.values.per_tenant_overrides"}},
-         Wrapper{k3s, {"spec.valuesContent.tempo.overrides"}},
-         Wrapper{flux, {"spec.values.overrides"}},
-         Wrapper{
-             values_from, {"data.values.yaml.per_tenant_overrides"}, {"tempo-distributed >=1.33"}},
-         Wrapper{values_from_secrets,
-                 {"items.0.stringData.values.yaml.per_tenant_overrides",
-                  "items.1.data.values.yaml.per_tenant_overrides"},
-                 {"tempo-distributed >=1.33"}},
-         Wrapper{umbrella, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
-         Wrapper{kustomize, {"helmCharts.0.valuesInline.per_tenant_overrides"}},
-         Wrapper{helmfile, {"releases.0.values.per_tenant_overrides"}}, Wrapper{other_charts, {}},
-         Wrapper{"a: {b: {c: {d: {e: {per_tenant_overrides: {team-a: {}}}}}}}",
-                 {"a.b.c.d.e.per_tenant_overrides"},
-                 {"tempo-distributed >=1.33"}},
-         Wrapper{"tempo: {overrides: {team-a: {}}}", {"tempo.overrides"}, {"tempo <1.19"}},
-         Wrapper{"overrides: {team-a: {}}", {"overrides"}, {"tempo-distributed >=1.15.2 <1.33"}},
-         Wrapper{"global_overrides: {}\noverrides: {defaults: {}, team-a: {}}",
-                 {},
-                 {"tempo-distributed >=1.33"}},
-         Wrapper{"loki: {overrides: {team-a: {}}}", {}},
-         Wrapper{"provisioner: {additionalTenants: [{name: team-a}]}",
-                 {"provisioner.additionalTenants"},
-                 {"tempo-distributed >=1.32.6 <3"}}}));
+ROWS(Table, EachWrapper,
+     {Wrapper{argo_object, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
+      Wrapper{argo_text, {"spec.sources.0.helm.values.per_tenant_overrides"}},
+      Wrapper{k3s, {"spec.valuesContent.tempo.overrides"}},
+      Wrapper{flux, {"spec.values.overrides"}},
+      Wrapper{values_from, {"data.values.yaml.per_tenant_overrides"}, {"tempo-distributed >=1.33"}},
+      Wrapper{values_from_secrets,
+              {"items.0.stringData.values.yaml.per_tenant_overrides",
+               "items.1.data.values.yaml.per_tenant_overrides"},
+              {"tempo-distributed >=1.33"}},
+      Wrapper{umbrella, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
+      Wrapper{kustomize, {"helmCharts.0.valuesInline.per_tenant_overrides"}},
+      Wrapper{helmfile, {"releases.0.values.per_tenant_overrides"}}, Wrapper{other_charts, {}},
+      Wrapper{"a: {b: {c: {d: {e: {per_tenant_overrides: {team-a: {}}}}}}}",
+              {"a.b.c.d.e.per_tenant_overrides"},
+              {"tempo-distributed >=1.33"}},
+      Wrapper{"tempo: {overrides: {team-a: {}}}", {"tempo.overrides"}, {"tempo <1.19"}},
+      Wrapper{"overrides: {team-a: {}}", {"overrides"}, {"tempo-distributed >=1.15.2 <1.33"}},
+      Wrapper{"global_overrides: {}\noverrides: {defaults: {}, team-a: {}}",
+              {},
+              {"tempo-distributed >=1.33"}},
+      Wrapper{"loki: {overrides: {team-a: {}}}", {}},
+      Wrapper{"provisioner: {additionalTenants: [{name: team-a}]}",
+              {"provisioner.additionalTenants"},
+              {"tempo-distributed >=1.32.6 <3"}}});
 
 // The paths that the chart does not read.
 std::vector<std::string> ignored_in(const std::string& values, ChartVersion chart = {}) {

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "kube/parsed.hpp"
+#include "table.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 
 namespace tempo_admission::kube {
@@ -104,79 +105,71 @@ void PrintTo(const Fault& one, std::ostream* out) {
   *out << one.name;
 }
 
-using BrokenReview = testing::TestWithParam<Fault>;
+using BrokenReview = TableTest<Fault>;
 
-TEST_P(BrokenReview, IsRefusedWithTheReason) {
+TEST_EACH_ROW(BrokenReview, IsRefusedWithTheReason) {
   EXPECT_EQ(error_of(GetParam().review), GetParam().error);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, BrokenReview,
-    testing::ValuesIn(
-        {Fault{"Case003UnknownVersion", with("/apiVersion", "admission.k8s.io/v2"),
-               "apiVersion must be admission.k8s.io/v1 or admission.k8s.io/v1beta1"},
-         Fault{"Case004OtherKind", with("/kind", "ConversionReview"),
-               "kind must be AdmissionReview"},
-         Fault{"Case004LongerKind", with("/kind", "AdmissionReview2"),
-               "kind must be AdmissionReview"},
-         Fault{"Case005NoVersion", without("/apiVersion"), "apiVersion is missing or empty"},
-         Fault{"Case005NoKind", without("/kind"), "kind is missing or empty"},
-         Fault{"Case010EmptyObject", json::object(), "apiVersion is missing or empty"},
-         Fault{"Case011NoRequest", without("/request"), "request is missing"},
-         Fault{"Case012NullRequest", with("/request", nullptr), "request is missing"},
-         Fault{"Case013EmptyRequest", with("/request", json::object()),
-               "request.uid is missing or empty"},
-         Fault{"Case014NumberAsUid", with("/request/uid", 7), "request.uid must be a string"},
-         Fault{"Case014LongUid", with("/request/uid", std::string(257, 'u')),
-               "request.uid must be at most 256 bytes long"},
-         Fault{"Case015RequestAsList", with("/request", json::array()),
-               "request must be an object"},
-         Fault{"Case015RequestAsText", with("/request", "x"), "request must be an object"},
-         Fault{"BodyAsList", json::array(), "the body is not a JSON object"},
-         Fault{"NoKindOfObject", without("/request/kind"), "request.kind is missing"},
-         Fault{"KindAsText", with("/request/kind", "Service"), "request.kind must be an object"},
-         Fault{"NumberInKind", with("/request/kind/group", 1), "request.kind must be a string"},
-         Fault{"ResourceAsText", with("/request/resource", "services"),
-               "request.resource must be an object"},
-         Fault{"NoOperation", without("/request/operation"),
-               "request.operation is missing or empty"},
-         Fault{"NumberAsName", with("/request/name", 1), "request.name must be a string"},
-         Fault{"ObjectAsText", with("/request/object", "x"), "request.object must be an object"},
-         Fault{"OldObjectAsList", with("/request/oldObject", json::array()),
-               "request.oldObject must be an object"},
-         Fault{"TextAsDryRun", with("/request/dryRun", "true"),
-               "request.dryRun must be true or false"},
-         Fault{"NumberAsUsername", with("/request/userInfo/username", 1),
-               "request.userInfo.username must be a string"},
-         Fault{"TextAsGroups", with("/request/userInfo/groups", "a"),
-               "request.userInfo.groups must be a list"},
-         Fault{"NumberInGroups", with("/request/userInfo/groups", json::array({"a", 1})),
-               "request.userInfo.groups must be a list of strings"}}),
-    [](const auto& test) { return test.param.name; });
+ROWS(Table, BrokenReview,
+     {Fault{"Case003UnknownVersion", with("/apiVersion", "admission.k8s.io/v2"),
+            "apiVersion must be admission.k8s.io/v1 or admission.k8s.io/v1beta1"},
+      Fault{"Case004OtherKind", with("/kind", "ConversionReview"), "kind must be AdmissionReview"},
+      Fault{"Case004LongerKind", with("/kind", "AdmissionReview2"), "kind must be AdmissionReview"},
+      Fault{"Case005NoVersion", without("/apiVersion"), "apiVersion is missing or empty"},
+      Fault{"Case005NoKind", without("/kind"), "kind is missing or empty"},
+      Fault{"Case010EmptyObject", json::object(), "apiVersion is missing or empty"},
+      Fault{"Case011NoRequest", without("/request"), "request is missing"},
+      Fault{"Case012NullRequest", with("/request", nullptr), "request is missing"},
+      Fault{"Case013EmptyRequest", with("/request", json::object()),
+            "request.uid is missing or empty"},
+      Fault{"Case014NumberAsUid", with("/request/uid", 7), "request.uid must be a string"},
+      Fault{"Case014LongUid", with("/request/uid", std::string(257, 'u')),
+            "request.uid must be at most 256 bytes long"},
+      Fault{"Case015RequestAsList", with("/request", json::array()), "request must be an object"},
+      Fault{"Case015RequestAsText", with("/request", "x"), "request must be an object"},
+      Fault{"BodyAsList", json::array(), "the body is not a JSON object"},
+      Fault{"NoKindOfObject", without("/request/kind"), "request.kind is missing"},
+      Fault{"KindAsText", with("/request/kind", "Service"), "request.kind must be an object"},
+      Fault{"NumberInKind", with("/request/kind/group", 1), "request.kind must be a string"},
+      Fault{"ResourceAsText", with("/request/resource", "services"),
+            "request.resource must be an object"},
+      Fault{"NoOperation", without("/request/operation"), "request.operation is missing or empty"},
+      Fault{"NumberAsName", with("/request/name", 1), "request.name must be a string"},
+      Fault{"ObjectAsText", with("/request/object", "x"), "request.object must be an object"},
+      Fault{"OldObjectAsList", with("/request/oldObject", json::array()),
+            "request.oldObject must be an object"},
+      Fault{"TextAsDryRun", with("/request/dryRun", "true"),
+            "request.dryRun must be true or false"},
+      Fault{"NumberAsUsername", with("/request/userInfo/username", 1),
+            "request.userInfo.username must be a string"},
+      Fault{"TextAsGroups", with("/request/userInfo/groups", "a"),
+            "request.userInfo.groups must be a list"},
+      Fault{"NumberInGroups", with("/request/userInfo/groups", json::array({"a", 1})),
+            "request.userInfo.groups must be a list of strings"}},
+     [](const auto& test) { return test.param.name; });
 
-using AcceptedReview = testing::TestWithParam<Fault>;
+using AcceptedReview = TableTest<Fault>;
 
-TEST_P(AcceptedReview, IsDecoded) {
+TEST_EACH_ROW(AcceptedReview, IsDecoded) {
   EXPECT_EQ(error_of(GetParam().review), GetParam().error);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, AcceptedReview,
-    testing::ValuesIn(
-        {Fault{"AsSent", good, ""},
-         Fault{"Case002V1Beta1", with("/apiVersion", "admission.k8s.io/v1beta1"), ""},
-         Fault{"Case014QuotesAndNewlineInUid", with("/request/uid", "\"\n\""), ""},
-         Fault{"Case019UnknownFields", with("/request/object/spec/new", {{"a", 1}}), ""},
-         Fault{"Case019UnknownFieldsInTheEnvelope", with("/extra", json::array()), ""},
-         Fault{"Case092NoObject", with("/request/object", nullptr), ""},
-         Fault{"Case093NoOptions", without("/request/options"), ""},
-         Fault{"Case097NoName", without("/request/name"), ""},
-         Fault{"Case098LabelsAsList", with("/request/object/metadata/labels", json::array()), ""},
-         Fault{"Case098NoMetadata", without("/request/object/metadata"), ""},
-         Fault{"NullGroups", with("/request/userInfo/groups", nullptr), ""},
-         Fault{"NoUser", without("/request/userInfo"), ""},
-         Fault{"NoDryRun", without("/request/dryRun"), ""}}),
-    [](const auto& test) { return test.param.name; });
+ROWS(Table, AcceptedReview,
+     {Fault{"AsSent", good, ""},
+      Fault{"Case002V1Beta1", with("/apiVersion", "admission.k8s.io/v1beta1"), ""},
+      Fault{"Case014QuotesAndNewlineInUid", with("/request/uid", "\"\n\""), ""},
+      Fault{"Case019UnknownFields", with("/request/object/spec/new", {{"a", 1}}), ""},
+      Fault{"Case019UnknownFieldsInTheEnvelope", with("/extra", json::array()), ""},
+      Fault{"Case092NoObject", with("/request/object", nullptr), ""},
+      Fault{"Case093NoOptions", without("/request/options"), ""},
+      Fault{"Case097NoName", without("/request/name"), ""},
+      Fault{"Case098LabelsAsList", with("/request/object/metadata/labels", json::array()), ""},
+      Fault{"Case098NoMetadata", without("/request/object/metadata"), ""},
+      Fault{"NullGroups", with("/request/userInfo/groups", nullptr), ""},
+      Fault{"NoUser", without("/request/userInfo"), ""},
+      Fault{"NoDryRun", without("/request/dryRun"), ""}},
+     [](const auto& test) { return test.param.name; });
 
 // Every field of the two API types, including the response, which a request may contain as well.
 json full(std::string_view api_version) {
@@ -233,20 +226,18 @@ struct OperationCase {
   Operation operation;
 };
 
-class EveryOperation : public testing::TestWithParam<OperationCase> {};
+using EveryOperation = TableTest<OperationCase>;
 
-TEST_P(EveryOperation, IsKnown) {
+TEST_EACH_ROW(EveryOperation, IsKnown) {
   const Parsed parsed(with("/request/operation", GetParam().text).dump());
   EXPECT_EQ(decode_review(*parsed)->operation, GetParam().operation);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, EveryOperation,
-                         testing::ValuesIn({OperationCase{"CREATE", Operation::create},
-                                            OperationCase{"UPDATE", Operation::update},
-                                            OperationCase{"DELETE", Operation::remove},
-                                            OperationCase{"CONNECT", Operation::connect},
-                                            OperationCase{"create", Operation::unknown},
-                                            OperationCase{"operationValue", Operation::unknown}}));
+ROWS(Table, EveryOperation,
+     {OperationCase{"CREATE", Operation::create}, OperationCase{"UPDATE", Operation::update},
+      OperationCase{"DELETE", Operation::remove}, OperationCase{"CONNECT", Operation::connect},
+      OperationCase{"create", Operation::unknown},
+      OperationCase{"operationValue", Operation::unknown}});
 
 // The valid review with one member duplicated, before the first one.
 std::string doubled(const std::string& before, const std::string& member) {
@@ -262,38 +253,36 @@ struct DoubledCase {
   std::string error;
 };
 
-class DoubledKey : public testing::TestWithParam<DoubledCase> {};
+using DoubledKey = TableTest<DoubledCase>;
 
-TEST_P(DoubledKey, IsRefused) {
+TEST_EACH_ROW(DoubledKey, IsRefused) {
   EXPECT_EQ(error_of(GetParam().text), GetParam().error);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, DoubledKey,
-    testing::ValuesIn(
-        {DoubledCase{"Case022Request", doubled("\"request\":", R"("request":{},)"),
-                     "the body has a duplicate key \"request\""},
-         DoubledCase{"Case022Uid", doubled("\"uid\":", R"("uid":"other",)"),
-                     "request has a duplicate key \"uid\""},
-         DoubledCase{"Case022Object", doubled("\"object\":", R"("object":null,)"),
-                     "request has a duplicate key \"object\""},
-         DoubledCase{"Case022Username", doubled("\"username\":", R"("username":"x",)"),
-                     "request.userInfo has a duplicate key \"username\""},
-         DoubledCase{"Case022Metadata", doubled("\"metadata\":", R"("metadata":{},)"),
-                     "request.object has a duplicate key \"metadata\""},
-         DoubledCase{"Case022Labels", doubled("\"labels\":", R"("labels":{},)"),
-                     "request.object has a duplicate key \"labels\""},
-         DoubledCase{"Case022Label", doubled("\"app\":", R"("app":"x",)"),
-                     "request.object has a duplicate key \"app\""},
-         DoubledCase{"Case022Annotation",
-                     doubled("\"labels\":", R"("annotations":{"a":"1","a":"2"},)"),
-                     "request.object has a duplicate key \"a\""},
-         DoubledCase{"Case022Data", doubled("\"metadata\":", R"("data":{"a":"1","a":"2"},)"),
-                     "request.object has a duplicate key \"a\""},
-         DoubledCase{"Case022BinaryData",
-                     doubled("\"metadata\":", R"("binaryData":{"a":"1","a":"2"},)"),
-                     "request.object has a duplicate key \"a\""}}),
-    [](const auto& test) { return test.param.name; });
+ROWS(Table, DoubledKey,
+     {DoubledCase{"Case022Request", doubled("\"request\":", R"("request":{},)"),
+                  "the body has a duplicate key \"request\""},
+      DoubledCase{"Case022Uid", doubled("\"uid\":", R"("uid":"other",)"),
+                  "request has a duplicate key \"uid\""},
+      DoubledCase{"Case022Object", doubled("\"object\":", R"("object":null,)"),
+                  "request has a duplicate key \"object\""},
+      DoubledCase{"Case022Username", doubled("\"username\":", R"("username":"x",)"),
+                  "request.userInfo has a duplicate key \"username\""},
+      DoubledCase{"Case022Metadata", doubled("\"metadata\":", R"("metadata":{},)"),
+                  "request.object has a duplicate key \"metadata\""},
+      DoubledCase{"Case022Labels", doubled("\"labels\":", R"("labels":{},)"),
+                  "request.object has a duplicate key \"labels\""},
+      DoubledCase{"Case022Label", doubled("\"app\":", R"("app":"x",)"),
+                  "request.object has a duplicate key \"app\""},
+      DoubledCase{"Case022Annotation",
+                  doubled("\"labels\":", R"("annotations":{"a":"1","a":"2"},)"),
+                  "request.object has a duplicate key \"a\""},
+      DoubledCase{"Case022Data", doubled("\"metadata\":", R"("data":{"a":"1","a":"2"},)"),
+                  "request.object has a duplicate key \"a\""},
+      DoubledCase{"Case022BinaryData",
+                  doubled("\"metadata\":", R"("binaryData":{"a":"1","a":"2"},)"),
+                  "request.object has a duplicate key \"a\""}},
+     [](const auto& test) { return test.param.name; });
 
 TEST(DecodeReview, Case023MindsTheCaseOfKeys) {
   json review = good;

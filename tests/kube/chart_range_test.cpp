@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::kube {
 namespace {
 
@@ -13,57 +15,47 @@ struct RangeCase {
   bool matches;
 };
 
-class ChartRangeTable : public testing::TestWithParam<RangeCase> {};
+using ChartRangeTable = TableTest<RangeCase>;
 
-TEST_P(ChartRangeTable, MatchesTheLabel) {
+TEST_EACH_ROW(ChartRangeTable, MatchesTheLabel) {
   const auto range = parse_chart_range(GetParam().range);
   ASSERT_TRUE(range) << range.error().message;
   EXPECT_EQ(matches(*range, GetParam().label), GetParam().matches)
       << GetParam().range << " on " << GetParam().label;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Charts, ChartRangeTable,
-    testing::ValuesIn({RangeCase{"tempo-distributed", "tempo-distributed-1.61.3", true},
-                       RangeCase{"tempo", "tempo-distributed-1.61.3", false},
-                       RangeCase{"tempo", "tempo-1.2.3", true},
-                       RangeCase{"tempo-distributed", "tempo-1.2.3", false},
-                       RangeCase{"tempo", "tempo", false}, RangeCase{"tempo", "tempo-", false},
-                       RangeCase{"tempo", "", false}, RangeCase{"tempo", "tempo-main", false},
-                       RangeCase{"tempo", "tempo-v1.2.3", true},
-                       RangeCase{"tempo", "tempo-1.2.3_build.7", true},
-                       RangeCase{"tempo =1.2.3", "tempo-1.2.3_build.7", true}}));
+ROWS(Charts, ChartRangeTable,
+     {RangeCase{"tempo-distributed", "tempo-distributed-1.61.3", true},
+      RangeCase{"tempo", "tempo-distributed-1.61.3", false},
+      RangeCase{"tempo", "tempo-1.2.3", true}, RangeCase{"tempo-distributed", "tempo-1.2.3", false},
+      RangeCase{"tempo", "tempo", false}, RangeCase{"tempo", "tempo-", false},
+      RangeCase{"tempo", "", false}, RangeCase{"tempo", "tempo-main", false},
+      RangeCase{"tempo", "tempo-v1.2.3", true}, RangeCase{"tempo", "tempo-1.2.3_build.7", true},
+      RangeCase{"tempo =1.2.3", "tempo-1.2.3_build.7", true}});
 
-INSTANTIATE_TEST_SUITE_P(
-    Bounds, ChartRangeTable,
-    testing::ValuesIn({RangeCase{"t >=1.21.1 <4", "t-1.21.1", true},
-                       RangeCase{"t >=1.21.1 <4", "t-1.21.0", false},
-                       RangeCase{"t >=1.21.1 <4", "t-3.99.99", true},
-                       RangeCase{"t >=1.21.1 <4", "t-4.0.0", false},
-                       RangeCase{"t >=1.21.1 <4", "t-4.0.0-rc.1", false},
-                       RangeCase{"t >=1.21.1", "t-1.22.0-weekly.1", true},
-                       RangeCase{"t >=1.21.1", "t-1.21.1-rc.1", false},
-                       RangeCase{"t 1.2", "t-1.2.9", true}, RangeCase{"t 1.2", "t-1.3.0", false},
-                       RangeCase{"t !=1.2", "t-1.2.9", false},
-                       RangeCase{"t !=1.2", "t-1.3.0", true}, RangeCase{"t >1.2", "t-1.2.9", false},
-                       RangeCase{"t >1.2", "t-1.3.0", true}, RangeCase{"t <=1", "t-1.99.0", true},
-                       RangeCase{"t <=1", "t-2.0.0", false},
-                       RangeCase{"t  >1.2.3  <1.2.5 ", "t-1.2.4", true},
-                       RangeCase{"t =1.2.3-rc.1", "t-1.2.3-rc.1", true},
-                       RangeCase{"t =1.2.3-rc.1", "t-1.2.3", false}}));
+ROWS(Bounds, ChartRangeTable,
+     {RangeCase{"t >=1.21.1 <4", "t-1.21.1", true}, RangeCase{"t >=1.21.1 <4", "t-1.21.0", false},
+      RangeCase{"t >=1.21.1 <4", "t-3.99.99", true}, RangeCase{"t >=1.21.1 <4", "t-4.0.0", false},
+      RangeCase{"t >=1.21.1 <4", "t-4.0.0-rc.1", false},
+      RangeCase{"t >=1.21.1", "t-1.22.0-weekly.1", true},
+      RangeCase{"t >=1.21.1", "t-1.21.1-rc.1", false}, RangeCase{"t 1.2", "t-1.2.9", true},
+      RangeCase{"t 1.2", "t-1.3.0", false}, RangeCase{"t !=1.2", "t-1.2.9", false},
+      RangeCase{"t !=1.2", "t-1.3.0", true}, RangeCase{"t >1.2", "t-1.2.9", false},
+      RangeCase{"t >1.2", "t-1.3.0", true}, RangeCase{"t <=1", "t-1.99.0", true},
+      RangeCase{"t <=1", "t-2.0.0", false}, RangeCase{"t  >1.2.3  <1.2.5 ", "t-1.2.4", true},
+      RangeCase{"t =1.2.3-rc.1", "t-1.2.3-rc.1", true},
+      RangeCase{"t =1.2.3-rc.1", "t-1.2.3", false}});
 
-using BrokenChartRange = testing::TestWithParam<std::string_view>;
+using BrokenChartRange = TableTest<std::string_view>;
 
-TEST_P(BrokenChartRange, IsRefused) {
+TEST_EACH_ROW(BrokenChartRange, IsRefused) {
   EXPECT_FALSE(parse_chart_range(GetParam()));
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, BrokenChartRange,
-                         testing::ValuesIn<std::string_view>(
-                             {"", "  ", ">=1.2", "tempo >=", "tempo >= 1.2", "tempo x",
-                              "tempo 1.2.3.4", "tempo 01.2", "tempo 1..2", "tempo 1.",
-                              "tempo 1.2-rc", "tempo 1.2.3-", "tempo 1.2.3-a..b", "tempo 1.2.3-a!",
-                              "tempo ~1.2", "tempo ^1", "tem/po 1", "tempo 99999999999999999999"}));
+ROWS(Table, BrokenChartRange,
+     {"", "  ", ">=1.2", "tempo >=", "tempo >= 1.2", "tempo x", "tempo 1.2.3.4", "tempo 01.2",
+      "tempo 1..2", "tempo 1.", "tempo 1.2-rc", "tempo 1.2.3-", "tempo 1.2.3-a..b",
+      "tempo 1.2.3-a!", "tempo ~1.2", "tempo ^1", "tem/po 1", "tempo 99999999999999999999"});
 
 TEST(ParseChartRange, NamesTheWordThatIsWrong) {
   EXPECT_EQ(parse_chart_range("tempo >=1.2 <=x").error().message,

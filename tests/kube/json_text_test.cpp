@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "table.hpp"
+
 namespace tempo_admission::kube {
 namespace {
 
@@ -32,21 +34,19 @@ struct SurrogateCase {
   bool lone;
 };
 
-class HasLoneSurrogate : public testing::TestWithParam<SurrogateCase> {};
+using HasLoneSurrogate = TableTest<SurrogateCase>;
 
-TEST_P(HasLoneSurrogate, AsTheEscapesSay) {
+TEST_EACH_ROW(HasLoneSurrogate, AsTheEscapesSay) {
   EXPECT_EQ(has_lone_surrogate(GetParam().json), GetParam().lone);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, HasLoneSurrogate,
-    testing::ValuesIn(
-        {SurrogateCase{R"("")", false}, SurrogateCase{R"("\n\\\"")", false},
-         SurrogateCase{R"("\ud7ff\ue000")", false}, SurrogateCase{R"("\uD83D\uDE00")", false},
-         SurrogateCase{R"("\\\\ud800")", false}, SurrogateCase{R"("\\\ud800")", true},
-         SurrogateCase{R"("\ud800")", true}, SurrogateCase{R"("\ud800a\udc00")", true},
-         SurrogateCase{R"("\udbff\ud800\udc00")", true},
-         SurrogateCase{R"("\ud800\udc00\udc00")", true}, SurrogateCase{R"("\ud800\n")", true}}));
+ROWS(Table, HasLoneSurrogate,
+     {SurrogateCase{R"("")", false}, SurrogateCase{R"("\n\\\"")", false},
+      SurrogateCase{R"("\ud7ff\ue000")", false}, SurrogateCase{R"("\uD83D\uDE00")", false},
+      SurrogateCase{R"("\\\\ud800")", false}, SurrogateCase{R"("\\\ud800")", true},
+      SurrogateCase{R"("\ud800")", true}, SurrogateCase{R"("\ud800a\udc00")", true},
+      SurrogateCase{R"("\udbff\ud800\udc00")", true},
+      SurrogateCase{R"("\ud800\udc00\udc00")", true}, SurrogateCase{R"("\ud800\n")", true}});
 
 TEST(HasMoreValuesThan, CountsKeysAndValuesButNothingInsideAString) {
   constexpr std::string_view eleven =

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kube/parsed.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::kube {
 namespace {
@@ -27,81 +28,77 @@ struct Verdict {
   std::string_view text;
 };
 
-using JsonReaderAccepts = testing::TestWithParam<Verdict>;
-using JsonReaderRefuses = testing::TestWithParam<Verdict>;
+using JsonReaderAccepts = TableTest<Verdict>;
+using JsonReaderRefuses = TableTest<Verdict>;
 
 std::string verdict_name(const testing::TestParamInfo<Verdict>& info) {
   return std::string(info.param.name);
 }
 
-TEST_P(JsonReaderAccepts, AsText) {
+TEST_EACH_ROW(JsonReaderAccepts, AsText) {
   EXPECT_TRUE(is_read(GetParam().text));
 }
-TEST_P(JsonReaderRefuses, AsText) {
+TEST_EACH_ROW(JsonReaderRefuses, AsText) {
   EXPECT_FALSE(is_read(GetParam().text));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, JsonReaderAccepts,
-    testing::ValuesIn(
-        {Verdict{"Case016TrailingNewline", "{}\n"}, Verdict{"SpaceAround", " \t\r\n[] \t\r\n"},
-         Verdict{"Scalar", "\"a\""}, Verdict{"Case025MinusZero", "[-0]"},
-         Verdict{"Case025IntegerOfTwentyDigits", "[12345678901234567890]"},
-         Verdict{"Case025IntegerOfThirtyDigits", "{\"a\":-123456789012345678901234567890}"},
-         Verdict{"Case025LongIntegerAtTheEnd", "99999999999999999999"},
-         Verdict{"LargestUnsigned", "[18446744073709551615]"},
-         Verdict{"JustBeyondUnsigned", "[18446744073709551616]"},
-         Verdict{"SmallestSigned", "[-9223372036854775808]"},
-         Verdict{"JustBelowSigned", "[-9223372036854775809]"}, Verdict{"Underflow", "[1e-400]"},
-         Verdict{"EscapedNul", "[\"\\u0000\"]"}, Verdict{"SurrogatePair", "[\"\\ud83d\\ude00\"]"},
-         Verdict{"Noncharacter", "[\"\\uFFFF\"]"},
-         Verdict{"EscapedBackslashBeforeSurrogateLookalike", "[\"\\\\ud800\"]"},
-         Verdict{"DuplicateKey", "{\"a\":1,\"a\":2}"}}),
-    verdict_name);
+ROWS(Table, JsonReaderAccepts,
+     {Verdict{"Case016TrailingNewline", "{}\n"}, Verdict{"SpaceAround", " \t\r\n[] \t\r\n"},
+      Verdict{"Scalar", "\"a\""}, Verdict{"Case025MinusZero", "[-0]"},
+      Verdict{"Case025IntegerOfTwentyDigits", "[12345678901234567890]"},
+      Verdict{"Case025IntegerOfThirtyDigits", "{\"a\":-123456789012345678901234567890}"},
+      Verdict{"Case025LongIntegerAtTheEnd", "99999999999999999999"},
+      Verdict{"LargestUnsigned", "[18446744073709551615]"},
+      Verdict{"JustBeyondUnsigned", "[18446744073709551616]"},
+      Verdict{"SmallestSigned", "[-9223372036854775808]"},
+      Verdict{"JustBelowSigned", "[-9223372036854775809]"}, Verdict{"Underflow", "[1e-400]"},
+      Verdict{"EscapedNul", "[\"\\u0000\"]"}, Verdict{"SurrogatePair", "[\"\\ud83d\\ude00\"]"},
+      Verdict{"Noncharacter", "[\"\\uFFFF\"]"},
+      Verdict{"EscapedBackslashBeforeSurrogateLookalike", "[\"\\\\ud800\"]"},
+      Verdict{"DuplicateKey", "{\"a\":1,\"a\":2}"}},
+     verdict_name);
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, JsonReaderRefuses,
-    testing::ValuesIn({Verdict{"Case006Empty", ""},
-                       Verdict{"OnlySpace", " \n"},
-                       Verdict{"Case008OpenBrace", "{"},
-                       Verdict{"Case009ControlBytes", std::string_view("\0\1\2\3\4\5", 6)},
-                       Verdict{"Case017SecondValue", "{} {}"},
-                       Verdict{"Case017Garbage", "{}x"},
-                       Verdict{"Case018ByteOrderMark", "\xEF\xBB\xBF{}"},
-                       Verdict{"Case018Utf16LittleEndian", std::string_view("\xFF\xFE{\0}\0", 6)},
-                       Verdict{"Case018Utf16WithoutMark", std::string_view("\0{\0}", 4)},
-                       Verdict{"Case025HugeExponent", "[1e400]"},
-                       Verdict{"Case025HugeExponentBesideLongInteger",
-                               "[12345678901234567890,1e400]"},
-                       Verdict{"Case026InvalidUtf8", "[\"\xFF\"]"},
-                       Verdict{"Case026OverlongUtf8", "[\"\xC0\xAF\"]"},
-                       Verdict{"Case026EncodedSurrogate", "[\"\xED\xA0\x80\"]"},
-                       Verdict{"Case026LoneHighSurrogate", "[\"\\ud800\"]"},
-                       Verdict{"Case026LoneLowSurrogate", "[\"\\udc00\"]"},
-                       Verdict{"Case026HighSurrogateThenText", "[\"\\uD83Dx\"]"},
-                       Verdict{"Case026TwoHighSurrogates", "[\"\\ud83d\\ud83d\"]"},
-                       Verdict{"Case026SwappedSurrogates", "[\"\\ude00\\ud83d\"]"},
-                       Verdict{"Case026LoneLowSurrogateAsKey", "{\"\\uDFFF\":1}"},
-                       Verdict{"LeadingZero", "[01]"},
-                       Verdict{"LongIntegerWithLeadingZero", "[012345678901234567890]"},
-                       Verdict{"Plus", "[+1]"},
-                       Verdict{"NaN", "[NaN]"},
-                       Verdict{"Infinity", "[Infinity]"},
-                       Verdict{"Hexadecimal", "[0x1]"},
-                       Verdict{"BareFraction", "[.5]"},
-                       Verdict{"OpenFraction", "[1.]"},
-                       Verdict{"TrailingComma", "[1,]"},
-                       Verdict{"Comment", "[] // a"},
-                       Verdict{"SingleQuotes", "{'a':1}"},
-                       Verdict{"NewlineInString", "[\"a\nb\"]"},
-                       Verdict{"TabInString", "[\"\t\"]"},
-                       Verdict{"UnknownEscape", "[\"\\x41\"]"},
-                       Verdict{"BareWord", "[nul]"},
-                       Verdict{"KeyWithoutQuotes", "{a:1}"},
-                       Verdict{"MissingValue", "{\"a\":}"},
-                       Verdict{"MismatchedBrackets", "[1}"},
-                       Verdict{"NulBetween", std::string_view("[1,\0]", 5)}}),
-    verdict_name);
+ROWS(Table, JsonReaderRefuses,
+     {Verdict{"Case006Empty", ""},
+      Verdict{"OnlySpace", " \n"},
+      Verdict{"Case008OpenBrace", "{"},
+      Verdict{"Case009ControlBytes", std::string_view("\0\1\2\3\4\5", 6)},
+      Verdict{"Case017SecondValue", "{} {}"},
+      Verdict{"Case017Garbage", "{}x"},
+      Verdict{"Case018ByteOrderMark", "\xEF\xBB\xBF{}"},
+      Verdict{"Case018Utf16LittleEndian", std::string_view("\xFF\xFE{\0}\0", 6)},
+      Verdict{"Case018Utf16WithoutMark", std::string_view("\0{\0}", 4)},
+      Verdict{"Case025HugeExponent", "[1e400]"},
+      Verdict{"Case025HugeExponentBesideLongInteger", "[12345678901234567890,1e400]"},
+      Verdict{"Case026InvalidUtf8", "[\"\xFF\"]"},
+      Verdict{"Case026OverlongUtf8", "[\"\xC0\xAF\"]"},
+      Verdict{"Case026EncodedSurrogate", "[\"\xED\xA0\x80\"]"},
+      Verdict{"Case026LoneHighSurrogate", "[\"\\ud800\"]"},
+      Verdict{"Case026LoneLowSurrogate", "[\"\\udc00\"]"},
+      Verdict{"Case026HighSurrogateThenText", "[\"\\uD83Dx\"]"},
+      Verdict{"Case026TwoHighSurrogates", "[\"\\ud83d\\ud83d\"]"},
+      Verdict{"Case026SwappedSurrogates", "[\"\\ude00\\ud83d\"]"},
+      Verdict{"Case026LoneLowSurrogateAsKey", "{\"\\uDFFF\":1}"},
+      Verdict{"LeadingZero", "[01]"},
+      Verdict{"LongIntegerWithLeadingZero", "[012345678901234567890]"},
+      Verdict{"Plus", "[+1]"},
+      Verdict{"NaN", "[NaN]"},
+      Verdict{"Infinity", "[Infinity]"},
+      Verdict{"Hexadecimal", "[0x1]"},
+      Verdict{"BareFraction", "[.5]"},
+      Verdict{"OpenFraction", "[1.]"},
+      Verdict{"TrailingComma", "[1,]"},
+      Verdict{"Comment", "[] // a"},
+      Verdict{"SingleQuotes", "{'a':1}"},
+      Verdict{"NewlineInString", "[\"a\nb\"]"},
+      Verdict{"TabInString", "[\"\t\"]"},
+      Verdict{"UnknownEscape", "[\"\\x41\"]"},
+      Verdict{"BareWord", "[nul]"},
+      Verdict{"KeyWithoutQuotes", "{a:1}"},
+      Verdict{"MissingValue", "{\"a\":}"},
+      Verdict{"MismatchedBrackets", "[1}"},
+      Verdict{"NulBetween", std::string_view("[1,\0]", 5)}},
+     verdict_name);
 
 TEST(JsonReader, Case024AcceptsTheDepthThatIsAllowed) {
   EXPECT_TRUE(is_read(nested(100)));
@@ -363,20 +360,19 @@ TEST(DuplicateKey, SeesCaseAsADifference) {
   EXPECT_EQ(duplicate_key(*parsed), std::nullopt);
 }
 
-using DuplicateKeyBySize = testing::TestWithParam<int>;
+using DuplicateKeyBySize = TableTest<int>;
 
-TEST_P(DuplicateKeyBySize, Case022FindsATwinOfTheFirst) {
+TEST_EACH_ROW(DuplicateKeyBySize, Case022FindsATwinOfTheFirst) {
   const Parsed parsed(object_of(GetParam(), R"("k0":1)"));
   EXPECT_EQ(duplicate_key(*parsed), "k0");
 }
 
-TEST_P(DuplicateKeyBySize, FindsNothingAmongDifferentKeys) {
+TEST_EACH_ROW(DuplicateKeyBySize, FindsNothingAmongDifferentKeys) {
   const Parsed parsed(object_of(GetParam(), R"("other":1)"));
   EXPECT_EQ(duplicate_key(*parsed), std::nullopt);
 }
 
-INSTANTIATE_TEST_SUITE_P(AroundTheSmallSize, DuplicateKeyBySize,
-                         testing::ValuesIn<int>({1, 15, 16, 17, 5000}));
+ROWS(AroundTheSmallSize, DuplicateKeyBySize, {1, 15, 16, 17, 5000});
 
 }  // namespace
 

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "kube/parsed.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::kube {
 namespace {
@@ -17,31 +18,28 @@ struct MatchCase {
   bool matches;
 };
 
-class OneRequirement : public testing::TestWithParam<MatchCase> {};
+using OneRequirement = TableTest<MatchCase>;
 
-TEST_P(OneRequirement, MatchesAsTheTableSays) {
+TEST_EACH_ROW(OneRequirement, MatchesAsTheTableSays) {
   const Parsed labels(GetParam().labels);
   EXPECT_EQ(matches({{GetParam().requirement}}, StringMap(*labels)), GetParam().matches)
       << GetParam().labels;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Case089Operators, OneRequirement,
-    testing::ValuesIn({MatchCase{{"k", in, {"a", "b"}}, R"({"k":"b"})", true},
-                       MatchCase{{"k", in, {"a"}}, R"({"k":"ab"})", false},
-                       MatchCase{{"k", in, {"ab"}}, R"({"k":"a"})", false},
-                       MatchCase{{"k", in, {"a"}}, R"({"k":"A"})", false},
-                       MatchCase{{"k", in, {"a"}}, R"({"K":"a"})", false},
-                       MatchCase{{"k", in, {"a"}}, R"({})", false},
-                       MatchCase{{"k", in, {""}}, R"({"k":""})", true},
-                       MatchCase{{"k", not_in, {"a"}}, R"({"k":"b"})", true},
-                       MatchCase{{"k", not_in, {"a", "b"}}, R"({"k":"b"})", false},
-                       MatchCase{{"k", not_in, {"a"}}, R"({})", true},
-                       MatchCase{{"k", not_in, {"a"}}, "null", true},
-                       MatchCase{{"k", exists, {}}, R"({"k":""})", true},
-                       MatchCase{{"k", exists, {}}, R"({"kk":"x"})", false},
-                       MatchCase{{"k", does_not_exist, {}}, R"({"kk":"x"})", true},
-                       MatchCase{{"k", does_not_exist, {}}, R"({"k":"x"})", false}}));
+ROWS(Case089Operators, OneRequirement,
+     {MatchCase{{"k", in, {"a", "b"}}, R"({"k":"b"})", true},
+      MatchCase{{"k", in, {"a"}}, R"({"k":"ab"})", false},
+      MatchCase{{"k", in, {"ab"}}, R"({"k":"a"})", false},
+      MatchCase{{"k", in, {"a"}}, R"({"k":"A"})", false},
+      MatchCase{{"k", in, {"a"}}, R"({"K":"a"})", false},
+      MatchCase{{"k", in, {"a"}}, R"({})", false}, MatchCase{{"k", in, {""}}, R"({"k":""})", true},
+      MatchCase{{"k", not_in, {"a"}}, R"({"k":"b"})", true},
+      MatchCase{{"k", not_in, {"a", "b"}}, R"({"k":"b"})", false},
+      MatchCase{{"k", not_in, {"a"}}, R"({})", true}, MatchCase{{"k", not_in, {"a"}}, "null", true},
+      MatchCase{{"k", exists, {}}, R"({"k":""})", true},
+      MatchCase{{"k", exists, {}}, R"({"kk":"x"})", false},
+      MatchCase{{"k", does_not_exist, {}}, R"({"kk":"x"})", true},
+      MatchCase{{"k", does_not_exist, {}}, R"({"k":"x"})", false}});
 
 TEST(LabelSelector, MatchesEverythingWhenEmpty) {
   EXPECT_TRUE(matches({}, StringMap()));
@@ -78,9 +76,9 @@ struct PairCase {
   bool can;
 };
 
-class CanBothMatch : public testing::TestWithParam<PairCase> {};
+using CanBothMatch = TableTest<PairCase>;
 
-TEST_P(CanBothMatch, SaysSoEitherWayRound) {
+TEST_EACH_ROW(CanBothMatch, SaysSoEitherWayRound) {
   const auto& [a, b, can] = GetParam();
   EXPECT_EQ(can_both_match(a, b), can);
   EXPECT_EQ(can_both_match(b, a), can);
@@ -90,20 +88,19 @@ LabelSelector one(SelectorRequirement requirement) {
   return {{std::move(requirement)}};
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, CanBothMatch,
-    testing::ValuesIn({PairCase{{}, {}, true}, PairCase{one({"k", in, {"a"}}), {}, true},
-                       PairCase{one({"k", in, {"a"}}), one({"k", in, {"b"}}), false},
-                       PairCase{one({"k", in, {"a", "b"}}), one({"k", in, {"b", "c"}}), true},
-                       PairCase{one({"k", in, {"a"}}), one({"l", in, {"b"}}), true},
-                       PairCase{one({"k", in, {"a"}}), one({"k", not_in, {"a"}}), false},
-                       PairCase{one({"k", in, {"a"}}), one({"k", not_in, {"b"}}), true},
-                       PairCase{one({"k", in, {"a"}}), one({"k", does_not_exist, {}}), false},
-                       PairCase{one({"k", exists, {}}), one({"k", does_not_exist, {}}), false},
-                       PairCase{one({"k", exists, {}}), one({"k", not_in, {"a"}}), true},
-                       PairCase{one({"k", not_in, {"a"}}), one({"k", does_not_exist, {}}), true},
-                       PairCase{LabelSelector{{{"k", in, {"a", "b"}}, {"k", not_in, {"a"}}}},
-                                one({"k", not_in, {"b"}}), false}}));
+ROWS(Table, CanBothMatch,
+     {PairCase{{}, {}, true}, PairCase{one({"k", in, {"a"}}), {}, true},
+      PairCase{one({"k", in, {"a"}}), one({"k", in, {"b"}}), false},
+      PairCase{one({"k", in, {"a", "b"}}), one({"k", in, {"b", "c"}}), true},
+      PairCase{one({"k", in, {"a"}}), one({"l", in, {"b"}}), true},
+      PairCase{one({"k", in, {"a"}}), one({"k", not_in, {"a"}}), false},
+      PairCase{one({"k", in, {"a"}}), one({"k", not_in, {"b"}}), true},
+      PairCase{one({"k", in, {"a"}}), one({"k", does_not_exist, {}}), false},
+      PairCase{one({"k", exists, {}}), one({"k", does_not_exist, {}}), false},
+      PairCase{one({"k", exists, {}}), one({"k", not_in, {"a"}}), true},
+      PairCase{one({"k", not_in, {"a"}}), one({"k", does_not_exist, {}}), true},
+      PairCase{LabelSelector{{{"k", in, {"a", "b"}}, {"k", not_in, {"a"}}}},
+               one({"k", not_in, {"b"}}), false}});
 
 TEST(ParseSelectorOperator, KnowsAllFour) {
   EXPECT_EQ(parse_selector_operator("In").value(), in);
@@ -125,34 +122,30 @@ struct NameCase {
   bool good;
 };
 
-using LabelKey = testing::TestWithParam<NameCase>;
+using LabelKey = TableTest<NameCase>;
 
-TEST_P(LabelKey, IsJudgedAsKubernetesDoes) {
+TEST_EACH_ROW(LabelKey, IsJudgedAsKubernetesDoes) {
   EXPECT_EQ(check_label_key(GetParam().name).has_value(), GetParam().good) << GetParam().name;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, LabelKey,
-    testing::ValuesIn({NameCase{"app", true}, NameCase{"app.kubernetes.io/name", true},
-                       NameCase{"A_b.c-9", true}, NameCase{std::string(63, 'a'), true},
-                       NameCase{std::string(64, 'a'), false}, NameCase{"", false},
-                       NameCase{"/name", false}, NameCase{"a/", false}, NameCase{"a/b/c", false},
-                       NameCase{"-a", false}, NameCase{"a-", false}, NameCase{"a b", false},
-                       NameCase{"Example.com/a", false}, NameCase{"a..b/c", false},
-                       NameCase{"-a.b/c", false}, NameCase{std::string(253, 'a') + "/b", true},
-                       NameCase{std::string(254, 'a') + "/b", false}, NameCase{"a\n", false}}));
+ROWS(Table, LabelKey,
+     {NameCase{"app", true}, NameCase{"app.kubernetes.io/name", true}, NameCase{"A_b.c-9", true},
+      NameCase{std::string(63, 'a'), true}, NameCase{std::string(64, 'a'), false},
+      NameCase{"", false}, NameCase{"/name", false}, NameCase{"a/", false},
+      NameCase{"a/b/c", false}, NameCase{"-a", false}, NameCase{"a-", false},
+      NameCase{"a b", false}, NameCase{"Example.com/a", false}, NameCase{"a..b/c", false},
+      NameCase{"-a.b/c", false}, NameCase{std::string(253, 'a') + "/b", true},
+      NameCase{std::string(254, 'a') + "/b", false}, NameCase{"a\n", false}});
 
-using LabelValue = testing::TestWithParam<NameCase>;
+using LabelValue = TableTest<NameCase>;
 
-TEST_P(LabelValue, IsJudgedAsKubernetesDoes) {
+TEST_EACH_ROW(LabelValue, IsJudgedAsKubernetesDoes) {
   EXPECT_EQ(check_label_value(GetParam().name).has_value(), GetParam().good) << GetParam().name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, LabelValue,
-                         testing::ValuesIn({NameCase{"", true}, NameCase{"tempo", true},
-                                            NameCase{"1.2_3-a", true}, NameCase{"a/b", false},
-                                            NameCase{std::string(64, 'a'), false},
-                                            NameCase{".a", false}}));
+ROWS(Table, LabelValue,
+     {NameCase{"", true}, NameCase{"tempo", true}, NameCase{"1.2_3-a", true},
+      NameCase{"a/b", false}, NameCase{std::string(64, 'a'), false}, NameCase{".a", false}});
 
 }  // namespace
 }  // namespace tempo_admission::kube

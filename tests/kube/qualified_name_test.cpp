@@ -4,16 +4,18 @@
 
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::kube {
 namespace {
 
-using QualifiedName = testing::TestWithParam<std::string>;
-using NotQualifiedName = testing::TestWithParam<std::string>;
+using QualifiedName = TableTest<std::string>;
+using NotQualifiedName = TableTest<std::string>;
 
-TEST_P(QualifiedName, IsTaken) {
+TEST_EACH_ROW(QualifiedName, IsTaken) {
   EXPECT_TRUE(check_label_key(GetParam())) << GetParam();
 }
-TEST_P(NotQualifiedName, IsRefused) {
+TEST_EACH_ROW(NotQualifiedName, IsRefused) {
   EXPECT_FALSE(check_label_key(GetParam())) << GetParam();
 }
 
@@ -21,15 +23,12 @@ const std::string max_label(63, 'a');
 const std::string max_prefix =
     max_label + "." + max_label + "." + max_label + "." + std::string(61, 'a');  // 253
 
-INSTANTIATE_TEST_SUITE_P(Table, QualifiedName,
-                         testing::ValuesIn<std::string>({"a", "A", "0", "a.b_c-d",
-                                                         "prometheus.io/port", max_label,
-                                                         "a/" + max_label, max_prefix + "/a"}));
-INSTANTIATE_TEST_SUITE_P(Table, NotQualifiedName,
-                         testing::ValuesIn<std::string>({"", "/", "a/", "/a", "a/b/c", "-a", "a-",
-                                                         ".a", "a b", "\u00e4", "A.io/a", "a..io/a",
-                                                         "-a.io/a", "a_b.io/a", max_label + "a",
-                                                         max_prefix + "a/a"}));
+ROWS(Table, QualifiedName,
+     {"a", "A", "0", "a.b_c-d", "prometheus.io/port", max_label, "a/" + max_label,
+      max_prefix + "/a"});
+ROWS(Table, NotQualifiedName,
+     {"", "/", "a/", "/a", "a/b/c", "-a", "a-", ".a", "a b", "\u00e4", "A.io/a", "a..io/a",
+      "-a.io/a", "a_b.io/a", max_label + "a", max_prefix + "a/a"});
 
 TEST(NamePart, HasNoPrefix) {
   EXPECT_TRUE(check_label_value("a.b_c-D"));

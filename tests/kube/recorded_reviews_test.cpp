@@ -6,6 +6,7 @@
 
 #include "kube/parsed.hpp"
 #include "recorded_reviews.hpp"
+#include "table.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 
 namespace tempo_admission::kube {
@@ -13,7 +14,7 @@ namespace {
 
 using nlohmann::json;
 
-class RecordedReviews : public testing::TestWithParam<ReviewSource> {};
+using RecordedReviews = TableTest<ReviewSource>;
 
 std::string text_at(const json& value, const std::string& pointer) {
   return value.value(json::json_pointer(pointer), std::string());
@@ -27,7 +28,7 @@ void expect_same_labels(const Object& object, const json& expected) {
     EXPECT_EQ(object.labels().find(key), value.get<std::string>());
 }
 
-TEST_P(RecordedReviews, DecodeToWhatTheOracleReads) {
+TEST_EACH_ROW(RecordedReviews, DecodeToWhatTheOracleReads) {
   for (const auto& review : recorded_reviews(GetParam())) {
     SCOPED_TRACE(review.name);
     const Parsed parsed(review.body);
@@ -48,8 +49,7 @@ TEST_P(RecordedReviews, DecodeToWhatTheOracleReads) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(, RecordedReviews, testing::ValuesIn(review_sources()),
-                         [](const auto& source) { return source.param.name; });
+ROWS(, RecordedReviews, review_sources(), [](const auto& source) { return source.param.name; });
 
 }  // namespace
 }  // namespace tempo_admission::kube

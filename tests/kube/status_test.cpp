@@ -6,6 +6,8 @@
 #include <random>
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::kube {
 namespace {
 
@@ -44,21 +46,19 @@ struct ReasonCase {
   std::string_view reason;
 };
 
-class StatusReason : public testing::TestWithParam<ReasonCase> {};
+using StatusReason = TableTest<ReasonCase>;
 
-TEST_P(StatusReason, IsThatOfKubernetes) {
+TEST_EACH_ROW(StatusReason, IsThatOfKubernetes) {
   EXPECT_EQ(status_reason(GetParam().code), GetParam().reason);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, StatusReason,
-    testing::ValuesIn({ReasonCase{400, "BadRequest"}, ReasonCase{403, "Forbidden"},
-                       ReasonCase{404, "NotFound"}, ReasonCase{405, "MethodNotAllowed"},
-                       ReasonCase{413, "RequestEntityTooLarge"},
-                       ReasonCase{415, "UnsupportedMediaType"}, ReasonCase{422, "Invalid"},
-                       ReasonCase{429, "TooManyRequests"}, ReasonCase{500, "InternalError"},
-                       ReasonCase{501, "InternalError"}, ReasonCase{503, "ServiceUnavailable"},
-                       ReasonCase{504, "Timeout"}}));
+ROWS(Table, StatusReason,
+     {ReasonCase{400, "BadRequest"}, ReasonCase{403, "Forbidden"}, ReasonCase{404, "NotFound"},
+      ReasonCase{405, "MethodNotAllowed"}, ReasonCase{413, "RequestEntityTooLarge"},
+      ReasonCase{415, "UnsupportedMediaType"}, ReasonCase{422, "Invalid"},
+      ReasonCase{429, "TooManyRequests"}, ReasonCase{500, "InternalError"},
+      ReasonCase{501, "InternalError"}, ReasonCase{503, "ServiceUnavailable"},
+      ReasonCase{504, "Timeout"}});
 
 std::string repeated(std::string_view piece, int times) {
   std::string text;

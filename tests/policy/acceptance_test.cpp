@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -20,12 +21,12 @@ const Json& bad_map() {
 const std::string required_rule = policy_text(
     "mode: enforce\nservices:\n- {name: r, selector: {}, required: true, annotations: {a: x}}\n");
 
-class WatchingMode : public testing::TestWithParam<Mode> {
+class WatchingMode : public TableTest<Mode> {
  protected:
   LoadOptions options{.ceiling = GetParam()};
 };
 
-TEST_P(WatchingMode, Expectation1ChangesNothingAndRefusesNothing) {
+TEST_EACH_ROW(WatchingMode, Expectation1ChangesNothingAndRefusesNothing) {
   for (const auto phase : {kube::Phase::mutate, kube::Phase::validate})
     for (const auto& policy : {default_policy(options), policy_of(required_rule, options)})
       for (const auto& object : {service("querier"), gossip_ring(), bad_map()})
@@ -37,7 +38,7 @@ TEST_P(WatchingMode, Expectation1ChangesNothingAndRefusesNothing) {
         }
 }
 
-TEST_P(WatchingMode, Expectation2TellsTheCallerInWarnAlone) {
+TEST_EACH_ROW(WatchingMode, Expectation2TellsTheCallerInWarnAlone) {
   for (const auto& object : {service("querier"), bad_map()}) {
     const auto decision = mutate(default_policy(options), create(object));
     EXPECT_EQ(decision.warnings.empty(), GetParam() != Mode::warn);
@@ -45,7 +46,7 @@ TEST_P(WatchingMode, Expectation2TellsTheCallerInWarnAlone) {
   }
 }
 
-TEST_P(WatchingMode, Expectation3CountsByRule) {
+TEST_EACH_ROW(WatchingMode, Expectation3CountsByRule) {
   const auto policy = default_policy(options);
   const auto patch_hit = mutate(policy, create(service("querier"))).rules.at(0);
   EXPECT_EQ(policy.rules()[patch_hit.rule].name, "component-metrics");
@@ -56,7 +57,7 @@ TEST_P(WatchingMode, Expectation3CountsByRule) {
   EXPECT_TRUE(deny_hit.would_deny);
 }
 
-TEST_P(WatchingMode, Expectation4KeepsEverySingleHit) {
+TEST_EACH_ROW(WatchingMode, Expectation4KeepsEverySingleHit) {
   const auto policy = default_policy(options);
   EXPECT_THAT(audit_value(mutate(policy, create(service("querier"))), "would-patch"),
               HasSubstr("prometheus.io/port"));
@@ -64,7 +65,7 @@ TEST_P(WatchingMode, Expectation4KeepsEverySingleHit) {
               HasSubstr("overrides.yaml:2:3 team-a"));
 }
 
-TEST_P(WatchingMode, Expectation6IsOneFieldBothWays) {
+TEST_EACH_ROW(WatchingMode, Expectation6IsOneFieldBothWays) {
   const auto judge_by = [](const std::string& mode, const Json& object) {
     return mutate(policy_of(policy_text("mode: " + mode +
                                         "\nservices:\n- {name: r, selector: {}, annotations: "
@@ -77,7 +78,7 @@ TEST_P(WatchingMode, Expectation6IsOneFieldBothWays) {
   EXPECT_EQ(judge_by("enforce", object).patch, judge_by(watching, object).would_patch);
 }
 
-TEST_P(WatchingMode, Expectation7NamesTheModeOnEveryRecord) {
+TEST_EACH_ROW(WatchingMode, Expectation7NamesTheModeOnEveryRecord) {
   for (const auto& object : {service("querier"), bad_map()}) {
     const auto decision = mutate(default_policy(options), create(object));
     EXPECT_EQ(audit_value(decision, "mode"), to_string(GetParam()));
@@ -86,7 +87,7 @@ TEST_P(WatchingMode, Expectation7NamesTheModeOnEveryRecord) {
   }
 }
 
-TEST_P(WatchingMode, NeverChangesWhatIsFound) {
+TEST_EACH_ROW(WatchingMode, NeverChangesWhatIsFound) {
   for (const auto& object : {bad_map(), overrides_map("overrides: [\n")}) {
     const auto watched = validate(default_policy(options), create(object));
     const auto enforced = validate(default_policy(), create(object));
@@ -95,7 +96,7 @@ TEST_P(WatchingMode, NeverChangesWhatIsFound) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Modes, WatchingMode, testing::Values(Mode::audit, Mode::warn));
+ROWS(Modes, WatchingMode, {Mode::audit, Mode::warn});
 
 TEST(ModeOff, MakesARuleThatDoesNotExist) {
   const auto decision = mutate(default_policy({.ceiling = Mode::off}), create(service("querier")));

@@ -8,6 +8,7 @@
 
 #include "finding_example.hpp"
 #include "review.hpp"
+#include "table.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy::finding_examples_test {
@@ -32,18 +33,18 @@ std::string codes_of_policy(const FindingExample& example) {
   return codes;
 }
 
-using PolicyExamples = testing::TestWithParam<const FindingInfo*>;
+using PolicyExamples = TableTest<const FindingInfo*>;
 
-TEST_P(PolicyExamples, TheBadOneGivesTheCode) {
+TEST_EACH_ROW(PolicyExamples, TheBadOneGivesTheCode) {
   EXPECT_TRUE(has(codes_of_policy(bad_example(*GetParam())), GetParam()->code))
       << codes_of_policy(bad_example(*GetParam()));
 }
 
-TEST_P(PolicyExamples, TheGoodOneLoadsWithoutAnyFinding) {
+TEST_EACH_ROW(PolicyExamples, TheGoodOneLoadsWithoutAnyFinding) {
   EXPECT_EQ(codes_of_policy(good_example(*GetParam())), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(All, PolicyExamples, testing::ValuesIn(findings_of({"policy/"})), name_of);
+ROWS(All, PolicyExamples, findings_of({"policy/"}), name_of);
 
 std::string indented(const std::string& text) {
   std::string result;
@@ -95,24 +96,23 @@ std::string codes_of_tenants(const FindingExample& example) {
   return codes;
 }
 
-using TenantExamples = testing::TestWithParam<const FindingInfo*>;
+using TenantExamples = TableTest<const FindingInfo*>;
 
-TEST_P(TenantExamples, TheBadOneGivesTheCode) {
+TEST_EACH_ROW(TenantExamples, TheBadOneGivesTheCode) {
   EXPECT_TRUE(has(codes_of_tenants(bad_example(*GetParam())), GetParam()->code))
       << codes_of_tenants(bad_example(*GetParam()));
 }
 
-TEST_P(TenantExamples, TheGoodOneDoesNot) {
+TEST_EACH_ROW(TenantExamples, TheGoodOneDoesNot) {
   EXPECT_FALSE(has(codes_of_tenants(good_example(*GetParam())), GetParam()->code));
 }
 
-TEST_P(TenantExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
+TEST_EACH_ROW(TenantExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
   const auto good = good_example(*GetParam());
   EXPECT_NE(codes_of_tenants(good).empty(), good.is_fragment);
 }
 
-INSTANTIATE_TEST_SUITE_P(All, TenantExamples, testing::ValuesIn(findings_of({"tenants/"})),
-                         name_of);
+ROWS(All, TenantExamples, findings_of({"tenants/"}), name_of);
 
 std::string codes_of_size(const FindingExample& example) {
   auto text = example.text;
@@ -126,17 +126,15 @@ std::string codes_of_size(const FindingExample& example) {
   return codes;
 }
 
-using SizeExamples = testing::TestWithParam<const FindingInfo*>;
+using SizeExamples = TableTest<const FindingInfo*>;
 
-TEST_P(SizeExamples, TheBadOneGivesTheCodeAndTheGoodOneDoesNot) {
+TEST_EACH_ROW(SizeExamples, TheBadOneGivesTheCodeAndTheGoodOneDoesNot) {
   EXPECT_TRUE(has(codes_of_size(bad_example(*GetParam())), GetParam()->code));
   EXPECT_FALSE(has(codes_of_size(good_example(*GetParam())), GetParam()->code));
 }
 
-INSTANTIATE_TEST_SUITE_P(All, SizeExamples,
-                         testing::ValuesIn(findings_of({"overrides/apply-limit",
-                                                        "overrides/configmap-limit"})),
-                         name_of);
+ROWS(All, SizeExamples, findings_of({"overrides/apply-limit", "overrides/configmap-limit"}),
+     name_of);
 
 }  // namespace
 }  // namespace tempo_admission::policy::finding_examples_test

@@ -5,6 +5,7 @@
 
 #include "policy/packed.hpp"
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy::leaving_a_rule_test {
 namespace {
@@ -181,7 +182,7 @@ TEST(ImmutableField, CannotChangeInStepsThroughThePackedTwin) {
 
 // Whatever one update may not do, several may not do either. Each file is one that the rule's key,
 // its packed twin or another key can hold.
-class UpdatesInARow : public testing::TestWithParam<const char*> {
+class UpdatesInARow : public TableTest<const char*> {
  protected:
   static std::vector<Json> all_objects() {
     const std::string team_b = "  team-b: {ingestion: {rate_limit_bytes: 15000000}}\n";
@@ -202,7 +203,7 @@ class UpdatesInARow : public testing::TestWithParam<const char*> {
   }
 };
 
-TEST_P(UpdatesInARow, DoNothingThatOneIsRefusedFor) {
+TEST_EACH_ROW(UpdatesInARow, DoNothingThatOneIsRefusedFor) {
   const auto policy = policy_with(GetParam());
   const auto objects = all_objects();
   const auto count = objects.size();
@@ -224,14 +225,12 @@ TEST_P(UpdatesInARow, DoNothingThatOneIsRefusedFor) {
   EXPECT_GT(in_two, count);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Under, UpdatesInARow,
-    testing::Values("  allowedChangers: [provisioner]\n",
-                    "  changes: {removalAnnotation: tempo.io/remove}\n",
-                    "  deleteProtection: true\n  changes: {removalAnnotation: tempo.io/remove, "
-                    "immutable: [ingestion.rate_limit_bytes]}\n",
-                    "  changes: {removalAnnotation: tempo.io/remove, maxChange: [{path: "
-                    "ingestion.rate_limit_bytes, percent: 5}]}\n"));
+ROWS(Under, UpdatesInARow,
+     {"  allowedChangers: [provisioner]\n", "  changes: {removalAnnotation: tempo.io/remove}\n",
+      "  deleteProtection: true\n  changes: {removalAnnotation: tempo.io/remove, "
+      "immutable: [ingestion.rate_limit_bytes]}\n",
+      "  changes: {removalAnnotation: tempo.io/remove, maxChange: [{path: "
+      "ingestion.rate_limit_bytes, percent: 5}]}\n"});
 
 TEST(PackedTwin, MustHoldTheTenantsThatItIsReadInsteadOf) {
   const auto policy = policy_with(

@@ -6,6 +6,7 @@
 
 #include "policy/packed.hpp"
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy::ordinary_updates_test {
 namespace {
@@ -62,7 +63,7 @@ std::string name_of(const testing::TestParamInfo<Change>& tested) {
   return std::string(tested.param.name);
 }
 
-class OrdinaryUpdate : public testing::TestWithParam<Change> {
+class OrdinaryUpdate : public TableTest<Change> {
  protected:
   static std::vector<std::string> errors(const Policy& policy) {
     std::vector<std::string> found;
@@ -74,40 +75,37 @@ class OrdinaryUpdate : public testing::TestWithParam<Change> {
   }
 };
 
-TEST_P(OrdinaryUpdate, PassesWithoutAWordWhateverTheRuleProtects) {
+TEST_EACH_ROW(OrdinaryUpdate, PassesWithoutAWordWhateverTheRuleProtects) {
   EXPECT_THAT(errors(default_policy()), IsEmpty());
   EXPECT_THAT(errors(protecting()), IsEmpty());
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Of, OrdinaryUpdate,
-    testing::ValuesIn(
-        {Change{"AnOperatorWhoseLastTenantGoes", files(tenants("a"), own),
-                files(no_tenants, tempo(""))},
-         Change{"ATempoYamlThatNamesNoFileForNoTenants", files(no_tenants, own),
-                files(no_tenants, tempo(""))},
-         Change{"ATempoYamlThatNamesAFileElsewhereForNoTenants", files(no_tenants, own),
-                files(no_tenants, tempo("/external/limits.yaml"))},
-         Change{"ATempoYamlThatMovesToASecret", files(tenants("a"), own),
-                overrides_map(tenants("a"))},
-         Change{"ATempoYamlThatTempoRefuses", files(tenants("a"), own),
-                files(tenants("a"), own + "a: [\n")},
-         Change{"ATempoYamlThatIsCorrected", files(tenants("a"), own + "a: [\n"),
-                files(tenants("a"), own)},
-         Change{"ATenantThatLokiHasToo",
-                with_key(overrides_map(tenants("ab")), "loki.yaml",
-                         "overrides:\n  team-b: {ingestion_rate_mb: 10}\n"),
-                with_key(overrides_map(tenants("a")), "loki.yaml",
-                         "overrides:\n  team-b: {ingestion_rate_mb: 10}\n")},
-         Change{"ANameOverrideWithoutTenants", overrides_map(no_tenants),
-                with_label(overrides_map(no_tenants), "app.kubernetes.io/name", "traces")},
-         Change{"ANewKeyWithoutTenants", overrides_map(no_tenants),
-                config_map({{"runtime.yaml", no_tenants}})}}),
-    name_of);
+ROWS(Of, OrdinaryUpdate,
+     {Change{"AnOperatorWhoseLastTenantGoes", files(tenants("a"), own),
+             files(no_tenants, tempo(""))},
+      Change{"ATempoYamlThatNamesNoFileForNoTenants", files(no_tenants, own),
+             files(no_tenants, tempo(""))},
+      Change{"ATempoYamlThatNamesAFileElsewhereForNoTenants", files(no_tenants, own),
+             files(no_tenants, tempo("/external/limits.yaml"))},
+      Change{"ATempoYamlThatMovesToASecret", files(tenants("a"), own), overrides_map(tenants("a"))},
+      Change{"ATempoYamlThatTempoRefuses", files(tenants("a"), own),
+             files(tenants("a"), own + "a: [\n")},
+      Change{"ATempoYamlThatIsCorrected", files(tenants("a"), own + "a: [\n"),
+             files(tenants("a"), own)},
+      Change{"ATenantThatLokiHasToo",
+             with_key(overrides_map(tenants("ab")), "loki.yaml",
+                      "overrides:\n  team-b: {ingestion_rate_mb: 10}\n"),
+             with_key(overrides_map(tenants("a")), "loki.yaml",
+                      "overrides:\n  team-b: {ingestion_rate_mb: 10}\n")},
+      Change{"ANameOverrideWithoutTenants", overrides_map(no_tenants),
+             with_label(overrides_map(no_tenants), "app.kubernetes.io/name", "traces")},
+      Change{"ANewKeyWithoutTenants", overrides_map(no_tenants),
+             config_map({{"runtime.yaml", no_tenants}})}},
+     name_of);
 
 class UpdateOfValidFiles : public OrdinaryUpdate {};
 
-TEST_P(UpdateOfValidFiles, PassesWhereNoTenantIsProtected) {
+TEST_EACH_ROW(UpdateOfValidFiles, PassesWhereNoTenantIsProtected) {
   EXPECT_TRUE(validate(default_policy(), update(GetParam().after, GetParam().before)).allowed);
 }
 
@@ -118,17 +116,16 @@ std::string dashboard() {
   return "[" + items + "0]";
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Of, UpdateOfValidFiles,
-    testing::Values(Change{"FileAndPathTogether", files(tenants("a"), own),
-                           config_map({{"limits.yaml", tenants("a")},
-                                       {"tempo.yaml", tempo("/conf/limits.yaml")}})},
-                    Change{"ThePathAlone", files(tenants("a"), own),
-                           files(tenants("a"), tempo("/conf/limits.yaml"))},
-                    Change{"ATenantBesideALargeDashboard",
-                           with_key(overrides_map(tenants("ab")), "dash.json", dashboard()),
-                           with_key(overrides_map(tenants("a")), "dash.json", dashboard())}),
-    name_of);
+ROWS(Of, UpdateOfValidFiles,
+     {Change{
+          "FileAndPathTogether", files(tenants("a"), own),
+          config_map({{"limits.yaml", tenants("a")}, {"tempo.yaml", tempo("/conf/limits.yaml")}})},
+      Change{"ThePathAlone", files(tenants("a"), own),
+             files(tenants("a"), tempo("/conf/limits.yaml"))},
+      Change{"ATenantBesideALargeDashboard",
+             with_key(overrides_map(tenants("ab")), "dash.json", dashboard()),
+             with_key(overrides_map(tenants("a")), "dash.json", dashboard())}},
+     name_of);
 
 TEST(AReleaseWithoutTenants, IsInstalledChangedAndRemovedByAnybody) {
   const auto policy = protecting("  allowedChangers: [provisioner]\n  deleteProtection: true\n");

@@ -9,6 +9,7 @@
 
 #include "policy/packed.hpp"
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy::padded_files_test {
 namespace {
@@ -119,9 +120,9 @@ int most_accepted(const Policy& policy, const Padding& padding) {
   return accepted;
 }
 
-class PaddedFile : public testing::TestWithParam<Padding> {};
+using PaddedFile = TableTest<Padding>;
 
-TEST_P(PaddedFile, KeepsItsProtections) {
+TEST_EACH_ROW(PaddedFile, KeepsItsProtections) {
   const auto policy = guard();
   const int most = most_accepted(policy, GetParam());
   ASSERT_GT(most, 0);
@@ -136,8 +137,7 @@ TEST_P(PaddedFile, KeepsItsProtections) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Each, PaddedFile, testing::ValuesIn(paddings),
-                         [](const auto& tested) { return std::string(tested.param.name); });
+ROWS(Each, PaddedFile, paddings, [](const auto& tested) { return std::string(tested.param.name); });
 
 TEST(PaddedDeclaration, KeepsItsProtections) {
   const auto policy = policy_of(policy_text(

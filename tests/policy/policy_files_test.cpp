@@ -6,6 +6,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "table.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 #include "test_data.hpp"
 
@@ -34,23 +35,22 @@ auto load(const std::filesystem::path& file) {
   return load_policy(text.str());
 }
 
-using GoodFile = testing::TestWithParam<std::filesystem::path>;
-TEST_P(GoodFile, Loads) {
+using GoodFile = TableTest<std::filesystem::path>;
+TEST_EACH_ROW(GoodFile, Loads) {
   EXPECT_TRUE(load(GetParam()).has_value());
 }
-INSTANTIATE_TEST_SUITE_P(Files, GoodFile, testing::ValuesIn(files("good")), name_of);
+ROWS(Files, GoodFile, files("good"), name_of);
 
-using BadFile = testing::TestWithParam<std::filesystem::path>;
-TEST_P(BadFile, IsRefusedWithOneFaultAndItsPosition) {
+using BadFile = TableTest<std::filesystem::path>;
+TEST_EACH_ROW(BadFile, IsRefusedWithOneFaultAndItsPosition) {
   const auto loaded = load(GetParam());
   ASSERT_FALSE(loaded.has_value());
   EXPECT_THAT(loaded.error(), testing::SizeIs(1));
   EXPECT_TRUE(loaded.error().front().position.known());
   EXPECT_FALSE(loaded.error().front().message.empty());
 }
-INSTANTIATE_TEST_SUITE_P(Files, BadFile, testing::ValuesIn(files("bad")), name_of);
-INSTANTIATE_TEST_SUITE_P(LoaderOnly, BadFile, testing::ValuesIn(files("bad-for-the-loader")),
-                         name_of);
+ROWS(Files, BadFile, files("bad"), name_of);
+ROWS(LoaderOnly, BadFile, files("bad-for-the-loader"), name_of);
 
 }  // namespace
 }  // namespace tempo_admission::policy

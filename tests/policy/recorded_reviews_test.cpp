@@ -3,6 +3,7 @@
 
 #include "policy/review.hpp"
 #include "recorded_reviews.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -11,7 +12,7 @@ bool is_labelled(const Json& object) {
   return object["metadata"].contains("labels");
 }
 
-class RecordedReviews : public testing::TestWithParam<ReviewSource> {
+class RecordedReviews : public TableTest<ReviewSource> {
  protected:
   template <class Check>
   void for_each(const Check& check) {
@@ -22,7 +23,7 @@ class RecordedReviews : public testing::TestWithParam<ReviewSource> {
   }
 };
 
-TEST_P(RecordedReviews, AreAllReadAndOnlyABadMapIsRefused) {
+TEST_EACH_ROW(RecordedReviews, AreAllReadAndOnlyABadMapIsRefused) {
   for_each([](kube::Phase phase, const Json& review) {
     const auto decision = judge(default_policy(), phase, review);
     const auto& object = review["request"]["object"];
@@ -31,7 +32,7 @@ TEST_P(RecordedReviews, AreAllReadAndOnlyABadMapIsRefused) {
   });
 }
 
-TEST_P(RecordedReviews, Case088AreNotPatchedASecondTime) {
+TEST_EACH_ROW(RecordedReviews, Case088AreNotPatchedASecondTime) {
   for_each([](kube::Phase phase, Json review) {
     if (phase != kube::Phase::mutate) return;
     const auto first = mutate(default_policy(), review);
@@ -42,7 +43,7 @@ TEST_P(RecordedReviews, Case088AreNotPatchedASecondTime) {
   });
 }
 
-TEST_P(RecordedReviews, AreNeitherPatchedNorRefusedInAudit) {
+TEST_EACH_ROW(RecordedReviews, AreNeitherPatchedNorRefusedInAudit) {
   const auto policy = default_policy({.ceiling = Mode::audit});
   for_each([&](kube::Phase phase, const Json& review) {
     const auto decision = judge(policy, phase, review);
@@ -52,7 +53,7 @@ TEST_P(RecordedReviews, AreNeitherPatchedNorRefusedInAudit) {
   });
 }
 
-TEST_P(RecordedReviews, EndAsTheDefaultPolicySays) {
+TEST_EACH_ROW(RecordedReviews, EndAsTheDefaultPolicySays) {
   for_each([](kube::Phase phase, const Json& review) {
     const auto& request = review["request"];
     if (phase != kube::Phase::mutate || request["kind"]["kind"] != "Service") return;
@@ -75,8 +76,7 @@ TEST_P(RecordedReviews, EndAsTheDefaultPolicySays) {
   });
 }
 
-INSTANTIATE_TEST_SUITE_P(, RecordedReviews, testing::ValuesIn(review_sources()),
-                         [](const auto& source) { return source.param.name; });
+ROWS(, RecordedReviews, review_sources(), [](const auto& source) { return source.param.name; });
 
 }  // namespace
 }  // namespace tempo_admission::policy

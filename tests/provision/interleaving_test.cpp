@@ -17,6 +17,7 @@
 
 #include "draws.hpp"
 #include "servers.hpp"
+#include "table.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/crypto/digest.hpp"
@@ -366,10 +367,10 @@ class History {
   std::list<SteppedRun> runs_;
 };
 
-class AnyHistory : public testing::TestWithParam<Backend> {};
+using AnyHistory = TableTest<Backend>;
 
 // --gtest_random_seed=N tries other histories.
-TEST_P(AnyHistory, KeepsHeldTokensWorkingAndRevokedOnesDeadAndEndsAsDeclared) {
+TEST_EACH_ROW(AnyHistory, KeepsHeldTokensWorkingAndRevokedOnesDeadAndEndsAsDeclared) {
   const auto first = static_cast<unsigned>(GTEST_FLAG_GET(random_seed)) * 1000;
   for (unsigned seed = first; seed < first + draws(15U, 40U) && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
@@ -389,8 +390,7 @@ TEST(AnyHistoryWithRotations, KeepsAnOldValueForItsOverlapAndNoLonger) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Backends, AnyHistory,
-                         testing::Values(Backend::gateway, Backend::admin_api));
+ROWS(Backends, AnyHistory, {Backend::gateway, Backend::admin_api});
 
 }  // namespace
 }  // namespace tempo_admission::provision::interleaving_test

@@ -13,6 +13,7 @@
 #include <gtest/gtest.h>
 
 #include "servers.hpp"
+#include "table.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/provision/dependencies.hpp"
 
@@ -54,13 +55,12 @@ std::vector<std::string> run(Servers& servers, const std::string& text,
   return problems;
 }
 
-struct EitherBackend : testing::TestWithParam<Backend> {
+struct EitherBackend : TableTest<Backend> {
   Servers servers{GetParam()};
 };
-INSTANTIATE_TEST_SUITE_P(Backends, EitherBackend,
-                         testing::Values(Backend::gateway, Backend::admin_api));
+ROWS(Backends, EitherBackend, {Backend::gateway, Backend::admin_api});
 
-TEST_P(EitherBackend, APlanWritesNothing) {
+TEST_EACH_ROW(EitherBackend, APlanWritesNothing) {
   servers.declare(declaration());
   const Outcome outcome = plan(servers.settings, built_in_policy(), servers.dependencies());
   EXPECT_EQ(outcome.actions.back().verb, "issue");
@@ -72,7 +72,7 @@ Outcome plan_for(Servers& servers, const std::string& text) {
   return plan(servers.settings, built_in_policy(), servers.dependencies(), &proposal);
 }
 
-TEST_P(EitherBackend, AProposalIsPlannedAsIfItWereStored) {
+TEST_EACH_ROW(EitherBackend, AProposalIsPlannedAsIfItWereStored) {
   const auto ended =
       declaration("realms: [{tenant: team-a}], scopes: [traces:read]", "status: inactive");
   for (const std::string& text : {declaration(), ended, ended + "unknown: 1\n", declaration()}) {
@@ -93,26 +93,26 @@ TEST_P(EitherBackend, AProposalIsPlannedAsIfItWereStored) {
   }
 }
 
-TEST_P(EitherBackend, AnErrorMeansNoWriteEvenInAuditMode) {
+TEST_EACH_ROW(EitherBackend, AnErrorMeansNoWriteEvenInAuditMode) {
   EXPECT_THAT(run(servers, declaration(),
                   policy_with("  mode: audit\n  declared: {requireExpiration: true}\n")),
               ElementsAre(HasSubstr("the declaration has errors")));
   EXPECT_EQ(servers.writes, 0);
 }
 
-TEST_P(EitherBackend, NoPolicyExcusesADanglingReference) {
+TEST_EACH_ROW(EitherBackend, NoPolicyExcusesADanglingReference) {
   EXPECT_THAT(run(servers, declaration("realms: [{tenant: nobody}], scopes: [traces:read]"),
                   policy_with("severity: {declared/unknown-tenant: warning}\n")),
               ElementsAre(HasSubstr(
                   "declared/unknown-tenant, which must be fixed even if the policy accepts it")));
 }
 
-TEST_P(EitherBackend, WhatNoRuleJudgesIsNotProvisioned) {
+TEST_EACH_ROW(EitherBackend, WhatNoRuleJudgesIsNotProvisioned) {
   EXPECT_THAT(run(servers, declaration(), policy_with("exempt: {namespaces: [tempo]}\n")),
               ElementsAre(HasSubstr("no rule of the policy judges it")));
 }
 
-TEST_P(EitherBackend, ARuleAboutWhoMayChangeTenantsIsLeftToTheWebhook) {
+TEST_EACH_ROW(EitherBackend, ARuleAboutWhoMayChangeTenantsIsLeftToTheWebhook) {
   EXPECT_THAT(run(servers, declaration(), policy_with("  allowedChangers: [alice]\n")), IsEmpty());
 }
 
@@ -127,7 +127,7 @@ TEST(AdminApi, ASecretThatWasCopiedToItsNewNamespaceKeepsItsToken) {
   EXPECT_EQ(servers.writes, writes);
 }
 
-TEST_P(EitherBackend, ATokenThatHasExpiredGetsANewValueWhenItIsExtended) {
+TEST_EACH_ROW(EitherBackend, ATokenThatHasExpiredGetsANewValueWhenItIsExtended) {
   const std::string reads = "realms: [{tenant: team-a}], scopes: [traces:read]";
   run(servers, declaration(reads, "expiration: 2031-01-01T00:00:00Z"));
   const std::string first = servers.value_in(token_secret, "password");
@@ -137,7 +137,7 @@ TEST_P(EitherBackend, ATokenThatHasExpiredGetsANewValueWhenItIsExtended) {
   EXPECT_NE(servers.value_in(token_secret, "password"), first);
 }
 
-TEST_P(EitherBackend, TheSecretOfAnotherDeclarationIsLeftAlone) {
+TEST_EACH_ROW(EitherBackend, TheSecretOfAnotherDeclarationIsLeftAlone) {
   run(servers, declaration());
   servers.stored[token_secret]["metadata"]["labels"]["tempo-admission.io/owner"] = "other.tenants";
   EXPECT_THAT(run(servers, declaration()),
@@ -225,7 +225,7 @@ bool works(const Servers& servers) {
              .find("team-a.read.one:" + crypto::salted_sha1(password, "one")) != std::string::npos;
 }
 
-TEST_P(EitherBackend, ADeclarationWithAnErrorRevokesOnlyWhatItSaysHasEnded) {
+TEST_EACH_ROW(EitherBackend, ADeclarationWithAnErrorRevokesOnlyWhatItSaysHasEnded) {
   const std::string broken = "realms: [{tenant: nobody}], scopes: [traces:reed]";
   for (const auto& [text, ends] :
        std::map<std::string, bool>{{declaration(broken, "status: inactive"), true},
@@ -246,14 +246,14 @@ TEST_P(EitherBackend, ADeclarationWithAnErrorRevokesOnlyWhatItSaysHasEnded) {
   }
 }
 
-TEST_P(EitherBackend, ADeclarationThatNoRuleJudgesStillRevokes) {
+TEST_EACH_ROW(EitherBackend, ADeclarationThatNoRuleJudgesStillRevokes) {
   run(servers, declaration());
   run(servers, declaration(reads_a, "status: inactive"),
       policy_with("exempt: {namespaces: [tempo]}\n"));
   EXPECT_FALSE(works(servers));
 }
 
-TEST_P(EitherBackend, OnlyAProblemThatLeavesNobodyTooMuchAccessIsTolerable) {
+TEST_EACH_ROW(EitherBackend, OnlyAProblemThatLeavesNobodyTooMuchAccessIsTolerable) {
   const auto tolerable_after = [&](const std::string& text, const Dependencies& dependencies) {
     servers.declare(text);
     return apply(servers.settings, built_in_policy(), dependencies).problems.at(0).is_tolerable;
@@ -270,7 +270,7 @@ TEST_P(EitherBackend, OnlyAProblemThatLeavesNobodyTooMuchAccessIsTolerable) {
   EXPECT_FALSE(tolerable_after(declaration(reads_a, "status: inactive"), reading));
 }
 
-TEST_P(EitherBackend, TheBackendOfTheRunDecidesWhichTenantNamesAreValid) {
+TEST_EACH_ROW(EitherBackend, TheBackendOfTheRunDecidesWhichTenantNamesAreValid) {
   const auto problems = run(servers, "tenants: [{name: qa}, {name: team_a}, {name: Prod}]");
   EXPECT_EQ(problems.empty(), GetParam() == Backend::gateway);
 }

@@ -4,10 +4,13 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <span>
 #include <string>
 #include <tuple>
+#include <vector>
 
 #include "draws.hpp"
+#include "table.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
@@ -28,9 +31,9 @@ bool some_fault_rejects(const OverridesJudgement& judgement) {
   return first_reason(judgement) != "none";
 }
 
-class RecordedVerdicts : public testing::TestWithParam<std::tuple<std::string, Version>> {};
+using RecordedVerdicts = TableTest<std::tuple<std::string, Version>>;
 
-TEST_P(RecordedVerdicts, AreOurs) {
+TEST_EACH_ROW(RecordedVerdicts, AreOurs) {
   const auto& [file, version] = GetParam();
   OverridesSettings settings;
   settings.version = version;
@@ -75,15 +78,17 @@ std::string name_of(const testing::TestParamInfo<RecordedVerdicts::ParamType>& i
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Every, RecordedVerdicts,
-                         testing::Combine(testing::Values("cases.jsonl.gz"),
-                                          testing::ValuesIn(known_versions)),
-                         name_of);
-INSTANTIATE_TEST_SUITE_P(Recent, RecordedVerdicts,
-                         testing::Combine(testing::Values(generated),
-                                          testing::Values(Version::v2_9, Version::v2_10,
-                                                          Version::v3_0, Version::v3_1)),
-                         name_of);
+std::vector<RecordedVerdicts::ParamType> with_each(const char* file,
+                                                   std::span<const Version> versions) {
+  std::vector<RecordedVerdicts::ParamType> rows;
+  for (const Version version : versions) rows.emplace_back(file, version);
+  return rows;
+}
+
+constexpr Version recent_versions[] = {Version::v2_9, Version::v2_10, Version::v3_0, Version::v3_1};
+
+ROWS(Every, RecordedVerdicts, with_each("cases.jsonl.gz", known_versions), name_of);
+ROWS(Recent, RecordedVerdicts, with_each(generated, recent_versions), name_of);
 
 }  // namespace
 }  // namespace tempo_admission::tempo

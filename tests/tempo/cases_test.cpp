@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cases.hpp"
+#include "table.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::tempo::cases_test {
@@ -63,15 +64,15 @@ std::string output_of(const std::string& text) {
          ", runs with it: " + answer(judgement.tempo_runs) + "\n";
 }
 
-using OverridesCase = testing::TestWithParam<std::string>;
+using OverridesCase = TableTest<std::string>;
 
-TEST_P(OverridesCase, GivesExactlyTheseFindings) {
+TEST_EACH_ROW(OverridesCase, GivesExactlyTheseFindings) {
   const auto output = output_of(case_text(GetParam()));
   EXPECT_EQ(output, expected_output(GetParam(), output)) << GetParam();
 }
 
-INSTANTIATE_TEST_SUITE_P(Pairs, OverridesCase, testing::ValuesIn(case_names("tempo")),
-                         [](const auto& test) { return case_label(test.param); });
+ROWS(Pairs, OverridesCase, case_names("tempo"),
+     [](const auto& test) { return case_label(test.param); });
 
 }  // namespace
 }  // namespace tempo_admission::tempo::cases_test

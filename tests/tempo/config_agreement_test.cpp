@@ -7,6 +7,7 @@
 #include <string>
 
 #include "draws.hpp"
+#include "table.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/config.hpp"
 
@@ -24,9 +25,9 @@ std::string lines_of(const Diagnostics& diagnostics) {
   return lines;
 }
 
-using ConfigVerdicts = testing::TestWithParam<Version>;
+using ConfigVerdicts = TableTest<Version>;
 
-TEST_P(ConfigVerdicts, AreTempos) {
+TEST_EACH_ROW(ConfigVerdicts, AreTempos) {
   ConfigSettings settings;
   settings.version = GetParam();
   std::size_t differences = 0;
@@ -66,14 +67,12 @@ std::string name_of(const testing::TestParamInfo<Version>& instance) {
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Every, ConfigVerdicts, testing::ValuesIn(known_versions), name_of);
-INSTANTIATE_TEST_SUITE_P(FirstPatch, ConfigVerdicts,
-                         testing::Values(Version::v2_8_0, Version::v2_9_0, Version::v2_10_0),
-                         name_of);
+ROWS(Every, ConfigVerdicts, known_versions, name_of);
+ROWS(FirstPatch, ConfigVerdicts, {Version::v2_8_0, Version::v2_9_0, Version::v2_10_0}, name_of);
 
-using PlantedInConfig = testing::TestWithParam<std::string>;
+using PlantedInConfig = TableTest<std::string>;
 
-TEST_P(PlantedInConfig, IsTheOnlyErrorAndFoundAtItsLineAndColumn) {
+TEST_EACH_ROW(PlantedInConfig, IsTheOnlyErrorAndFoundAtItsLineAndColumn) {
   std::size_t planted = 0;
   for (const auto& recorded : recorded_lines("config_positions.jsonl.gz")) {
     if (recorded.at("fault") != GetParam()) continue;
@@ -92,13 +91,12 @@ TEST_P(PlantedInConfig, IsTheOnlyErrorAndFoundAtItsLineAndColumn) {
   EXPECT_GT(planted, 0U);
 }
 
-INSTANTIATE_TEST_SUITE_P(Recorded, PlantedInConfig,
-                         testing::Values("unknown-field", "wrong-type", "duplicate-key"),
-                         [](const auto& instance) {
-                           auto name = instance.param;
-                           std::replace(name.begin(), name.end(), '-', '_');
-                           return name;
-                         });
+ROWS(Recorded, PlantedInConfig, {"unknown-field", "wrong-type", "duplicate-key"},
+     [](const auto& instance) {
+       auto name = instance.param;
+       std::replace(name.begin(), name.end(), '-', '_');
+       return name;
+     });
 
 }  // namespace
 }  // namespace tempo_admission::tempo::config_agreement_test

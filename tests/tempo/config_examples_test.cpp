@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "finding_example.hpp"
+#include "table.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
@@ -44,9 +45,9 @@ const Diagnostic* find(const FileResult& judgement, std::string_view code) {
   return found == judgement.diagnostics.end() ? nullptr : &*found;
 }
 
-using ConfigExamples = testing::TestWithParam<const FindingInfo*>;
+using ConfigExamples = TableTest<const FindingInfo*>;
 
-TEST_P(ConfigExamples, TheBadOneGivesTheCodeWithTheDeclaredEffect) {
+TEST_EACH_ROW(ConfigExamples, TheBadOneGivesTheCodeWithTheDeclaredEffect) {
   const auto judgement = judged(bad_example(*GetParam()));
   const auto* found = find(judgement, GetParam()->code);
   ASSERT_NE(found, nullptr);
@@ -55,24 +56,23 @@ TEST_P(ConfigExamples, TheBadOneGivesTheCodeWithTheDeclaredEffect) {
   EXPECT_EQ(found->tempo_fatal, fatal_of(GetParam()->effect));
 }
 
-TEST_P(ConfigExamples, TheGoodOneIsLoadedAndDoesNot) {
+TEST_EACH_ROW(ConfigExamples, TheGoodOneIsLoadedAndDoesNot) {
   const auto judgement = judged(good_example(*GetParam()));
   EXPECT_EQ(judgement.tempo_accepts, true);
   EXPECT_EQ(find(judgement, GetParam()->code), nullptr);
 }
 
-TEST_P(ConfigExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
+TEST_EACH_ROW(ConfigExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
   const auto good = good_example(*GetParam());
   EXPECT_NE(judged(good).diagnostics.empty(), good.is_fragment);
 }
 
-INSTANTIATE_TEST_SUITE_P(All, ConfigExamples, testing::ValuesIn(findings_of({"config/"})),
-                         [](const auto& instance) {
-                           std::string name(instance.param->code);
-                           for (char& c : name)
-                             if (c == '/' || c == '-') c = '_';
-                           return name;
-                         });
+ROWS(All, ConfigExamples, findings_of({"config/"}), [](const auto& instance) {
+  std::string name(instance.param->code);
+  for (char& c : name)
+    if (c == '/' || c == '-') c = '_';
+  return name;
+});
 
 }  // namespace
 }  // namespace tempo_admission::tempo::config_examples_test

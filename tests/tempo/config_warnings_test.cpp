@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "draws.hpp"
+#include "table.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/config.hpp"
 
@@ -79,9 +80,9 @@ std::multiset<std::string> ours(const FileResult& judgement, Version version) {
   return codes;
 }
 
-using ConfigWarnings = testing::TestWithParam<Version>;
+using ConfigWarnings = TableTest<Version>;
 
-TEST_P(ConfigWarnings, AreTempos) {
+TEST_EACH_ROW(ConfigWarnings, AreTempos) {
   ConfigSettings settings;
   settings.version = GetParam();
   const std::string version(to_string(GetParam()));
@@ -99,12 +100,11 @@ TEST_P(ConfigWarnings, AreTempos) {
   EXPECT_GT(warned, 0U);
 }
 
-INSTANTIATE_TEST_SUITE_P(Every, ConfigWarnings, testing::ValuesIn(known_versions),
-                         [](const auto& instance) {
-                           std::string name(to_string(instance.param));
-                           std::replace(name.begin(), name.end(), '.', '_');
-                           return name;
-                         });
+ROWS(Every, ConfigWarnings, known_versions, [](const auto& instance) {
+  std::string name(to_string(instance.param));
+  std::replace(name.begin(), name.end(), '.', '_');
+  return name;
+});
 
 }  // namespace
 }  // namespace tempo_admission::tempo::config_warnings_test

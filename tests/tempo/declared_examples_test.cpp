@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "finding_example.hpp"
+#include "table.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
@@ -37,19 +38,19 @@ std::string codes_found(const FindingExample& example) {
   return codes;
 }
 
-using DeclaredExamples = testing::TestWithParam<const FindingInfo*>;
+using DeclaredExamples = TableTest<const FindingInfo*>;
 
-TEST_P(DeclaredExamples, TheBadOneGivesTheCode) {
+TEST_EACH_ROW(DeclaredExamples, TheBadOneGivesTheCode) {
   EXPECT_NE(codes_found(bad_example(*GetParam())).find(std::string(GetParam()->code) + "\n"),
             std::string::npos);
 }
 
-TEST_P(DeclaredExamples, TheGoodOneDoesNot) {
+TEST_EACH_ROW(DeclaredExamples, TheGoodOneDoesNot) {
   EXPECT_EQ(codes_found(good_example(*GetParam())).find(std::string(GetParam()->code) + "\n"),
             std::string::npos);
 }
 
-TEST_P(DeclaredExamples, TheBadOneHasTheDeclaredSeverity) {
+TEST_EACH_ROW(DeclaredExamples, TheBadOneHasTheDeclaredSeverity) {
   const auto text = bad_example(*GetParam()).text;
   const auto settings = settings_of(bad_example(*GetParam()));
   for (const auto& found : judge_declared_tenants({{"tenants.yaml", text}}, settings).diagnostics) {
@@ -65,14 +66,12 @@ std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
   return name;
 }
 
-TEST_P(DeclaredExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
+TEST_EACH_ROW(DeclaredExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
   const auto good = good_example(*GetParam());
   EXPECT_NE(codes_found(good).empty(), good.is_fragment);
 }
 
-INSTANTIATE_TEST_SUITE_P(All, DeclaredExamples,
-                         testing::ValuesIn(findings_of({"declared/", "yaml/duplicate-key"})),
-                         name_of);
+ROWS(All, DeclaredExamples, findings_of({"declared/", "yaml/duplicate-key"}), name_of);
 
 }  // namespace
 }  // namespace tempo_admission::tempo::declared_examples_test

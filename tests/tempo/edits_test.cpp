@@ -10,6 +10,7 @@
 #include "apply_edits.hpp"
 #include "finding_example.hpp"
 #include "judged.hpp"
+#include "table.hpp"
 #include "tempo/judged.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
@@ -104,30 +105,28 @@ struct ValueCase {
   const char* after;
 };
 
-class WrongTypeEdits : public testing::TestWithParam<ValueCase> {};
+using WrongTypeEdits = TableTest<ValueCase>;
 
-TEST_P(WrongTypeEdits, WriteTheValueThatWasMeant) {
+TEST_EACH_ROW(WrongTypeEdits, WriteTheValueThatWasMeant) {
   const auto text = "overrides: {t: {" + std::string(GetParam().field) + "}}\n";
   EXPECT_EQ(fixed(text, "overrides/wrong-type"),
             "overrides: {t: {" + std::string(GetParam().after) + "}}\n");
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Values, WrongTypeEdits,
-    testing::ValuesIn({ValueCase{"Bytes", "ingestion: {rate_limit_bytes: 30MB}",
-                                 "ingestion: {rate_limit_bytes: 30000000}"},
-                       ValueCase{"Quoted", "ingestion: {rate_limit_bytes: '30'}",
-                                 "ingestion: {rate_limit_bytes: 30}"},
-                       ValueCase{"Bool", "compaction: {compaction_disabled: 'yes'}",
-                                 "compaction: {compaction_disabled: true}"},
-                       ValueCase{"Duration", "metrics_generator: {collection_interval: 1d}",
-                                 "metrics_generator: {collection_interval: 24h}"},
-                       ValueCase{"List", "forwarders: kafka", "forwarders: [kafka]"},
-                       ValueCase{"Commas", "forwarders: 'kafka, otlp'",
-                                 "forwarders: [kafka, otlp]"},
-                       ValueCase{"NoGuess", "ingestion: {rate_limit_bytes: many}",
-                                 "ingestion: {rate_limit_bytes: many}"}}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(Values, WrongTypeEdits,
+     {ValueCase{"Bytes", "ingestion: {rate_limit_bytes: 30MB}",
+                "ingestion: {rate_limit_bytes: 30000000}"},
+      ValueCase{"Quoted", "ingestion: {rate_limit_bytes: '30'}",
+                "ingestion: {rate_limit_bytes: 30}"},
+      ValueCase{"Bool", "compaction: {compaction_disabled: 'yes'}",
+                "compaction: {compaction_disabled: true}"},
+      ValueCase{"Duration", "metrics_generator: {collection_interval: 1d}",
+                "metrics_generator: {collection_interval: 24h}"},
+      ValueCase{"List", "forwarders: kafka", "forwarders: [kafka]"},
+      ValueCase{"Commas", "forwarders: 'kafka, otlp'", "forwarders: [kafka, otlp]"},
+      ValueCase{"NoGuess", "ingestion: {rate_limit_bytes: many}",
+                "ingestion: {rate_limit_bytes: many}"}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 TEST(UnknownFieldEdits, RenameTheKey) {
   EXPECT_EQ(

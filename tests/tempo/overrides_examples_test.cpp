@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "finding_example.hpp"
+#include "table.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
@@ -86,23 +87,23 @@ bool gives(const FindingExample& example, std::string_view code) {
   return ("\n" + codes_found(example)).find("\n" + std::string(code) + "\n") != std::string::npos;
 }
 
-using OverridesExamples = testing::TestWithParam<const FindingInfo*>;
+using OverridesExamples = TableTest<const FindingInfo*>;
 
-TEST_P(OverridesExamples, TheBadOneGivesTheCode) {
+TEST_EACH_ROW(OverridesExamples, TheBadOneGivesTheCode) {
   EXPECT_TRUE(gives(bad_example(*GetParam()), GetParam()->code))
       << codes_found(bad_example(*GetParam()));
 }
 
-TEST_P(OverridesExamples, TheGoodOneDoesNot) {
+TEST_EACH_ROW(OverridesExamples, TheGoodOneDoesNot) {
   EXPECT_FALSE(gives(good_example(*GetParam()), GetParam()->code))
       << codes_found(good_example(*GetParam()));
 }
 
-TEST_P(OverridesExamples, TempoLoadsTheGoodOne) {
+TEST_EACH_ROW(OverridesExamples, TempoLoadsTheGoodOne) {
   EXPECT_EQ(judge(good_example(*GetParam())).tempo_accepts, true);
 }
 
-TEST_P(OverridesExamples, TheBadOneHasTheDeclaredEffect) {
+TEST_EACH_ROW(OverridesExamples, TheBadOneHasTheDeclaredEffect) {
   for (const auto& found : judge(bad_example(*GetParam())).diagnostics) {
     if (found.code != GetParam()->code) continue;
     EXPECT_EQ(found.severity, severity_of(GetParam()->effect));
@@ -118,13 +119,12 @@ std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
   return name;
 }
 
-TEST_P(OverridesExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
+TEST_EACH_ROW(OverridesExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
   const auto good = good_example(*GetParam());
   EXPECT_NE(codes_found(good).empty(), good.is_fragment);
 }
 
-INSTANTIATE_TEST_SUITE_P(All, OverridesExamples, testing::ValuesIn(findings_with_examples()),
-                         name_of);
+ROWS(All, OverridesExamples, findings_with_examples(), name_of);
 
 }  // namespace
 }  // namespace tempo_admission::tempo::overrides_examples_test

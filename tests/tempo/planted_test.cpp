@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "table.hpp"
 #include "tempo/judged.hpp"
 #include "tempo/schema/schema.hpp"
 
@@ -271,9 +272,9 @@ class Planter {
   Position position_;
 };
 
-class Plants : public testing::TestWithParam<Mistake> {};
+using Plants = TableTest<Mistake>;
 
-TEST_P(Plants, AreFoundAtTheirSpotAndAlone) {
+TEST_EACH_ROW(Plants, AreFoundAtTheirSpotAndAlone) {
   for (unsigned seed = 0; seed < files; ++seed) {
     Planter planter(seed, GetParam());
     const auto good = planter.write(false);
@@ -288,10 +289,9 @@ TEST_P(Plants, AreFoundAtTheirSpotAndAlone) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Random, Plants,
-                         testing::ValuesIn({Mistake::unknown_field, Mistake::wrong_type,
-                                            Mistake::wrong_item, Mistake::duplicate_key,
-                                            Mistake::null_tenant}));
+ROWS(Random, Plants,
+     {Mistake::unknown_field, Mistake::wrong_type, Mistake::wrong_item, Mistake::duplicate_key,
+      Mistake::null_tenant});
 
 }  // namespace
 }  // namespace tempo_admission::tempo

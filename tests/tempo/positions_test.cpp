@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <string>
 
+#include "table.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
@@ -18,9 +19,9 @@ std::string text_of(const Diagnostics& diagnostics) {
   return text;
 }
 
-using Planted = testing::TestWithParam<std::string>;
+using Planted = TableTest<std::string>;
 
-TEST_P(Planted, IsFoundAtItsLineAndColumn) {
+TEST_EACH_ROW(Planted, IsFoundAtItsLineAndColumn) {
   std::size_t planted = 0;
   for (const auto& recorded : recorded_lines("positions.jsonl.gz")) {
     if (recorded.at("fault") != GetParam()) continue;
@@ -40,7 +41,7 @@ TEST_P(Planted, IsFoundAtItsLineAndColumn) {
   EXPECT_GT(planted, 0U);
 }
 
-TEST_P(Planted, IsTheOnlyReasonToRejectTheFile) {
+TEST_EACH_ROW(Planted, IsTheOnlyReasonToRejectTheFile) {
   for (const auto& recorded : recorded_lines("positions.jsonl.gz")) {
     if (recorded.at("fault") != GetParam()) continue;
     const auto text = file_of(recorded);
@@ -52,14 +53,12 @@ TEST_P(Planted, IsTheOnlyReasonToRejectTheFile) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Recorded, Planted,
-                         testing::Values("unknown-field", "wrong-type", "duplicate-key",
-                                         "null-tenant"),
-                         [](const auto& instance) {
-                           auto name = instance.param;
-                           std::replace(name.begin(), name.end(), '-', '_');
-                           return name;
-                         });
+ROWS(Recorded, Planted, {"unknown-field", "wrong-type", "duplicate-key", "null-tenant"},
+     [](const auto& instance) {
+       auto name = instance.param;
+       std::replace(name.begin(), name.end(), '-', '_');
+       return name;
+     });
 
 }  // namespace
 }  // namespace tempo_admission::tempo

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "table.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::yaml::effort_test {
@@ -37,14 +38,14 @@ void PrintTo(const Shape& one, std::ostream* out) {
   *out << one.name;
 }
 
-class SharedEffort : public testing::TestWithParam<Shape> {};
+using SharedEffort = TableTest<Shape>;
 
-TEST_P(SharedEffort, OfWhatAShapeNeedsLetsItBeRead) {
+TEST_EACH_ROW(SharedEffort, OfWhatAShapeNeedsLetsItBeRead) {
   Effort effort(steps_for(GetParam().text));
   EXPECT_EQ(outcome_of(GetParam().text, effort), GoOutcome::accepted);
 }
 
-TEST_P(SharedEffort, OfHalfOfThatStopsTheReading) {
+TEST_EACH_ROW(SharedEffort, OfHalfOfThatStopsTheReading) {
   Effort effort(steps_for(GetParam().text) / 2);
   const auto generic = read_as_go(GetParam().text, {.effort = &effort});
   EXPECT_EQ(generic.outcome(), GoOutcome::limited);
@@ -53,27 +54,24 @@ TEST_P(SharedEffort, OfHalfOfThatStopsTheReading) {
   EXPECT_TRUE(effort.is_spent());
 }
 
-TEST_P(SharedEffort, IsNotGivenTwice) {
+TEST_EACH_ROW(SharedEffort, IsNotGivenTwice) {
   Effort effort(steps_for(GetParam().text) * 3 / 2);
   EXPECT_EQ(outcome_of(GetParam().text, effort), GoOutcome::accepted);
   EXPECT_EQ(outcome_of(GetParam().text, effort), GoOutcome::limited);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Shapes, SharedEffort,
-    testing::ValuesIn(
-        {Shape{"flow lists in one another", "a: " + repeated("[", 2000) + repeated("]", 2000)},
-         Shape{"flow maps in one another",
-               "a: " + repeated("{a: ", 900) + "1" + repeated("}", 900)},
-         Shape{"repairs", "a: [" + repeated("a:,", 60) + "]"},
-         Shape{"escaped apostrophes", "a: [" + repeated("\"\\'\",", 60) + "]"},
-         Shape{"a long gap, then many words",
-               "a: 'x" + std::string(5'000, ' ') + repeated("y ", 2'500) + "'"},
-         Shape{"directives", "%TAG !a! b\n---\na: [" + repeated("!a!x y,", 500) + "]\n"},
-         Shape{"a long scalar", "a: 'x" + std::string(100'000, 'y') + "\n z'"},
-         Shape{"aliases", "b: &b [1]\na: [" + repeated("*b,", 1'000) + "]"},
-         Shape{"merges", "b: &b {c: 1}\na: [" + repeated("{<<: *b},", 1'000) + "]"}}),
-    [](const auto& instance) { return "Number" + std::to_string(instance.index); });
+ROWS(Shapes, SharedEffort,
+     {Shape{"flow lists in one another", "a: " + repeated("[", 2000) + repeated("]", 2000)},
+      Shape{"flow maps in one another", "a: " + repeated("{a: ", 900) + "1" + repeated("}", 900)},
+      Shape{"repairs", "a: [" + repeated("a:,", 60) + "]"},
+      Shape{"escaped apostrophes", "a: [" + repeated("\"\\'\",", 60) + "]"},
+      Shape{"a long gap, then many words",
+            "a: 'x" + std::string(5'000, ' ') + repeated("y ", 2'500) + "'"},
+      Shape{"directives", "%TAG !a! b\n---\na: [" + repeated("!a!x y,", 500) + "]\n"},
+      Shape{"a long scalar", "a: 'x" + std::string(100'000, 'y') + "\n z'"},
+      Shape{"aliases", "b: &b [1]\na: [" + repeated("*b,", 1'000) + "]"},
+      Shape{"merges", "b: &b {c: 1}\na: [" + repeated("{<<: *b},", 1'000) + "]"}},
+     [](const auto& instance) { return "Number" + std::to_string(instance.index); });
 
 TEST(EffortOfNests, GrowsWithTheSquareOfTheDepthAsLibyamlsWorkDoes) {
   const auto nest = [](std::size_t depth) {

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "table.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::yaml {
@@ -22,9 +23,9 @@ struct HostileCase {
   std::string_view code;
 };
 
-class Hostile : public testing::TestWithParam<HostileCase> {};
+using Hostile = TableTest<HostileCase>;
 
-TEST_P(Hostile, EndsWithItsCode) {
+TEST_EACH_ROW(Hostile, EndsWithItsCode) {
   const auto text = GetParam().text();
   const GoDocument generic = read_as_go(text);
   EXPECT_EQ(generic.outcome(), GetParam().outcome) << GetParam().name;
@@ -58,31 +59,28 @@ std::string directives(std::size_t count) {
   return text;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Texts, Hostile,
-    testing::ValuesIn(
-        {HostileCase{"a billion laughs", laughs, GoOutcome::refused, "yaml/alias-expansion"},
-         HostileCase{"a tower of merges", merge_tower, GoOutcome::refused, "yaml/alias-expansion"},
-         HostileCase{"deep flow", [] { return repeated("[", 100'000); }, GoOutcome::refused,
-                     "yaml/too-deep"},
-         HostileCase{"deep flow on many lines", [] { return repeated("[\n", 100'000); },
-                     GoOutcome::refused, "yaml/too-deep"},
-         HostileCase{"deep block", [] { return repeated("- ", 100'000); }, GoOutcome::refused,
-                     "yaml/too-deep"},
-         HostileCase{"deep mappings", [] { return "a: " + repeated("{a: ", 100'000); },
-                     GoOutcome::refused, "yaml/too-deep"},
-         HostileCase{"much in the deep",
-                     [] { return repeated("[", 9'990) + repeated("a,", 100'000); },
-                     GoOutcome::limited, "yaml/too-costly"},
-         HostileCase{"a long gap, then many words",
-                     [] { return "a: x" + std::string(500'000, ' ') + repeated("y ", 250'000); },
-                     GoOutcome::limited, "yaml/too-costly"},
-         HostileCase{"many directives", [] { return directives(30'000) + "---\na: 1\n"; },
-                     GoOutcome::limited, "yaml/too-costly"},
-         HostileCase{"too large", [] { return std::string((8U << 20U) + 1, 'a'); },
-                     GoOutcome::limited, "yaml/too-large"},
-         HostileCase{"not UTF-8", [] { return "a: " + repeated("\xFF", 100'000); },
-                     GoOutcome::refused, "yaml/encoding"}}));
+ROWS(Texts, Hostile,
+     {HostileCase{"a billion laughs", laughs, GoOutcome::refused, "yaml/alias-expansion"},
+      HostileCase{"a tower of merges", merge_tower, GoOutcome::refused, "yaml/alias-expansion"},
+      HostileCase{"deep flow", [] { return repeated("[", 100'000); }, GoOutcome::refused,
+                  "yaml/too-deep"},
+      HostileCase{"deep flow on many lines", [] { return repeated("[\n", 100'000); },
+                  GoOutcome::refused, "yaml/too-deep"},
+      HostileCase{"deep block", [] { return repeated("- ", 100'000); }, GoOutcome::refused,
+                  "yaml/too-deep"},
+      HostileCase{"deep mappings", [] { return "a: " + repeated("{a: ", 100'000); },
+                  GoOutcome::refused, "yaml/too-deep"},
+      HostileCase{"much in the deep", [] { return repeated("[", 9'990) + repeated("a,", 100'000); },
+                  GoOutcome::limited, "yaml/too-costly"},
+      HostileCase{"a long gap, then many words",
+                  [] { return "a: x" + std::string(500'000, ' ') + repeated("y ", 250'000); },
+                  GoOutcome::limited, "yaml/too-costly"},
+      HostileCase{"many directives", [] { return directives(30'000) + "---\na: 1\n"; },
+                  GoOutcome::limited, "yaml/too-costly"},
+      HostileCase{"too large", [] { return std::string((8U << 20U) + 1, 'a'); }, GoOutcome::limited,
+                  "yaml/too-large"},
+      HostileCase{"not UTF-8", [] { return "a: " + repeated("\xFF", 100'000); }, GoOutcome::refused,
+                  "yaml/encoding"}});
 
 TEST(HostileButGood, AMillionItemsAreRead) {
   const std::string text = "a: [" + repeated("1,", 1'000'000) + "]";

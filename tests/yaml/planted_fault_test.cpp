@@ -4,6 +4,7 @@
 #include <random>
 #include <string>
 
+#include "table.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::yaml {
@@ -92,9 +93,9 @@ struct Planted {
   std::uint32_t offset = 0;  // of the error within what is planted
 };
 
-class PlantedFault : public testing::TestWithParam<Planted> {};
+using PlantedFault = TableTest<Planted>;
 
-TEST_P(PlantedFault, IsFoundWhereItWasPlanted) {
+TEST_EACH_ROW(PlantedFault, IsFoundWhereItWasPlanted) {
   for (unsigned seed = 0; seed < 300; ++seed) {
     Planter planter(seed);
     const std::string text = planter.write(GetParam().text);
@@ -107,11 +108,9 @@ TEST_P(PlantedFault, IsFoundWhereItWasPlanted) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Faults, PlantedFault,
-                         testing::Values(Planted{"*nowhere", "yaml/unknown-anchor"},
-                                         Planted{"@at", "yaml/syntax"},
-                                         Planted{"`tick", "yaml/syntax"},
-                                         Planted{"!!int many", "yaml/tag", 6}));
+ROWS(Faults, PlantedFault,
+     {Planted{"*nowhere", "yaml/unknown-anchor"}, Planted{"@at", "yaml/syntax"},
+      Planted{"`tick", "yaml/syntax"}, Planted{"!!int many", "yaml/tag", 6}});
 
 }  // namespace
 }  // namespace tempo_admission::yaml

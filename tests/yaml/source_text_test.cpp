@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::yaml {
 namespace {
 
@@ -33,9 +35,9 @@ struct UnreadableCase {
   std::size_t offset;
 };
 
-class UnreadableText : public testing::TestWithParam<UnreadableCase> {};
+using UnreadableText = TableTest<UnreadableCase>;
 
-TEST_P(UnreadableText, EndsAtTheFirstBadCharacter) {
+TEST_EACH_ROW(UnreadableText, EndsAtTheFirstBadCharacter) {
   const SourceText text(GetParam().raw);
   ASSERT_TRUE(text.unreadable());
   EXPECT_EQ(text.unreadable()->reason, GetParam().reason);
@@ -45,20 +47,18 @@ TEST_P(UnreadableText, EndsAtTheFirstBadCharacter) {
 constexpr auto encoding = Unreadable::Reason::encoding;
 constexpr auto control = Unreadable::Reason::control_character;
 
-INSTANTIATE_TEST_SUITE_P(
-    Characters, UnreadableText,
-    testing::ValuesIn(
-        {UnreadableCase{"ab\xFF", encoding, 2}, UnreadableCase{"ab\xC3", encoding, 2},
-         UnreadableCase{"a\xC3(", encoding, 1}, UnreadableCase{"\xC0\x80", encoding, 0},
-         UnreadableCase{"\xE0\x80\x80", encoding, 0}, UnreadableCase{"\xED\xA0\x80", encoding, 0},
-         UnreadableCase{"\xF4\x90\x80\x80", encoding, 0}, UnreadableCase{"\x80", encoding, 0},
-         UnreadableCase{"a\0"sv, control, 1}, UnreadableCase{"\x1B", control, 0},
-         UnreadableCase{"\x7F", control, 0}, UnreadableCase{"\xC2\x80", control, 0},
-         UnreadableCase{"\xEF\xBF\xBE", control, 0}, UnreadableCase{"\xEF\xBF\xBF", control, 0},
-         UnreadableCase{"\xFF\xFE\x61\x00\x00\xDC"sv, encoding, 4},
-         UnreadableCase{"\xFF\xFE\x00\xD8\x61\x00"sv, encoding, 2},
-         UnreadableCase{"\xFF\xFE\x61"sv, encoding, 2},
-         UnreadableCase{"\xFE\xFF\x00\x07"sv, control, 2}}));
+ROWS(Characters, UnreadableText,
+     {UnreadableCase{"ab\xFF", encoding, 2}, UnreadableCase{"ab\xC3", encoding, 2},
+      UnreadableCase{"a\xC3(", encoding, 1}, UnreadableCase{"\xC0\x80", encoding, 0},
+      UnreadableCase{"\xE0\x80\x80", encoding, 0}, UnreadableCase{"\xED\xA0\x80", encoding, 0},
+      UnreadableCase{"\xF4\x90\x80\x80", encoding, 0}, UnreadableCase{"\x80", encoding, 0},
+      UnreadableCase{"a\0"sv, control, 1}, UnreadableCase{"\x1B", control, 0},
+      UnreadableCase{"\x7F", control, 0}, UnreadableCase{"\xC2\x80", control, 0},
+      UnreadableCase{"\xEF\xBF\xBE", control, 0}, UnreadableCase{"\xEF\xBF\xBF", control, 0},
+      UnreadableCase{"\xFF\xFE\x61\x00\x00\xDC"sv, encoding, 4},
+      UnreadableCase{"\xFF\xFE\x00\xD8\x61\x00"sv, encoding, 2},
+      UnreadableCase{"\xFF\xFE\x61"sv, encoding, 2},
+      UnreadableCase{"\xFE\xFF\x00\x07"sv, control, 2}});
 
 TEST(SourceText, TakesWhatYamlAllows) {
   constexpr std::string_view raw =

@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::yaml {
 namespace {
 
@@ -41,31 +43,29 @@ std::optional<Position> place_of_x_in_file(const std::string& file) {
   return std::nullopt;
 }
 
-using ExactOrigin = testing::TestWithParam<const char*>;
+using ExactOrigin = TableTest<const char*>;
 
-TEST_P(ExactOrigin, IsWhereTheFileSays) {
+TEST_EACH_ROW(ExactOrigin, IsWhereTheFileSays) {
   const auto place = place_of_x(GetParam());
   ASSERT_TRUE(place.has_value());
   EXPECT_EQ(*place, *place_of_x_in_file(GetParam()));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Writings, ExactOrigin,
-    testing::ValuesIn({"k: |\n  a\n  bX\n", "k: |-\n    a\n      X\n", "k: |\n\n\n  a\n  X\n",
-                       "k: |2\n    a\n  X\n", "# c\nk: !!str |+\n  a: X\n\n\n", "k: &a |\n a\n X\n",
-                       "k: |\r\n  a\r\n  X\r\n", "k:   a X b\n", "k: 'a X'\n", "k: \"a X\"\n",
-                       "j: 1\nk:\n    |\n  a\n  X\n", "{\"k\": \"a X\"}\n"}));
+ROWS(Writings, ExactOrigin,
+     {"k: |\n  a\n  bX\n", "k: |-\n    a\n      X\n", "k: |\n\n\n  a\n  X\n", "k: |2\n    a\n  X\n",
+      "# c\nk: !!str |+\n  a: X\n\n\n", "k: &a |\n a\n X\n", "k: |\r\n  a\r\n  X\r\n",
+      "k:   a X b\n", "k: 'a X'\n", "k: \"a X\"\n", "j: 1\nk:\n    |\n  a\n  X\n",
+      "{\"k\": \"a X\"}\n"});
 
-using HiddenOrigin = testing::TestWithParam<const char*>;
+using HiddenOrigin = TableTest<const char*>;
 
-TEST_P(HiddenOrigin, IsNotGuessed) {
+TEST_EACH_ROW(HiddenOrigin, IsNotGuessed) {
   EXPECT_FALSE(place_of_x(GetParam()).has_value());
 }
 
-INSTANTIATE_TEST_SUITE_P(Writings, HiddenOrigin,
-                         testing::ValuesIn({"k: >\n  a\n  X\n", "k: \"a\\nX\"\n", "k: a\n  X\n",
-                                            "k: 'it''s X'\n", "k: \"\\u0058 X\"\n",
-                                            "k: |\n  a\xC2\x85  X\n", "k: [X]\n"}));
+ROWS(Writings, HiddenOrigin,
+     {"k: >\n  a\n  X\n", "k: \"a\\nX\"\n", "k: a\n  X\n", "k: 'it''s X'\n", "k: \"\\u0058 X\"\n",
+      "k: |\n  a\xC2\x85  X\n", "k: [X]\n"});
 
 TextOrigin assembled() {
   TextOrigin origin;

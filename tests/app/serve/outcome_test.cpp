@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "table.hpp"
+
 namespace tempo_admission::app {
 namespace {
 
@@ -14,21 +16,19 @@ struct RuleCase {
   Outcome outcome;
 };
 
-class OfARule : public testing::TestWithParam<RuleCase> {};
+using OfARule = TableTest<RuleCase>;
 
-TEST_P(OfARule, IsWhatItDidOrWouldHaveDone) {
+TEST_EACH_ROW(OfARule, IsWhatItDidOrWouldHaveDone) {
   EXPECT_EQ(outcome_of(GetParam().hit, GetParam().phase), GetParam().outcome);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, OfARule,
-    testing::ValuesIn({RuleCase{{0, Mode::enforce, true, false}, Phase::mutate, Outcome::patched},
-                       RuleCase{{0, Mode::audit, true, false}, Phase::mutate, Outcome::would_patch},
-                       RuleCase{{0, Mode::warn, true, false}, Phase::validate, Outcome::allowed},
-                       RuleCase{{0, Mode::enforce, true, true}, Phase::mutate, Outcome::denied},
-                       RuleCase{{0, Mode::warn, false, true}, Phase::validate, Outcome::would_deny},
-                       RuleCase{
-                           {0, Mode::enforce, false, false}, Phase::mutate, Outcome::allowed}}));
+ROWS(Table, OfARule,
+     {RuleCase{{0, Mode::enforce, true, false}, Phase::mutate, Outcome::patched},
+      RuleCase{{0, Mode::audit, true, false}, Phase::mutate, Outcome::would_patch},
+      RuleCase{{0, Mode::warn, true, false}, Phase::validate, Outcome::allowed},
+      RuleCase{{0, Mode::enforce, true, true}, Phase::mutate, Outcome::denied},
+      RuleCase{{0, Mode::warn, false, true}, Phase::validate, Outcome::would_deny},
+      RuleCase{{0, Mode::enforce, false, false}, Phase::mutate, Outcome::allowed}});
 
 TEST(OutcomeOfADecision, IsUnselectedWithoutARule) {
   EXPECT_EQ(outcome_of(policy::Decision{}), Outcome::unselected);

@@ -11,6 +11,7 @@
 #include "check/fix/fix.hpp"
 #include "draws.hpp"
 #include "recorded_text.hpp"
+#include "table.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::check::recorded_fixes_test {
@@ -64,9 +65,9 @@ struct Recording {
 
 const std::string newest(to_string(tempo::known_versions.back()));
 
-class RecordedFixes : public testing::TestWithParam<Recording> {};
+using RecordedFixes = TableTest<Recording>;
 
-TEST_P(RecordedFixes, AreDoneOnceAndBreakNothing) {
+TEST_EACH_ROW(RecordedFixes, AreDoneOnceAndBreakNothing) {
   Fixer fixer(GetParam().input, GetParam().version);
   std::istringstream lines(recorded_text("tempo/data/" + std::string(GetParam().file)));
   std::size_t changed = 0;
@@ -92,13 +93,12 @@ TEST_P(RecordedFixes, AreDoneOnceAndBreakNothing) {
   EXPECT_GT(changed, draws(25U, 100U));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Files, RecordedFixes,
-    testing::Values(Recording{"Overrides210", "cases.jsonl.gz", InputKind::overrides, "2.10"},
-                    Recording{"OverridesNewest", "cases.jsonl.gz", InputKind::overrides, newest},
-                    Recording{"Config210", "config_cases.jsonl.gz", InputKind::config, "2.10"},
-                    Recording{"ConfigNewest", "config_cases.jsonl.gz", InputKind::config, newest}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(Files, RecordedFixes,
+     {Recording{"Overrides210", "cases.jsonl.gz", InputKind::overrides, "2.10"},
+      Recording{"OverridesNewest", "cases.jsonl.gz", InputKind::overrides, newest},
+      Recording{"Config210", "config_cases.jsonl.gz", InputKind::config, "2.10"},
+      Recording{"ConfigNewest", "config_cases.jsonl.gz", InputKind::config, newest}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 }  // namespace
 }  // namespace tempo_admission::check::recorded_fixes_test

@@ -6,6 +6,7 @@
 
 #include "apply_edits.hpp"
 #include "check/input/entry.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::check::annotation_place_test {
 namespace {
@@ -24,33 +25,32 @@ struct Case {
   const char* after;
 };
 
-class AnnotationPlace : public testing::TestWithParam<Case> {};
+using AnnotationPlace = TableTest<Case>;
 
-TEST_P(AnnotationPlace, IsWhereAPersonWouldWrite) {
+TEST_EACH_ROW(AnnotationPlace, IsWhereAPersonWouldWrite) {
   EXPECT_EQ(annotated(GetParam().before), GetParam().after);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Manifests, AnnotationPlace,
-    testing::ValuesIn({Case{"BelowMetadata", "metadata:  # m\n  name: x\nspec: {}\n",
-                            "metadata:  # m\n  annotations:\n    a: \"1\"\n  name: x\nspec: {}\n"},
-                       Case{"WithTheOthers", "metadata:\n  annotations:\n      b: 2\n",
-                            "metadata:\n  annotations:\n      a: \"1\"\n      b: 2\n"},
-                       Case{"InBraces", "metadata: {name: x}\n",
-                            "metadata: {\"annotations\": {\"a\": \"1\"}, name: x}\n"},
-                       Case{"InBracesWithTheOthers", "metadata:\n  annotations: {b: 2}\n",
-                            "metadata:\n  annotations: {\"a\": \"1\", b: 2}\n"},
-                       Case{"InEmptyBraces", "metadata:\n  annotations: {}\n",
-                            "metadata:\n  annotations: {\"a\": \"1\"}\n"},
-                       Case{"InPlaceOfNothing", "metadata:\n  annotations:\n  name: x\n",
-                            "metadata:\n  annotations:\n    a: \"1\"\n  name: x\n"},
-                       Case{"InPlaceOfNull", "metadata:\n  annotations: null\n",
-                            "metadata:\n  annotations: {\"a\": \"1\"}\n"},
-                       Case{"InJson", R"({"metadata":{"name":"x"}})",
-                            R"({"metadata":{"annotations": {"a": "1"}, "name":"x"}})"},
-                       Case{"NotInAnAlias", "x: &m {name: x}\nmetadata: *m\n", ""},
-                       Case{"NotWithoutMetadata", "spec: {}\n", ""}}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(Manifests, AnnotationPlace,
+     {Case{"BelowMetadata", "metadata:  # m\n  name: x\nspec: {}\n",
+           "metadata:  # m\n  annotations:\n    a: \"1\"\n  name: x\nspec: {}\n"},
+      Case{"WithTheOthers", "metadata:\n  annotations:\n      b: 2\n",
+           "metadata:\n  annotations:\n      a: \"1\"\n      b: 2\n"},
+      Case{"InBraces", "metadata: {name: x}\n",
+           "metadata: {\"annotations\": {\"a\": \"1\"}, name: x}\n"},
+      Case{"InBracesWithTheOthers", "metadata:\n  annotations: {b: 2}\n",
+           "metadata:\n  annotations: {\"a\": \"1\", b: 2}\n"},
+      Case{"InEmptyBraces", "metadata:\n  annotations: {}\n",
+           "metadata:\n  annotations: {\"a\": \"1\"}\n"},
+      Case{"InPlaceOfNothing", "metadata:\n  annotations:\n  name: x\n",
+           "metadata:\n  annotations:\n    a: \"1\"\n  name: x\n"},
+      Case{"InPlaceOfNull", "metadata:\n  annotations: null\n",
+           "metadata:\n  annotations: {\"a\": \"1\"}\n"},
+      Case{"InJson", R"({"metadata":{"name":"x"}})",
+           R"({"metadata":{"annotations": {"a": "1"}, "name":"x"}})"},
+      Case{"NotInAnAlias", "x: &m {name: x}\nmetadata: *m\n", ""},
+      Case{"NotWithoutMetadata", "spec: {}\n", ""}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 }  // namespace
 }  // namespace tempo_admission::check::annotation_place_test

@@ -6,6 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::check::creation_test {
 namespace {
 
@@ -23,9 +25,9 @@ struct Plural {
   const char* resource;
 };
 
-class Resources : public testing::TestWithParam<Plural> {};
+using Resources = TableTest<Plural>;
 
-TEST_P(Resources, AreGuessedAsKubectlDoes) {
+TEST_EACH_ROW(Resources, AreGuessedAsKubectlDoes) {
   const auto creation =
       creation_of(object(GetParam().api_version, GetParam().kind, Json::object()), "default");
   EXPECT_EQ(creation.group, GetParam().group);
@@ -33,12 +35,10 @@ TEST_P(Resources, AreGuessedAsKubectlDoes) {
   EXPECT_EQ(creation.resource, GetParam().resource);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, Resources,
-                         testing::Values(Plural{"v1", "ConfigMap", "", "v1", "configmaps"},
-                                         Plural{"networking.k8s.io/v1", "NetworkPolicy",
-                                                "networking.k8s.io", "v1", "networkpolicies"},
-                                         Plural{"networking.k8s.io/v1", "Ingress",
-                                                "networking.k8s.io", "v1", "ingresses"}));
+ROWS(Table, Resources,
+     {Plural{"v1", "ConfigMap", "", "v1", "configmaps"},
+      Plural{"networking.k8s.io/v1", "NetworkPolicy", "networking.k8s.io", "v1", "networkpolicies"},
+      Plural{"networking.k8s.io/v1", "Ingress", "networking.k8s.io", "v1", "ingresses"}});
 
 TEST(CreationOf, GivesTheNamespaceWhereTheObjectHasNone) {
   const auto creation = creation_of(object("v1", "Service", {{"name", "a"}}), "tempo");

@@ -4,6 +4,7 @@
 #include "finding_example.hpp"
 #include "policy/answer/answer.hpp"
 #include "policy/review.hpp"
+#include "table.hpp"
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
@@ -33,9 +34,9 @@ Policy policy_for(const Page& page) {
       page.key + "\n  format: " + page.format + "\n"));
 }
 
-class WarningExamples : public testing::TestWithParam<Page> {};
+using WarningExamples = TableTest<Page>;
 
-TEST_P(WarningExamples, NameTheObjectAndSayAllThatIsWrong) {
+TEST_EACH_ROW(WarningExamples, NameTheObjectAndSayAllThatIsWrong) {
   const auto policy = policy_for(GetParam());
   const auto examples = bad_examples(GetParam().prefix);
   EXPECT_GE(examples.size(), 20);
@@ -51,10 +52,10 @@ TEST_P(WarningExamples, NameTheObjectAndSayAllThatIsWrong) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Pages, WarningExamples,
-                         testing::Values(Page{"overrides/", "overrides.yaml", "overrides"},
-                                         Page{"declared/", "tenants.yaml", "tenants"}),
-                         [](const auto& page) { return page.param.format; });
+ROWS(Pages, WarningExamples,
+     {Page{"overrides/", "overrides.yaml", "overrides"},
+      Page{"declared/", "tenants.yaml", "tenants"}},
+     [](const auto& page) { return page.param.format; });
 
 }  // namespace
 }  // namespace tempo_admission::policy::warning_examples

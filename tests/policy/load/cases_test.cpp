@@ -5,6 +5,7 @@
 #include <string>
 
 #include "cases.hpp"
+#include "table.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::policy::load_cases_test {
@@ -21,17 +22,17 @@ std::string output_of(const Diagnostics& faults) {
   return text;
 }
 
-using PolicyCase = testing::TestWithParam<std::string>;
+using PolicyCase = TableTest<std::string>;
 
-TEST_P(PolicyCase, IsReportedExactlyLikeThis) {
+TEST_EACH_ROW(PolicyCase, IsReportedExactlyLikeThis) {
   const auto loaded = load_policy(case_text(GetParam()));
   const auto output = loaded ? output_of(loaded->warnings) + "loaded\n"
                              : output_of(loaded.error()) + "not loaded\n";
   EXPECT_EQ(output, expected_output(GetParam(), output)) << GetParam();
 }
 
-INSTANTIATE_TEST_SUITE_P(Pairs, PolicyCase, testing::ValuesIn(case_names("policy/load")),
-                         [](const auto& test) { return case_label(test.param); });
+ROWS(Pairs, PolicyCase, case_names("policy/load"),
+     [](const auto& test) { return case_label(test.param); });
 
 }  // namespace
 }  // namespace tempo_admission::policy::load_cases_test

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -26,31 +27,28 @@ Json scraped(const std::string& port) {
 const Json left_alone = Json::object();
 const Json opted_out = {{"prometheus.io/scrape", "false"}};
 
-using Component = testing::TestWithParam<const char*>;
+using Component = TableTest<const char*>;
 
-TEST_P(Component, IsScrapedOnItsHttpPort) {
+TEST_EACH_ROW(Component, IsScrapedOnItsHttpPort) {
   EXPECT_EQ(annotations_of(default_policy(), service(GetParam())), scraped("3200"));
 }
 
-INSTANTIATE_TEST_SUITE_P(DefaultPolicy, Component,
-                         testing::ValuesIn({"distributor", "ingester", "querier", "query-frontend",
-                                            "compactor", "metrics-generator", "backend-scheduler",
-                                            "backend-worker", "block-builder", "live-store",
-                                            "admin-api", "enterprise-gateway",
-                                            "enterprise-federation-frontend"}));
+ROWS(DefaultPolicy, Component,
+     {"distributor", "ingester", "querier", "query-frontend", "compactor", "metrics-generator",
+      "backend-scheduler", "backend-worker", "block-builder", "live-store", "admin-api",
+      "enterprise-gateway", "enterprise-federation-frontend"});
 
-using Cache = testing::TestWithParam<const char*>;
+using Cache = TableTest<const char*>;
 
-TEST_P(Cache, IsLeftAlone) {
+TEST_EACH_ROW(Cache, IsLeftAlone) {
   const auto with_client_port = service(
       GetParam(), Json::array({port("memcached-client", 11211), port("http-metrics", 9150)}));
   EXPECT_EQ(annotations_of(default_policy(), with_client_port), left_alone);
   EXPECT_EQ(annotations_of(default_policy(), service(GetParam())), left_alone);
 }
 
-INSTANTIATE_TEST_SUITE_P(DefaultPolicy, Cache,
-                         testing::Values("memcached", "memcached-bloom", "memcached-parquet-footer",
-                                         "memcached-frontend-search"));
+ROWS(DefaultPolicy, Cache,
+     {"memcached", "memcached-bloom", "memcached-parquet-footer", "memcached-frontend-search"});
 
 TEST(DefaultPolicy, LeavesTheGatewayAlone) {
   EXPECT_EQ(annotations_of(default_policy(), service("gateway")), left_alone);
@@ -108,9 +106,9 @@ TEST(DefaultPolicy, HasAReasonForEveryRule) {
   EXPECT_EQ(reasons, default_policy().rules().size() - 2);  // two modes stand for the last two
 }
 
-using Preset = testing::TestWithParam<std::string_view>;
+using Preset = TableTest<std::string_view>;
 
-TEST_P(Preset, LoadsWithoutAWarningAndOnlyRecommendedEnforcesEverything) {
+TEST_EACH_ROW(Preset, LoadsWithoutAWarningAndOnlyRecommendedEnforcesEverything) {
   const auto loaded = load_policy(*preset(GetParam()));
   ASSERT_TRUE(loaded.has_value());
   EXPECT_TRUE(loaded->warnings.empty());
@@ -121,14 +119,14 @@ TEST_P(Preset, LoadsWithoutAWarningAndOnlyRecommendedEnforcesEverything) {
         << rule.name;
 }
 
-TEST_P(Preset, JudgesAlikeWhetherItIsLoadedOrExtended) {
+TEST_EACH_ROW(Preset, JudgesAlikeWhetherItIsLoadedOrExtended) {
   const std::string text(*preset(GetParam()));
   const auto loaded = load_policy(text).value();
   const auto extended = load_policy(policy_text("extends: " + std::string(GetParam()))).value();
   EXPECT_TRUE(judge_alike(loaded.extends.empty() ? text : loaded.merged, extended.merged));
 }
 
-INSTANTIATE_TEST_SUITE_P(All, Preset, testing::ValuesIn(preset_names()));
+ROWS(All, Preset, preset_names());
 
 TEST(ScrapeGossipRing, IsTheRecipeAsPublished) {
   EXPECT_EQ(annotations_of(policy_of(*preset("scrape-gossip-ring")), gossip_ring()),

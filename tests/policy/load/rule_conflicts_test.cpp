@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy::rule_conflicts_test {
 namespace {
@@ -28,31 +29,27 @@ struct Case {
   std::string_view second;
 };
 
-class NoConflict : public testing::TestWithParam<Case> {};
+using NoConflict = TableTest<Case>;
 
-TEST_P(NoConflict, IsFound) {
+TEST_EACH_ROW(NoConflict, IsFound) {
   EXPECT_THAT(warnings_of(std::string(GetParam().first), std::string(GetParam().second)),
               testing::IsEmpty());
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Pairs, NoConflict,
-    testing::ValuesIn({Case{"SameValue", "selector: {}, annotations: {a: x}",
-                            "selector: {}, annotations: {a: x}"},
-                       Case{"OtherKeys", "selector: {}, annotations: {a: x}",
-                            "selector: {}, annotations: {b: z}"},
-                       Case{"Template", "selector: {}, annotations: {a: x}",
-                            "selector: {}, annotations: {a: '{{ name }}'}"},
-                       Case{"OtherLabels", "selector: {matchLabels: {l: a}}, annotations: {a: x}",
-                            "selector: {matchLabels: {l: b}}, annotations: {a: z}"},
-                       Case{"OtherOperations",
-                            "selector: {}, operations: [CREATE], annotations: {a: x}",
-                            "selector: {}, operations: [UPDATE], annotations: {a: z}"},
-                       Case{"OtherPorts", "selector: {}, withoutPorts: [p], annotations: {a: x}",
-                            "selector: {}, ports: [p], annotations: {a: z}"},
-                       Case{"Off", "selector: {}, mode: off, annotations: {a: x}",
-                            "selector: {}, annotations: {a: z}"}}),
-    [](const auto& test) { return std::string(test.param.why); });
+ROWS(Pairs, NoConflict,
+     {Case{"SameValue", "selector: {}, annotations: {a: x}", "selector: {}, annotations: {a: x}"},
+      Case{"OtherKeys", "selector: {}, annotations: {a: x}", "selector: {}, annotations: {b: z}"},
+      Case{"Template", "selector: {}, annotations: {a: x}",
+           "selector: {}, annotations: {a: '{{ name }}'}"},
+      Case{"OtherLabels", "selector: {matchLabels: {l: a}}, annotations: {a: x}",
+           "selector: {matchLabels: {l: b}}, annotations: {a: z}"},
+      Case{"OtherOperations", "selector: {}, operations: [CREATE], annotations: {a: x}",
+           "selector: {}, operations: [UPDATE], annotations: {a: z}"},
+      Case{"OtherPorts", "selector: {}, withoutPorts: [p], annotations: {a: x}",
+           "selector: {}, ports: [p], annotations: {a: z}"},
+      Case{"Off", "selector: {}, mode: off, annotations: {a: x}",
+           "selector: {}, annotations: {a: z}"}},
+     [](const auto& test) { return std::string(test.param.why); });
 
 }  // namespace
 }  // namespace tempo_admission::policy::rule_conflicts_test

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy::object_filter_test {
 namespace {
@@ -15,9 +16,9 @@ struct Case {
   bool selects;
 };
 
-class Filter : public testing::TestWithParam<Case> {};
+using Filter = TableTest<Case>;
 
-TEST_P(Filter, SelectsOrNot) {
+TEST_EACH_ROW(Filter, SelectsOrNot) {
   auto object = service("querier");
   object["metadata"]["labels"]["helm.sh/chart"] = "tempo-distributed-1.61.3";
   const auto policy =
@@ -26,34 +27,32 @@ TEST_P(Filter, SelectsOrNot) {
   EXPECT_EQ(!mutate(policy, create(object)).patch.empty(), GetParam().selects);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Rules, Filter,
-    testing::ValuesIn(
-        {Case{"Everything", "selector: {}", true},
-         Case{"Label", "selector: {matchLabels: {app.kubernetes.io/name: tempo}}", true},
-         Case{"OtherLabel", "selector: {matchLabels: {app.kubernetes.io/name: loki}}", false},
-         Case{"NotInWithoutTheKey",
-              "selector: {matchExpressions: [{key: x, operator: NotIn, values: [y]}]}", true},
-         Case{"Exists", "selector: {matchExpressions: [{key: x, operator: Exists}]}", false},
-         Case{"DoesNotExist", "selector: {matchExpressions: [{key: x, operator: DoesNotExist}]}",
-              true},
-         Case{"Namespace", "selector: {}, namespaces: [\"temp?\"]", true},
-         Case{"OtherNamespace", "selector: {}, namespaces: [\"tempo-*\"]", false},
-         Case{"Name", "selector: {}, names: [other, \"*-querier\"]", true},
-         Case{"OtherName", "selector: {}, names: [querier]", false},
-         Case{"Chart", "selector: {}, chart: \"tempo-distributed >=1.21.1 <4\"", true},
-         Case{"OtherVersion", "selector: {}, chart: \"tempo-distributed >=2\"", false},
-         Case{"OtherChart", "selector: {}, chart: tempo", false},
-         Case{"Port", "selector: {}, ports: [web, http-metrics]", true},
-         Case{"OtherPort", "selector: {}, ports: [web]", false},
-         Case{"WithoutPort", "selector: {}, withoutPorts: [http-metrics]", false},
-         Case{"Skipped", "selector: {}, skipWhenLabel: {app.kubernetes.io/component: \"quer*\"}",
-              false},
-         Case{"SkippedByOne",
-              "selector: {}, skipWhenLabel: {app.kubernetes.io/component: [a, querier]}", false},
-         Case{"NotSkipped", "selector: {}, skipWhenLabel: {app.kubernetes.io/component: ingester}",
-              true}}),
-    [](const auto& test) { return std::string(test.param.name); });
+ROWS(Rules, Filter,
+     {Case{"Everything", "selector: {}", true},
+      Case{"Label", "selector: {matchLabels: {app.kubernetes.io/name: tempo}}", true},
+      Case{"OtherLabel", "selector: {matchLabels: {app.kubernetes.io/name: loki}}", false},
+      Case{"NotInWithoutTheKey",
+           "selector: {matchExpressions: [{key: x, operator: NotIn, values: [y]}]}", true},
+      Case{"Exists", "selector: {matchExpressions: [{key: x, operator: Exists}]}", false},
+      Case{"DoesNotExist", "selector: {matchExpressions: [{key: x, operator: DoesNotExist}]}",
+           true},
+      Case{"Namespace", "selector: {}, namespaces: [\"temp?\"]", true},
+      Case{"OtherNamespace", "selector: {}, namespaces: [\"tempo-*\"]", false},
+      Case{"Name", "selector: {}, names: [other, \"*-querier\"]", true},
+      Case{"OtherName", "selector: {}, names: [querier]", false},
+      Case{"Chart", "selector: {}, chart: \"tempo-distributed >=1.21.1 <4\"", true},
+      Case{"OtherVersion", "selector: {}, chart: \"tempo-distributed >=2\"", false},
+      Case{"OtherChart", "selector: {}, chart: tempo", false},
+      Case{"Port", "selector: {}, ports: [web, http-metrics]", true},
+      Case{"OtherPort", "selector: {}, ports: [web]", false},
+      Case{"WithoutPort", "selector: {}, withoutPorts: [http-metrics]", false},
+      Case{"Skipped", "selector: {}, skipWhenLabel: {app.kubernetes.io/component: \"quer*\"}",
+           false},
+      Case{"SkippedByOne",
+           "selector: {}, skipWhenLabel: {app.kubernetes.io/component: [a, querier]}", false},
+      Case{"NotSkipped", "selector: {}, skipWhenLabel: {app.kubernetes.io/component: ingester}",
+           true}},
+     [](const auto& test) { return std::string(test.param.name); });
 
 TEST(FilterByName, GoesByTheGenerateNameWhereThereIsNoName) {
   auto object = service("querier");
@@ -75,39 +74,38 @@ struct GlobCase {
   bool matches;
 };
 
-class Glob : public testing::TestWithParam<GlobCase> {};
+using Glob = TableTest<GlobCase>;
 
-TEST_P(Glob, MatchesAsTheTableSays) {
+TEST_EACH_ROW(Glob, MatchesAsTheTableSays) {
   EXPECT_EQ(matches_glob(GetParam().pattern, GetParam().text), GetParam().matches)
       << GetParam().pattern << " on " << GetParam().text;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, Glob,
-    testing::ValuesIn({GlobCase{"", "", true},
-                       GlobCase{"", "a", false},
-                       GlobCase{"*", "", true},
-                       GlobCase{"*", "anything", true},
-                       GlobCase{"?", "", false},
-                       GlobCase{"?", "a", true},
-                       GlobCase{"?", "ab", false},
-                       GlobCase{"?", "é", true},
-                       GlobCase{"tempo-*", "tempo-prod", true},
-                       GlobCase{"tempo-*", "tempo-", true},
-                       GlobCase{"tempo-*", "my-tempo-prod", false},
-                       GlobCase{"tempo", "tempo2", false},
-                       GlobCase{"tempo", "Tempo", false},
-                       GlobCase{"a*b*c", "aXbYbZc", true},
-                       GlobCase{"a*b*c", "aXbYbZ", false},
-                       GlobCase{"*a", "aaa", true},
-                       GlobCase{"a?c*", "abcd", true},
-                       GlobCase{"**", "x", true},
-                       GlobCase{"*?", "x", true},
-                       GlobCase{"*?", "", false},
-                       GlobCase{"[a]", "a", false},
-                       GlobCase{"a.c", "abc", false},
-                       GlobCase{"system:serviceaccount:kube-system:*",
-                                "system:serviceaccount:kube-system:job-controller", true}}));
+ROWS(Table, Glob,
+     {GlobCase{"", "", true},
+      GlobCase{"", "a", false},
+      GlobCase{"*", "", true},
+      GlobCase{"*", "anything", true},
+      GlobCase{"?", "", false},
+      GlobCase{"?", "a", true},
+      GlobCase{"?", "ab", false},
+      GlobCase{"?", "é", true},
+      GlobCase{"tempo-*", "tempo-prod", true},
+      GlobCase{"tempo-*", "tempo-", true},
+      GlobCase{"tempo-*", "my-tempo-prod", false},
+      GlobCase{"tempo", "tempo2", false},
+      GlobCase{"tempo", "Tempo", false},
+      GlobCase{"a*b*c", "aXbYbZc", true},
+      GlobCase{"a*b*c", "aXbYbZ", false},
+      GlobCase{"*a", "aaa", true},
+      GlobCase{"a?c*", "abcd", true},
+      GlobCase{"**", "x", true},
+      GlobCase{"*?", "x", true},
+      GlobCase{"*?", "", false},
+      GlobCase{"[a]", "a", false},
+      GlobCase{"a.c", "abc", false},
+      GlobCase{"system:serviceaccount:kube-system:*",
+               "system:serviceaccount:kube-system:job-controller", true}});
 
 // The definition in its simplest form.
 bool matches_by_definition(std::string_view pattern, std::string_view text) {

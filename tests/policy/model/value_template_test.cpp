@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "table.hpp"
+
 namespace tempo_admission::policy::value_template_test {
 namespace {
 
@@ -27,39 +29,35 @@ struct Case {
   std::string_view result;
 };
 
-class Rendering : public testing::TestWithParam<Case> {};
+using Rendering = TableTest<Case>;
 
-TEST_P(Rendering, GivesTheValue) {
+TEST_EACH_ROW(Rendering, GivesTheValue) {
   EXPECT_EQ(rendered(GetParam().text), GetParam().result);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Templates, Rendering,
-    testing::ValuesIn(
-        {Case{"", ""}, Case{"/metrics", "/metrics"}, Case{"{ braces }", "{ braces }"},
-         Case{R"({{ port "http-metrics" }})", "3200"}, Case{R"({{port "web"}})", "8080"},
-         Case{"{{ namespace }}", "tempo"},
-         Case{"{{ name }}.{{ namespace }}", "tempo-querier.tempo"},
-         Case{R"(team={{ label "team" }})", "team=blue"}, Case{"{{ label `team` }}", "blue"},
-         Case{R"({{ "{{" }}x)", "{{x"}, Case{R"({{ "a\"b\\" }})", R"(a"b\)"},
-         Case{R"({{ port "grpc" }})", R"(cannot: the Service has no TCP port named "grpc")"},
-         Case{R"({{ port "plain" }})", "9000"}, Case{R"({{ port "zero" }})", "9001"},
-         Case{R"({{ port "mapped" }})", "80"},
-         Case{R"({{ port "udp" }})", R"(cannot: the Service has no TCP port named "udp")"},
-         Case{R"({{ port "none" }})", R"(cannot: the Service has no TCP port named "none")"},
-         Case{R"({{ label "x" }})", R"(cannot: the object has no label "x")"}}));
+ROWS(Templates, Rendering,
+     {Case{"", ""}, Case{"/metrics", "/metrics"}, Case{"{ braces }", "{ braces }"},
+      Case{R"({{ port "http-metrics" }})", "3200"}, Case{R"({{port "web"}})", "8080"},
+      Case{"{{ namespace }}", "tempo"}, Case{"{{ name }}.{{ namespace }}", "tempo-querier.tempo"},
+      Case{R"(team={{ label "team" }})", "team=blue"}, Case{"{{ label `team` }}", "blue"},
+      Case{R"({{ "{{" }}x)", "{{x"}, Case{R"({{ "a\"b\\" }})", R"(a"b\)"},
+      Case{R"({{ port "grpc" }})", R"(cannot: the Service has no TCP port named "grpc")"},
+      Case{R"({{ port "plain" }})", "9000"}, Case{R"({{ port "zero" }})", "9001"},
+      Case{R"({{ port "mapped" }})", "80"},
+      Case{R"({{ port "udp" }})", R"(cannot: the Service has no TCP port named "udp")"},
+      Case{R"({{ port "none" }})", R"(cannot: the Service has no TCP port named "none")"},
+      Case{R"({{ label "x" }})", R"(cannot: the object has no label "x")"}});
 
-using Refusing = testing::TestWithParam<std::string_view>;
+using Refusing = TableTest<std::string_view>;
 
-TEST_P(Refusing, SaysWhy) {
+TEST_EACH_ROW(Refusing, SaysWhy) {
   EXPECT_EQ(rendered(GetParam()).substr(0, 12), "no template:") << GetParam();
 }
 
-INSTANTIATE_TEST_SUITE_P(Templates, Refusing,
-                         testing::ValuesIn<std::string_view>(
-                             {"{{", "{{ name", "{{ }}", "{{ port }}", "{{ port x }}",
-                              "{{ port \"\" }}", "{{ port \"a\" \"b\" }}", "{{ name \"x\" }}",
-                              "{{ .Values.x }}", "{{ lable \"x\" }}", "{{ \"open }}"}));
+ROWS(Templates, Refusing,
+     {"{{", "{{ name", "{{ }}", "{{ port }}", "{{ port x }}", "{{ port \"\" }}",
+      "{{ port \"a\" \"b\" }}", "{{ name \"x\" }}", "{{ .Values.x }}", "{{ lable \"x\" }}",
+      "{{ \"open }}"});
 
 TEST(ParseTemplate, NamesTheFunctionThatWasMeant) {
   EXPECT_EQ(parse_template("{{ lable \"x\" }}").error().message,

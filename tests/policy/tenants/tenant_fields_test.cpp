@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "table.hpp"
+
 namespace tempo_admission::policy::tenant_fields_test {
 namespace {
 
@@ -12,9 +14,9 @@ struct Case {
   Position position;
 };
 
-class NearestKey : public testing::TestWithParam<Case> {};
+using NearestKey = TableTest<Case>;
 
-TEST_P(NearestKey, IsWhereToPoint) {
+TEST_EACH_ROW(NearestKey, IsWhereToPoint) {
   const auto judgement = tempo::judge_overrides(GetParam().text, {});
   ASSERT_FALSE(judgement.tenants.empty());
   const TenantFields fields(judgement.tenants.back());
@@ -22,32 +24,27 @@ TEST_P(NearestKey, IsWhereToPoint) {
   EXPECT_EQ(fields.find(GetParam().path), nullptr);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Fields, NearestKey,
-    testing::ValuesIn(
-        {Case{"TheTenant", "overrides:\n  a: {}\n", "ingestion.rate_limit_bytes", {2, 3}},
-         Case{"TheSection",
-              "overrides:\n  a:\n    ingestion:\n      burst_size_bytes: 1\n",
-              "ingestion.rate_limit_bytes",
-              {3, 5}},
-         Case{"TheInnermostSection",
-              "overrides:\n  a:\n    metrics_generator:\n      processor:\n        host_info: "
-              "{metric_name: x}\n",
-              "metrics_generator.processor.span_metrics.dimensions",
-              {4, 7}},
-         Case{"OfASecondTenant",
-              "overrides:\n  a: {ingestion: {}}\n  b: {ingestion: {}}\n",
-              "ingestion.rate_limit_bytes",
-              {3, 7}},
-         Case{"OfARewrittenTenant",
-              "overrides:\n  0123: {ingestion: {}}\n",
-              "ingestion.rate_limit_bytes",
-              {2, 10}},
-         Case{"OfAFieldWithoutASection",
-              "overrides:\n  a: {ingestion: {}}\n",
-              "forwarders",
-              {2, 3}}}),
-    [](const auto& test) { return std::string(test.param.name); });
+ROWS(Fields, NearestKey,
+     {Case{"TheTenant", "overrides:\n  a: {}\n", "ingestion.rate_limit_bytes", {2, 3}},
+      Case{"TheSection",
+           "overrides:\n  a:\n    ingestion:\n      burst_size_bytes: 1\n",
+           "ingestion.rate_limit_bytes",
+           {3, 5}},
+      Case{"TheInnermostSection",
+           "overrides:\n  a:\n    metrics_generator:\n      processor:\n        host_info: "
+           "{metric_name: x}\n",
+           "metrics_generator.processor.span_metrics.dimensions",
+           {4, 7}},
+      Case{"OfASecondTenant",
+           "overrides:\n  a: {ingestion: {}}\n  b: {ingestion: {}}\n",
+           "ingestion.rate_limit_bytes",
+           {3, 7}},
+      Case{"OfARewrittenTenant",
+           "overrides:\n  0123: {ingestion: {}}\n",
+           "ingestion.rate_limit_bytes",
+           {2, 10}},
+      Case{"OfAFieldWithoutASection", "overrides:\n  a: {ingestion: {}}\n", "forwarders", {2, 3}}},
+     [](const auto& test) { return std::string(test.param.name); });
 
 tempo::OverridesJudgement judged(std::string_view text) {
   return tempo::judge_overrides(text, {});

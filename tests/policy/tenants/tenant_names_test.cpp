@@ -4,6 +4,7 @@
 
 #include "policy/model/model.hpp"
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy::tenant_names_test {
 namespace {
@@ -26,9 +27,9 @@ struct Case {
   std::string_view code;  // without "tenants/"; empty: no finding
 };
 
-class Naming : public testing::TestWithParam<Case> {};
+using Naming = TableTest<Case>;
 
-TEST_P(Naming, Holds) {
+TEST_EACH_ROW(Naming, Holds) {
   const auto found =
       codes("tenantIds: {" + std::string(GetParam().rules) + "}", {{GetParam().tenant, {1, 1}}});
   if (GetParam().code.empty())
@@ -37,31 +38,29 @@ TEST_P(Naming, Holds) {
     EXPECT_THAT(found, testing::ElementsAre("tenants/" + std::string(GetParam().code)));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Rules, Naming,
-    testing::ValuesIn({Case{"Anything", "", "Any Thing", ""},
-                       Case{"Tempo", "charset: tempo", "a!-_.*'()Z9", ""},
-                       Case{"NotTempo", "charset: tempo", "a/b", "name-charset"},
-                       Case{"AdminApi", "charset: admin-api", "a_b-1", ""},
-                       Case{"NotAdminApi", "charset: admin-api", "A", "name-charset"},
-                       Case{"DnsLabel", "charset: dns-label", "a-1", ""},
-                       Case{"NotDnsLabel", "charset: dns-label", "a_b", "name-charset"},
-                       Case{"DnsLabelEndsInAHyphen", "charset: dns-label", "a-", "name-charset"},
-                       Case{"TooShort", "minLength: 3", "ab", "name-length"},
-                       Case{"LongEnough", "minLength: 3", "abc", ""},
-                       Case{"TooLong", "maxLength: 3", "abcd", "name-length"},
-                       Case{"Pattern", "pattern: 'team-[a-z]+'", "team-a", ""},
-                       Case{"NotThePattern", "pattern: 'team-[a-z]+'", "my-team-a", "name-pattern"},
-                       Case{"Reserved", "reserved: [admin]", "admin", "name-reserved"},
-                       Case{"Allowed", "allow: ['team-*']", "team-a", ""},
-                       Case{"NotAllowed", "allow: ['team-*']", "other", "name-not-allowed"},
-                       Case{"Denied", "deny: ['test-*']", "test-a", "name-denied"},
-                       Case{"WildcardIsNoName", "charset: dns-label, allow: [a], minLength: 3", "*",
-                            ""},
-                       Case{"WildcardForbidden", "wildcard: forbidden", "*", "wildcard-forbidden"},
-                       Case{"WildcardRequired", "wildcard: required", "a", "wildcard-required"},
-                       Case{"WildcardThere", "wildcard: required", "*", ""}}),
-    [](const auto& test) { return std::string(test.param.name); });
+ROWS(Rules, Naming,
+     {Case{"Anything", "", "Any Thing", ""},
+      Case{"Tempo", "charset: tempo", "a!-_.*'()Z9", ""},
+      Case{"NotTempo", "charset: tempo", "a/b", "name-charset"},
+      Case{"AdminApi", "charset: admin-api", "a_b-1", ""},
+      Case{"NotAdminApi", "charset: admin-api", "A", "name-charset"},
+      Case{"DnsLabel", "charset: dns-label", "a-1", ""},
+      Case{"NotDnsLabel", "charset: dns-label", "a_b", "name-charset"},
+      Case{"DnsLabelEndsInAHyphen", "charset: dns-label", "a-", "name-charset"},
+      Case{"TooShort", "minLength: 3", "ab", "name-length"},
+      Case{"LongEnough", "minLength: 3", "abc", ""},
+      Case{"TooLong", "maxLength: 3", "abcd", "name-length"},
+      Case{"Pattern", "pattern: 'team-[a-z]+'", "team-a", ""},
+      Case{"NotThePattern", "pattern: 'team-[a-z]+'", "my-team-a", "name-pattern"},
+      Case{"Reserved", "reserved: [admin]", "admin", "name-reserved"},
+      Case{"Allowed", "allow: ['team-*']", "team-a", ""},
+      Case{"NotAllowed", "allow: ['team-*']", "other", "name-not-allowed"},
+      Case{"Denied", "deny: ['test-*']", "test-a", "name-denied"},
+      Case{"WildcardIsNoName", "charset: dns-label, allow: [a], minLength: 3", "*", ""},
+      Case{"WildcardForbidden", "wildcard: forbidden", "*", "wildcard-forbidden"},
+      Case{"WildcardRequired", "wildcard: required", "a", "wildcard-required"},
+      Case{"WildcardThere", "wildcard: required", "*", ""}},
+     [](const auto& test) { return std::string(test.param.name); });
 
 TEST(MaxTenants, PointsAtTheFirstOneTooMany) {
   const auto policy = policy_of(policy_text(

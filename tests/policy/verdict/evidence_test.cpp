@@ -8,6 +8,7 @@
 #include <string>
 
 #include "policy/review.hpp"
+#include "table.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -95,15 +96,14 @@ Finding weighed(const Row& row, Write write) {
   return finding;
 }
 
-class AFinding : public testing::TestWithParam<Row> {};
+using AFinding = TableTest<Row>;
 
-TEST_P(AFinding, DoesThis) {
+TEST_EACH_ROW(AFinding, DoesThis) {
   EXPECT_EQ(action_of(weighed(GetParam(), Write::stored)), GetParam().stored);
   EXPECT_EQ(action_of(weighed(GetParam(), Write::dry_run)), GetParam().dry_run);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, AFinding, testing::ValuesIn(rows),
-                         [](const auto& test) { return test.param.name; });
+ROWS(Table, AFinding, rows, [](const auto& test) { return test.param.name; });
 
 TEST(Evidence, MakesAFindingOldByTheSeverityThatThePolicyGivesIt) {
   const auto is_old = [](const char* policy, Evidence evidence) {

@@ -12,6 +12,7 @@
 #include "policy/webhooks/random_cases.hpp"
 #include "policy/webhooks/registered.hpp"
 #include "policy/webhooks/rule_needs.hpp"
+#include "table.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
 
@@ -40,32 +41,30 @@ std::vector<std::string> validating_names(const Policy& policy) {
   return names;
 }
 
-using TeamsThatDifferIn = testing::TestWithParam<const char*>;
+using TeamsThatDifferIn = TableTest<const char*>;
 
-TEST_P(TeamsThatDifferIn, ShareOneWebhookWhoseNameOutlastsThem) {
+TEST_EACH_ROW(TeamsThatDifferIn, ShareOneWebhookWhoseNameOutlastsThem) {
   EXPECT_THAT(validating_names(policy_for_teams(0, 100, GetParam())),
               ElementsAre("rules-1.shared.tempo-admission.io"));
   EXPECT_THAT(validating_names(policy_for_teams(50, 50 + min_sharing_rules, GetParam())),
               ElementsAre("rules-1.shared.tempo-admission.io"));
 }
 
-TEST_P(TeamsThatDifferIn, KeepTheirOwnWebhooksWhileTheyAreFew) {
+TEST_EACH_ROW(TeamsThatDifferIn, KeepTheirOwnWebhooksWhileTheyAreFew) {
   EXPECT_THAT(validating_names(policy_for_teams(1, min_sharing_rules, GetParam())),
               SizeIs(min_sharing_rules - 1));
 }
 
-TEST_P(TeamsThatDifferIn, AreStillSentAfterOneLeavesButANewOneIsNot) {
+TEST_EACH_ROW(TeamsThatDifferIn, AreStillSentAfterOneLeavesButANewOneIsNot) {
   const RegisteredWebhooks registered = webhooks_for(policy_for_teams(0, 10, GetParam()));
   EXPECT_THAT(unsent_requests(policy_for_teams(1, 10, GetParam()), registered), IsEmpty());
   EXPECT_THAT(unsent_requests(policy_for_teams(0, 11, GetParam()), registered),
               ElementsAre(testing::Field(&Unsent::rule, "team-10")));
 }
 
-INSTANTIATE_TEST_SUITE_P(OneList, TeamsThatDifferIn,
-                         testing::Values("selector: {}, namespaces: [team-#]",
-                                         "selector: {}, namespaces: ['team-#-*']",
-                                         "names: [limits-#]",
-                                         "selector: {matchLabels: {team: t#, tier: gold}}"));
+ROWS(OneList, TeamsThatDifferIn,
+     {"selector: {}, namespaces: [team-#]", "selector: {}, namespaces: ['team-#-*']",
+      "names: [limits-#]", "selector: {matchLabels: {team: t#, tier: gold}}"});
 
 TEST(SharedWebhooks, AreNotForTeamsThatDifferInTwoLists) {
   EXPECT_THAT(validating_names(policy_for_teams(0, 8, "names: [limits-#], namespaces: [team-#]")),

@@ -7,6 +7,7 @@
 
 #include "server/http_client.hpp"
 #include "server/running_server.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::server::testing {
 namespace {
@@ -40,7 +41,7 @@ bool is_accepted(const RunningServer& running, const KeyPair* certificate, int v
   return client.read_response().has_value();
 }
 
-class ClientCertificateTest : public ::testing::TestWithParam<int> {
+class ClientCertificateTest : public TableTest<int> {
  protected:
   const KeyPair authority = make_authority();
 };
@@ -51,7 +52,7 @@ struct ClientCase {
   bool is_accepted;
 };
 
-TEST_P(ClientCertificateTest, Case073TakesGoodCertificatesOnly) {
+TEST_EACH_ROW(ClientCertificateTest, Case073TakesGoodCertificatesOnly) {
   const RunningServer running([](Options&) {}, trusting(authority.certificate));
   const KeyPair stranger = make_authority("another CA");
   const auto changed = [&](const std::function<void(CertificateRequest&)>& change) {
@@ -75,7 +76,7 @@ TEST_P(ClientCertificateTest, Case073TakesGoodCertificatesOnly) {
   EXPECT_FALSE(is_accepted(running, nullptr, GetParam())) << "no certificate";
 }
 
-TEST_P(ClientCertificateTest, Case073TakesOnlyTheNamesThatAreListed) {
+TEST_EACH_ROW(ClientCertificateTest, Case073TakesOnlyTheNamesThatAreListed) {
   const RunningServer running([](Options&) {},
                               trusting(authority.certificate, {"kube-apiserver", "api.dns"}));
   const KeyPair by_common_name = make_certificate(client_named("kube-apiserver"), &authority);
@@ -88,7 +89,7 @@ TEST_P(ClientCertificateTest, Case073TakesOnlyTheNamesThatAreListed) {
   EXPECT_FALSE(is_accepted(running, &other, GetParam()));
 }
 
-TEST_P(ClientCertificateTest, Case074And079AfterASwapOfTheCaOnlyItsClientsAreTaken) {
+TEST_EACH_ROW(ClientCertificateTest, Case074And079AfterASwapOfTheCaOnlyItsClientsAreTaken) {
   const KeyPair next = make_authority("next CA");
   RunningServer running([](Options&) {}, trusting(authority.certificate));
   const KeyPair old_client = make_certificate(client_named("kube-apiserver"), &authority);
@@ -104,7 +105,7 @@ TEST_P(ClientCertificateTest, Case074And079AfterASwapOfTheCaOnlyItsClientsAreTak
   EXPECT_TRUE(is_accepted(running, &new_client, GetParam()));
 }
 
-TEST_P(ClientCertificateTest, Case075RefusesSignaturesThatAreWrong) {
+TEST_EACH_ROW(ClientCertificateTest, Case075RefusesSignaturesThatAreWrong) {
   const RunningServer running([](Options&) {}, trusting(authority.certificate));
   const KeyPair honest = make_certificate(client_named("kube-apiserver"), &authority);
   const KeyPair liar = with_forged_key(honest);
@@ -115,7 +116,7 @@ TEST_P(ClientCertificateTest, Case075RefusesSignaturesThatAreWrong) {
   EXPECT_TRUE(is_accepted(running, &honest, GetParam()));
 }
 
-TEST_P(ClientCertificateTest, Case075TakesAChainOfFourAuthoritiesAndNoLongerOne) {
+TEST_EACH_ROW(ClientCertificateTest, Case075TakesAChainOfFourAuthoritiesAndNoLongerOne) {
   const RunningServer running([](Options&) {}, trusting(authority.certificate));
   std::vector<KeyPair> chain;
   for (const bool is_short : {true, true, true, true, false}) {
@@ -126,11 +127,8 @@ TEST_P(ClientCertificateTest, Case075TakesAChainOfFourAuthoritiesAndNoLongerOne)
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Versions, ClientCertificateTest,
-                         ::testing::Values(TLS1_2_VERSION, TLS1_3_VERSION),
-                         [](const auto& version) {
-                           return version.param == TLS1_2_VERSION ? "Tls12" : "Tls13";
-                         });
+ROWS(Versions, ClientCertificateTest, {TLS1_2_VERSION, TLS1_3_VERSION},
+     [](const auto& version) { return version.param == TLS1_2_VERSION ? "Tls12" : "Tls13"; });
 
 TEST(ClientCertificate, Case075RefusesAHugeCertificate) {
   const KeyPair authority = make_authority();

@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::tempo::config_test {
 namespace {
 
@@ -38,34 +40,30 @@ struct NullCase {
   std::string_view text;
   std::string_view found;
 };
-class NullInConfig : public testing::TestWithParam<NullCase> {};
+using NullInConfig = TableTest<NullCase>;
 
-TEST_P(NullInConfig, CrashesTempoWhereItsOwnCheckNeedsTheBlock) {
+TEST_EACH_ROW(NullInConfig, CrashesTempoWhereItsOwnCheckNeedsTheBlock) {
   const auto judgement = judged(GetParam().text);
   EXPECT_EQ(codes(judgement), GetParam().found);
   EXPECT_EQ(judgement.tempo_accepts, GetParam().found.empty());
   EXPECT_EQ(judgement.tempo_runs, GetParam().found.empty());
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Every, NullInConfig,
-    testing::ValuesIn(
-        {NullCase{"~\n", "1:1 config/dies-on-null \n"},
-         NullCase{"---\n", "2:1 config/dies-on-null \n"},
-         NullCase{"Null\n", "1:1 config/dies-on-null \n"},
-         NullCase{"storage: ~\n", "1:10 config/dies-on-null storage\n"},
-         NullCase{"storage:\n", "1:9 config/dies-on-null storage\n"},
-         NullCase{"storage: {trace: ~}\n", "1:18 config/dies-on-null storage.trace\n"},
-         NullCase{"storage: {trace: {block: ~}}\n",
-                  "1:26 config/dies-on-null storage.trace.block\n"},
-         NullCase{"storage: {trace: {block: {}}}\n", ""},
-         NullCase{"a: &a {trace: ~}\n", "1:1 config/unknown-field a\n"},
-         NullCase{"server: ~\n", ""},
-         NullCase{"storage: {trace: {backend: local, local: {path: /b}, s3: ~}}\n", ""},
-         NullCase{"storage: {trace: {backend: s3, s3: ~}}\n",
-                  "1:36 config/dies-on-null storage.trace.s3\n"},
-         NullCase{"storage: {<<: {trace: ~}, trace: {backend: local}}\n",
-                  "1:23 config/dies-on-null storage.trace.block\n"}}));
+ROWS(Every, NullInConfig,
+     {NullCase{"~\n", "1:1 config/dies-on-null \n"},
+      NullCase{"---\n", "2:1 config/dies-on-null \n"},
+      NullCase{"Null\n", "1:1 config/dies-on-null \n"},
+      NullCase{"storage: ~\n", "1:10 config/dies-on-null storage\n"},
+      NullCase{"storage:\n", "1:9 config/dies-on-null storage\n"},
+      NullCase{"storage: {trace: ~}\n", "1:18 config/dies-on-null storage.trace\n"},
+      NullCase{"storage: {trace: {block: ~}}\n", "1:26 config/dies-on-null storage.trace.block\n"},
+      NullCase{"storage: {trace: {block: {}}}\n", ""},
+      NullCase{"a: &a {trace: ~}\n", "1:1 config/unknown-field a\n"}, NullCase{"server: ~\n", ""},
+      NullCase{"storage: {trace: {backend: local, local: {path: /b}, s3: ~}}\n", ""},
+      NullCase{"storage: {trace: {backend: s3, s3: ~}}\n",
+               "1:36 config/dies-on-null storage.trace.s3\n"},
+      NullCase{"storage: {<<: {trace: ~}, trace: {backend: local}}\n",
+               "1:23 config/dies-on-null storage.trace.block\n"}});
 
 TEST(JudgeConfig, ReadsOnlyTheFirstDocument) {
   EXPECT_EQ(judged("target: all\n---\nfoo: [\n").tempo_accepts, true);

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "table.hpp"
 #include "tempo/declared/judged_declaration.hpp"
 
 namespace tempo_admission::tempo::declared {
@@ -21,9 +22,9 @@ struct NameCase {
   std::string_view hint;
 };
 
-class BadName : public testing::TestWithParam<NameCase> {};
+using BadName = TableTest<NameCase>;
 
-TEST_P(BadName, IsToldWithABetterOne) {
+TEST_EACH_ROW(BadName, IsToldWithABetterOne) {
   const auto judgement = judge("tenants: [{name: \"" + std::string(GetParam().name) + "\"}]");
   ASSERT_EQ(judgement.diagnostics.size(), 1U) << GetParam().name;
   EXPECT_EQ(judgement.diagnostics[0].code, GetParam().code);
@@ -32,22 +33,20 @@ TEST_P(BadName, IsToldWithABetterOne) {
 
 constexpr std::string_view form = "use 3 to 64 of a-z 0-9 -, with a letter or digit at both ends";
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, BadName,
-    testing::ValuesIn({NameCase{"Team_A", "declared/bad-name", "write 'team-a'"},
-                       NameCase{"team.a", "declared/bad-name", "write 'team-a'"},
-                       NameCase{"-team", "declared/bad-name", "write 'team'"},
-                       NameCase{"a", "declared/bad-name", "use 3 to 64 characters"},
-                       NameCase{"ab", "declared/bad-name", "use 3 to 64 characters"},
-                       NameCase{"", "declared/bad-name", form},
-                       NameCase{"t\u00e9", "declared/bad-name", form},
-                       NameCase{"x;rm -rf /", "declared/shell-metacharacter", "write 'x-rm--rf'"},
-                       NameCase{"team a", "declared/shell-metacharacter", "write 'team-a'"},
-                       NameCase{"team:a", "declared/shell-metacharacter", "write 'team-a'"},
-                       NameCase{"$(id)", "declared/shell-metacharacter", form},
-                       NameCase{"team*", "declared/shell-metacharacter", "write 'team'"},
-                       NameCase{"team\\n", "declared/shell-metacharacter", "write 'team'"},
-                       NameCase{"overrides", "declared/reserved-name", "choose another name"}}));
+ROWS(Table, BadName,
+     {NameCase{"Team_A", "declared/bad-name", "write 'team-a'"},
+      NameCase{"team.a", "declared/bad-name", "write 'team-a'"},
+      NameCase{"-team", "declared/bad-name", "write 'team'"},
+      NameCase{"a", "declared/bad-name", "use 3 to 64 characters"},
+      NameCase{"ab", "declared/bad-name", "use 3 to 64 characters"},
+      NameCase{"", "declared/bad-name", form}, NameCase{"t\u00e9", "declared/bad-name", form},
+      NameCase{"x;rm -rf /", "declared/shell-metacharacter", "write 'x-rm--rf'"},
+      NameCase{"team a", "declared/shell-metacharacter", "write 'team-a'"},
+      NameCase{"team:a", "declared/shell-metacharacter", "write 'team-a'"},
+      NameCase{"$(id)", "declared/shell-metacharacter", form},
+      NameCase{"team*", "declared/shell-metacharacter", "write 'team'"},
+      NameCase{"team\\n", "declared/shell-metacharacter", "write 'team'"},
+      NameCase{"overrides", "declared/reserved-name", "choose another name"}});
 
 TEST(DeclaredName, TakesNamesOfThreeTo58Characters) {
   EXPECT_THAT(told("tenants: [{name: abc}, {name: " + std::string(58, 'a') + "}]"), IsEmpty());

@@ -5,6 +5,7 @@
 
 #include <string_view>
 
+#include "table.hpp"
 #include "tempo/declared/judged_declaration.hpp"
 
 namespace tempo_admission::tempo::declared {
@@ -53,15 +54,13 @@ TEST(DeclaredReader, ReadsThroughAliases) {
               IsEmpty());
 }
 
-using Nothing = testing::TestWithParam<std::string_view>;
+using Nothing = TableTest<std::string_view>;
 
-TEST_P(Nothing, IsNoFault) {
+TEST_EACH_ROW(Nothing, IsNoFault) {
   EXPECT_THAT(told(GetParam()), IsEmpty());
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, Nothing,
-                         testing::ValuesIn<std::string_view>({"", "# only a comment\n", "---\n",
-                                                              "{}", "tenants:\n", "tenants: []"}));
+ROWS(Table, Nothing, {"", "# only a comment\n", "---\n", "{}", "tenants:\n", "tenants: []"});
 
 }  // namespace
 }  // namespace tempo_admission::tempo::declared

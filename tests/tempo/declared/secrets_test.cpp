@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "table.hpp"
 #include "tempo/declared/judged_declaration.hpp"
 
 namespace tempo_admission::tempo::declared {
@@ -17,25 +18,23 @@ using testing::Not;
 // Assembled here so that secret scanners do not report this file.
 const std::string token = "glc_" + std::string("AbCdEfGh12345678IjKlMnOp");
 
-using SecretPlace = testing::TestWithParam<std::string>;
+using SecretPlace = TableTest<std::string>;
 
-TEST_P(SecretPlace, IsFoundAndNeverRepeated) {
+TEST_EACH_ROW(SecretPlace, IsFoundAndNeverRepeated) {
   const auto judgement = judge(GetParam());
   EXPECT_THAT(told(judgement), testing::Contains(HasSubstr("declared/secret-in-clear")));
   EXPECT_THAT(everything_said(judgement), Not(HasSubstr("AbCdEfGh")));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, SecretPlace,
-    testing::ValuesIn<std::string>(
-        {"tenants: [{name: " + token + "}]", "tenants: [{" + token + ": x}]",
-         "tenants: [{" + token + ": x, " + token + ": y}]", token + ": {a: [" + token + ", }",
-         "tenants: [{name: team-a, display_name: \"use " + token + "\"}]",
-         "tenants: [{name: team-a}]  # " + token, "tokens: [{name: read-it, token: " + token + "}]",
-         "tokens: [{name: read-it, access_policy: " + token + "}]",
-         "access_policies: [{name: read-it, scopes: [" + token + "]}]",
-         "access_policies: [{name: read-it, realms: [{tenant: " + token + "}]}]",
-         "notes: {deeper: [{still: " + token + "}]}", token}));
+ROWS(Table, SecretPlace,
+     {"tenants: [{name: " + token + "}]", "tenants: [{" + token + ": x}]",
+      "tenants: [{" + token + ": x, " + token + ": y}]", token + ": {a: [" + token + ", }",
+      "tenants: [{name: team-a, display_name: \"use " + token + "\"}]",
+      "tenants: [{name: team-a}]  # " + token, "tokens: [{name: read-it, token: " + token + "}]",
+      "tokens: [{name: read-it, access_policy: " + token + "}]",
+      "access_policies: [{name: read-it, scopes: [" + token + "]}]",
+      "access_policies: [{name: read-it, realms: [{tenant: " + token + "}]}]",
+      "notes: {deeper: [{still: " + token + "}]}", token});
 
 TEST(DeclaredSecrets, TellsAFieldThatIsCalledTokenWhateverItHolds) {
   EXPECT_THAT(told("tokens:\n- {name: read-it, access_policy: read-it, token: hunter2}\n"),

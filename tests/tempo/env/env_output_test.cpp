@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "table.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::tempo {
@@ -27,37 +28,33 @@ bool may_open(std::string_view text) {
   return may_open_structure(*read_env_template(written, effort), written, style);
 }
 
-using SafeString = testing::TestWithParam<Case>;
+using SafeString = TableTest<Case>;
 
-TEST_P(SafeString, StaysOneValue) {
+TEST_EACH_ROW(SafeString, StaysOneValue) {
   EXPECT_FALSE(may_open(GetParam().text));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    EnvOutput, SafeString,
-    testing::ValuesIn({Case{"reference", "${A}"}, Case{"scheme", "Bearer ${A}"},
-                       Case{"url", "${A}/path?x=${B:-1}"}, Case{"apostrophe", "it's ${A}"},
-                       Case{"pattern", "${A#[a-z]}"}, Case{"word_in_front", "a \"${A:-b}"},
-                       Case{"quoted_anyway", "a: ${A:-\"}"}, Case{"lines", "a\n${A:-\"}"},
-                       Case{"upper", "${A^^}"}}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(EnvOutput, SafeString,
+     {Case{"reference", "${A}"}, Case{"scheme", "Bearer ${A}"}, Case{"url", "${A}/path?x=${B:-1}"},
+      Case{"apostrophe", "it's ${A}"}, Case{"pattern", "${A#[a-z]}"},
+      Case{"word_in_front", "a \"${A:-b}"}, Case{"quoted_anyway", "a: ${A:-\"}"},
+      Case{"lines", "a\n${A:-\"}"}, Case{"upper", "${A^^}"}},
+     [](const auto& info) { return std::string(info.param.name); });
 
-using UnsafeString = testing::TestWithParam<Case>;
+using UnsafeString = TableTest<Case>;
 
-TEST_P(UnsafeString, MayOpenWhatAnotherLineCloses) {
+TEST_EACH_ROW(UnsafeString, MayOpenWhatAnotherLineCloses) {
   EXPECT_TRUE(may_open(GetParam().text));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    EnvOutput, UnsafeString,
-    testing::ValuesIn({Case{"default_quote", "${A:-\"}"}, Case{"default_apostrophe", "${A:-'}"},
-                       Case{"bracket", "${A:-[}"}, Case{"brace", "${A:-{}"},
-                       Case{"replacement", "${A/x/\"}"}, Case{"after_nothing", "${A}\""},
-                       Case{"apostrophe", "${A}'s"}, Case{"after_a_space", "${A} \"x"},
-                       Case{"after_a_tag", "${A:-!} \"x"}, Case{"nested", "${A:-${B:-\"}}"},
-                       Case{"after_a_colon", "a${A:-:} \"x"}, Case{"first_line", "${A:- }\nb"},
-                       Case{"backslash", "${A}\\\"\x01"}}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(EnvOutput, UnsafeString,
+     {Case{"default_quote", "${A:-\"}"}, Case{"default_apostrophe", "${A:-'}"},
+      Case{"bracket", "${A:-[}"}, Case{"brace", "${A:-{}"}, Case{"replacement", "${A/x/\"}"},
+      Case{"after_nothing", "${A}\""}, Case{"apostrophe", "${A}'s"},
+      Case{"after_a_space", "${A} \"x"}, Case{"after_a_tag", "${A:-!} \"x"},
+      Case{"nested", "${A:-${B:-\"}}"}, Case{"after_a_colon", "a${A:-:} \"x"},
+      Case{"first_line", "${A:- }\nb"}, Case{"backslash", "${A}\\\"\x01"}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 using From = ScalarPiece::From;
 
@@ -76,51 +73,47 @@ std::vector<ScalarPiece> with_default(std::string_view text) {
   return {{From::part, ""}, {From::default_value, text}};
 }
 
-using KeptScalar = testing::TestWithParam<Scalar>;
+using KeptScalar = TableTest<Scalar>;
 
-TEST_P(KeptScalar, EndsWhereItDid) {
+TEST_EACH_ROW(KeptScalar, EndsWhereItDid) {
   EXPECT_FALSE(may_leave_scalar(GetParam().pieces, GetParam().style, GetParam().place));
 }
 
 constexpr auto quoted = yaml::ScalarStyle::double_quoted;
 constexpr auto single = yaml::ScalarStyle::single_quoted;
 
-INSTANTIATE_TEST_SUITE_P(
-    EnvOutput, KeptScalar,
-    testing::ValuesIn(
-        {Scalar{"word", with_default("info"), {}, ScalarPlace::flow},
-         Scalar{"list_in_a_line", with_default("a:1,b:2")},
-         Scalar{"quoted", with_default("\"a, b\""), {}, ScalarPlace::flow},
-         Scalar{"list", with_default("[a, b]"), {}, ScalarPlace::flow},
-         Scalar{"port", {{From::part, ""}, {From::file, ":3200"}}},
-         Scalar{"url", {{From::file, "http://a?b="}, {From::part, ""}, {From::file, "&c"}}},
-         Scalar{"brackets_behind_a_word",
-                {{From::file, "a "}, {From::part, ""}, {From::file, " [b] \"c\" & d"}}},
-         Scalar{"brackets_in_quotes", with_default("[a"), quoted, ScalarPlace::flow},
-         Scalar{"escape_in_quotes", with_default("a\\\"b"), quoted},
-         Scalar{"written_quote", {{From::file, "it's "}, {From::part, ""}}, single}}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(EnvOutput, KeptScalar,
+     {Scalar{"word", with_default("info"), {}, ScalarPlace::flow},
+      Scalar{"list_in_a_line", with_default("a:1,b:2")},
+      Scalar{"quoted", with_default("\"a, b\""), {}, ScalarPlace::flow},
+      Scalar{"list", with_default("[a, b]"), {}, ScalarPlace::flow},
+      Scalar{"port", {{From::part, ""}, {From::file, ":3200"}}},
+      Scalar{"url", {{From::file, "http://a?b="}, {From::part, ""}, {From::file, "&c"}}},
+      Scalar{"brackets_behind_a_word",
+             {{From::file, "a "}, {From::part, ""}, {From::file, " [b] \"c\" & d"}}},
+      Scalar{"brackets_in_quotes", with_default("[a"), quoted, ScalarPlace::flow},
+      Scalar{"escape_in_quotes", with_default("a\\\"b"), quoted},
+      Scalar{"written_quote", {{From::file, "it's "}, {From::part, ""}}, single}},
+     [](const auto& info) { return std::string(info.param.name); });
 
-using LeftScalar = testing::TestWithParam<Scalar>;
+using LeftScalar = TableTest<Scalar>;
 
-TEST_P(LeftScalar, MayChangeWhatIsBesideIt) {
+TEST_EACH_ROW(LeftScalar, MayChangeWhatIsBesideIt) {
   EXPECT_TRUE(may_leave_scalar(GetParam().pieces, GetParam().style, GetParam().place));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    EnvOutput, LeftScalar,
-    testing::ValuesIn(
-        {Scalar{"next_entry", with_default("info, port: 1"), {}, ScalarPlace::flow},
-         Scalar{"end_of_the_block", with_default("a]"), {}, ScalarPlace::flow},
-         Scalar{"comment", with_default("a #"), {}, ScalarPlace::flow},
-         Scalar{"written_comment", {{From::part, ""}, {From::file, "#"}}, {}, ScalarPlace::flow},
-         Scalar{"open_list", with_default("[a")}, Scalar{"anchor", with_default("&a 1")},
-         Scalar{"written_quote", {{From::part, ""}, {From::file, "\""}}},
-         Scalar{"quoted_part", {{From::part, ""}, {From::part, "\"a, b\""}}, {}, ScalarPlace::flow},
-         Scalar{"quote_in_quotes", with_default("\", b: \""), quoted},
-         Scalar{"backslash_in_quotes", with_default("a\\"), quoted},
-         Scalar{"apostrophe_in_quotes", with_default("', b: '"), single}}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(EnvOutput, LeftScalar,
+     {Scalar{"next_entry", with_default("info, port: 1"), {}, ScalarPlace::flow},
+      Scalar{"end_of_the_block", with_default("a]"), {}, ScalarPlace::flow},
+      Scalar{"comment", with_default("a #"), {}, ScalarPlace::flow},
+      Scalar{"written_comment", {{From::part, ""}, {From::file, "#"}}, {}, ScalarPlace::flow},
+      Scalar{"open_list", with_default("[a")}, Scalar{"anchor", with_default("&a 1")},
+      Scalar{"written_quote", {{From::part, ""}, {From::file, "\""}}},
+      Scalar{"quoted_part", {{From::part, ""}, {From::part, "\"a, b\""}}, {}, ScalarPlace::flow},
+      Scalar{"quote_in_quotes", with_default("\", b: \""), quoted},
+      Scalar{"backslash_in_quotes", with_default("a\\"), quoted},
+      Scalar{"apostrophe_in_quotes", with_default("', b: '"), single}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 }  // namespace env_output_test
 }  // namespace tempo_admission::tempo

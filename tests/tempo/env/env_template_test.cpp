@@ -5,6 +5,8 @@
 #include <random>
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::tempo {
 namespace env_template_test {
 
@@ -22,9 +24,9 @@ void PrintTo(const Case& one, std::ostream* out) {
   *out << one.text;
 }
 
-using WholeReference = testing::TestWithParam<Case>;
+using WholeReference = TableTest<Case>;
 
-TEST_P(WholeReference, IsOnePart) {
+TEST_EACH_ROW(WholeReference, IsOnePart) {
   const auto text = GetParam().text;
   const auto read = read_text(text);
   ASSERT_FALSE(read.fault);
@@ -34,31 +36,31 @@ TEST_P(WholeReference, IsOnePart) {
   EXPECT_EQ(read.parts[0].end, text.size());
 }
 
-INSTANTIATE_TEST_SUITE_P(EnvTemplate, WholeReference,
-                         testing::ValuesIn({Case{"name", "${A}"},
-                                            Case{"underscore", "${_}"},
-                                            Case{"digit", "${1A}"},
-                                            Case{"letters", "${é日}"},
-                                            Case{"default_value", "${A:-b c}"},
-                                            Case{"assigned", "${A:=b}"},
-                                            Case{"alternative", "${A:+b}"},
-                                            Case{"required", "${A:?b}"},
-                                            Case{"equal", "${A=b}"},
-                                            Case{"empty", "${A:-}"},
-                                            Case{"length", "${#A}"},
-                                            Case{"lower", "${A,,}"},
-                                            Case{"upper", "${A^}"},
-                                            Case{"from", "${A:1}"},
-                                            Case{"part", "${A:1:2}"},
-                                            Case{"prefix", "${A##x}"},
-                                            Case{"suffix", "${A%x}"},
-                                            Case{"replaced", "${A/x/y}"},
-                                            Case{"all_replaced", "${A//x/}"},
-                                            Case{"escaped", "${A/\\//y}"},
-                                            Case{"nested", "${A:-x${B:-${C}}y}"},
-                                            Case{"lines", "${A:-x\ny}"},
-                                            Case{"brace_in_a_pattern", "${A/}/x}"}}),
-                         [](const auto& info) { return std::string(info.param.name); });
+ROWS(EnvTemplate, WholeReference,
+     {Case{"name", "${A}"},
+      Case{"underscore", "${_}"},
+      Case{"digit", "${1A}"},
+      Case{"letters", "${é日}"},
+      Case{"default_value", "${A:-b c}"},
+      Case{"assigned", "${A:=b}"},
+      Case{"alternative", "${A:+b}"},
+      Case{"required", "${A:?b}"},
+      Case{"equal", "${A=b}"},
+      Case{"empty", "${A:-}"},
+      Case{"length", "${#A}"},
+      Case{"lower", "${A,,}"},
+      Case{"upper", "${A^}"},
+      Case{"from", "${A:1}"},
+      Case{"part", "${A:1:2}"},
+      Case{"prefix", "${A##x}"},
+      Case{"suffix", "${A%x}"},
+      Case{"replaced", "${A/x/y}"},
+      Case{"all_replaced", "${A//x/}"},
+      Case{"escaped", "${A/\\//y}"},
+      Case{"nested", "${A:-x${B:-${C}}y}"},
+      Case{"lines", "${A:-x\ny}"},
+      Case{"brace_in_a_pattern", "${A/}/x}"}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 struct Bad {
   std::string_view name;
@@ -72,9 +74,9 @@ void PrintTo(const Bad& one, std::ostream* out) {
   *out << one.text;
 }
 
-class MalformedReference : public testing::TestWithParam<Bad> {};
+using MalformedReference = TableTest<Bad>;
 
-TEST_P(MalformedReference, IsAFaultAtItsStart) {
+TEST_EACH_ROW(MalformedReference, IsAFaultAtItsStart) {
   const auto& expected = GetParam();
   const auto read = read_text(expected.text);
   ASSERT_TRUE(read.fault);
@@ -83,18 +85,16 @@ TEST_P(MalformedReference, IsAFaultAtItsStart) {
   EXPECT_EQ(read.fault->is_at_end, expected.is_at_end);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    EnvTemplate, MalformedReference,
-    testing::ValuesIn(
-        {Bad{"dash", "a ${TEAM-A_TOKEN}", 2, 8, false}, Bad{"dot", "${A.B}", 0, 3, false},
-         Bad{"nothing", "${}", 0, 2, false}, Bad{"open", "x${A", 1, 4, true},
-         Bad{"open_in_a_line", "${A\n", 0, 3, false}, Bad{"space", "${ A}", 0, 2, false},
-         Bad{"open_default", "${A:-b", 0, 6, true}, Bad{"no_pattern", "${A#}", 0, 4, false},
-         Bad{"no_slash", "${A/b}", 0, 6, true}, Bad{"nested", "${A:-${B.C}}", 0, 8, false},
-         Bad{"quirk", "${A:é}", 0, 2, false}, Bad{"two_arguments", "${A#b${C}}", 0, 5, false},
-         Bad{"casing", "${A,,,}", 0, 5, false},
-         Bad{"zero", std::string_view("${A\0}", 5), 0, 3, false}}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(EnvTemplate, MalformedReference,
+     {Bad{"dash", "a ${TEAM-A_TOKEN}", 2, 8, false}, Bad{"dot", "${A.B}", 0, 3, false},
+      Bad{"nothing", "${}", 0, 2, false}, Bad{"open", "x${A", 1, 4, true},
+      Bad{"open_in_a_line", "${A\n", 0, 3, false}, Bad{"space", "${ A}", 0, 2, false},
+      Bad{"open_default", "${A:-b", 0, 6, true}, Bad{"no_pattern", "${A#}", 0, 4, false},
+      Bad{"no_slash", "${A/b}", 0, 6, true}, Bad{"nested", "${A:-${B.C}}", 0, 8, false},
+      Bad{"quirk", "${A:é}", 0, 2, false}, Bad{"two_arguments", "${A#b${C}}", 0, 5, false},
+      Bad{"casing", "${A,,,}", 0, 5, false},
+      Bad{"zero", std::string_view("${A\0}", 5), 0, 3, false}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 TEST(EnvTemplate, LosesEscapesEverywhere) {
   const std::string_view text = R"(a\\b \/ $$ \n $a \\\\)";
@@ -182,20 +182,19 @@ TEST(EnvTemplate, HoldsTogetherForAnyText) {
   }
 }
 
-using LiteralReference = testing::TestWithParam<Case>;
+using LiteralReference = TableTest<Case>;
 
-TEST_P(LiteralReference, KeepsItsEscapes) {
+TEST_EACH_ROW(LiteralReference, KeepsItsEscapes) {
   const auto text = GetParam().text;
   auto read = read_text(text);
   read.keep_literal_references(text);
   EXPECT_EQ(read.unescaped(text), text);
 }
 
-INSTANTIATE_TEST_SUITE_P(EnvTemplate, LiteralReference,
-                         testing::Values(Case{"one", "$${A}"}, Case{"two", "$$$${A}"},
-                                         Case{"open", "$${"},
-                                         Case{"beside_a_reference", "$${A}${A}"}),
-                         [](const auto& info) { return std::string(info.param.name); });
+ROWS(EnvTemplate, LiteralReference,
+     {Case{"one", "$${A}"}, Case{"two", "$$$${A}"}, Case{"open", "$${"},
+      Case{"beside_a_reference", "$${A}${A}"}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 TEST(EnvTemplate, KeepsNoOtherEscape) {
   const std::string_view text = R"($$A a$$ $$${A} \\{ $${A} $$)";

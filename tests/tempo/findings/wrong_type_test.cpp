@@ -3,24 +3,24 @@
 
 #include <gtest/gtest.h>
 
+#include "table.hpp"
 #include "tempo/judged.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
 
-using Leak = testing::TestWithParam<const char*>;
+using Leak = TableTest<const char*>;
 
-TEST_P(Leak, IsNotInTheWords) {
+TEST_EACH_ROW(Leak, IsNotInTheWords) {
   const auto found = finding(tenant_with(GetParam()), "overrides/wrong-type");
   ASSERT_NE(found.message, "");
   EXPECT_EQ((found.message + found.hint).find("sesame"), std::string::npos)
       << found.message << found.hint;
 }
 
-INSTANTIATE_TEST_SUITE_P(Credentials, Leak,
-                         testing::Values("metrics_generator: 'headers:Bearer sesame,b'",
-                                         "forwarders: Bearer sesame, kafka",
-                                         "global: {max_bytes_per_trace: Bearer sesame}"));
+ROWS(Credentials, Leak,
+     {"metrics_generator: 'headers:Bearer sesame,b'", "forwarders: Bearer sesame, kafka",
+      "global: {max_bytes_per_trace: Bearer sesame}"});
 
 TEST(WrongType, HasAnEditOnlyIfTheUnitIsCertain) {
   const auto edits = [](const char* line) {

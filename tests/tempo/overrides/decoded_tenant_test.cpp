@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "table.hpp"
 #include "tempo/judged.hpp"
 
 namespace tempo_admission::tempo {
@@ -26,26 +27,25 @@ struct EnvCase {
   const char* text;
 };
 
-class LeftToTheEnvironment : public testing::TestWithParam<EnvCase> {};
+using LeftToTheEnvironment = TableTest<EnvCase>;
 
-TEST_P(LeftToTheEnvironment, IsRefusedOnlyWithoutExpansion) {
+TEST_EACH_ROW(LeftToTheEnvironment, IsRefusedOnlyWithoutExpansion) {
   EXPECT_EQ(judge_overrides(GetParam().text, with_env()).tempo_accepts, true)
       << findings(GetParam().text, with_env());
   EXPECT_EQ(judge_overrides(GetParam().text, {}).tempo_accepts, false);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, LeftToTheEnvironment,
-    testing::ValuesIn({EnvCase{"overrides: {t: {ingestion: {rate_limit_bytes: \"${RATE}\"}}}"},
-                       EnvCase{"overrides: {t: {ingestion: \"${LIMITS}\"}}"},
-                       EnvCase{"overrides: {t: \"${BLOCK}\"}"}, EnvCase{"overrides: \"${ALL}\""},
-                       EnvCase{"overrides: {t: {\"${FIELD}\": 1}}"}, EnvCase{"\"${KEY}\": 1"},
-                       EnvCase{"overrides: {t: {metrics_generator: {processor: {span_metrics: "
-                               "{histogram_buckets: [\"${LEAST}\", 2]}}}}}"},
-                       EnvCase{"overrides: {t: {metrics_generator: {processor: {span_metrics: "
-                               "{intrinsic_dimensions: {service: \"${ON}\"}}}}}}"},
-                       EnvCase{"overrides: {t: {storage: {parquet_dedicated_columns: "
-                               "[{name: a, type: \"${TYPE}\", scope: span}]}}}"}}));
+ROWS(Table, LeftToTheEnvironment,
+     {EnvCase{"overrides: {t: {ingestion: {rate_limit_bytes: \"${RATE}\"}}}"},
+      EnvCase{"overrides: {t: {ingestion: \"${LIMITS}\"}}"},
+      EnvCase{"overrides: {t: \"${BLOCK}\"}"}, EnvCase{"overrides: \"${ALL}\""},
+      EnvCase{"overrides: {t: {\"${FIELD}\": 1}}"}, EnvCase{"\"${KEY}\": 1"},
+      EnvCase{"overrides: {t: {metrics_generator: {processor: {span_metrics: "
+              "{histogram_buckets: [\"${LEAST}\", 2]}}}}}"},
+      EnvCase{"overrides: {t: {metrics_generator: {processor: {span_metrics: "
+              "{intrinsic_dimensions: {service: \"${ON}\"}}}}}}"},
+      EnvCase{"overrides: {t: {storage: {parquet_dedicated_columns: "
+              "[{name: a, type: \"${TYPE}\", scope: span}]}}}"}});
 
 TEST(Environment, ExcusesNoOtherError) {
   const std::string_view text = "overrides: {t: {ingestion: {rate_limit_bytes: \"${R}\", x: 1}}}";
@@ -60,9 +60,9 @@ struct MergeCase {
   bool is_accepted;
 };
 
-class QuotedMerge : public testing::TestWithParam<MergeCase> {};
+using QuotedMerge = TableTest<MergeCase>;
 
-TEST_P(QuotedMerge, IsDecodedAsGoYamlDoes) {
+TEST_EACH_ROW(QuotedMerge, IsDecodedAsGoYamlDoes) {
   OverridesSettings settings;
   settings.version = Version::v2_10;
   const auto text = "overrides: " + std::string(GetParam().tenants);
@@ -70,48 +70,45 @@ TEST_P(QuotedMerge, IsDecodedAsGoYamlDoes) {
       << GetParam().name;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Sources, QuotedMerge,
-    testing::ValuesIn(
-        {MergeCase{"the first of a list wins",
-                   "{t: {'<<': [{ingestion: {tenant_shard_size: 1}}, "
-                   "{ingestion: {tenant_shard_size: -1}}]}}",
-                   true},
-         MergeCase{"and is judged",
-                   "{t: {'<<': [{ingestion: {tenant_shard_size: -1}}, "
-                   "{ingestion: {tenant_shard_size: 1}}]}}",
-                   false},
-         MergeCase{"a null empties what is merged before it",
-                   "{t: {'<<': [{ingestion: ~}, {ingestion: {tenant_shard_size: -1}}]}}", true},
-         MergeCase{"but not what comes after it",
-                   "{t: {'<<': [{ingestion: {tenant_shard_size: -1}}, {ingestion: ~}]}}", false},
-         MergeCase{"what is emptied must have the right type",
-                   "{t: {ingestion: ~, '<<': {ingestion: {tenant_shard_size: x}}}}", false},
-         MergeCase{"maps are filled together",
-                   "{t: {cost_attribution: {dimensions: {a: b}}, "
-                   "'<<': {cost_attribution: {dimensions: {c: b}}}}}",
-                   false},
-         MergeCase{"no key of a map comes twice",
-                   "{t: {cost_attribution: {dimensions: {a: b}}, "
-                   "'<<': {cost_attribution: {dimensions: {a: c}}}}}",
-                   false},
-         MergeCase{"an empty map keeps what is merged",
-                   "{t: {cost_attribution: {dimensions: {}}, "
-                   "'<<': {cost_attribution: {dimensions: {__a: __b}}}}}",
-                   false},
-         MergeCase{"a null between two maps parts them",
-                   "{t: {cost_attribution: {dimensions: {a: b}}, '<<': [{cost_attribution: ~}, "
-                   "{cost_attribution: {dimensions: {a: b}}}]}}",
-                   true},
-         MergeCase{"maps merge too", "{t: {cost_attribution: {dimensions: {'<<': {__a: __b}}}}}",
-                   false},
-         MergeCase{"tenants merge too", "{t: {}, '<<': {u: ~}}", false},
-         MergeCase{"at the root as well", "{t: {}}\n'<<': {overrides: {t: {}}}", false},
-         MergeCase{"where a null empties them", "~\n'<<': {overrides: {t: ~}}", true},
-         MergeCase{"if they can be decoded", "~\n'<<': {overrides: {t: {x: 1}}}", false},
-         MergeCase{"and come once", "~\n'<<': [{overrides: {t: {}}}, {overrides: {t: {}}}]",
-                   false}}),
-    [](const auto& instance) { return "Number" + std::to_string(instance.index); });
+ROWS(Sources, QuotedMerge,
+     {MergeCase{"the first of a list wins",
+                "{t: {'<<': [{ingestion: {tenant_shard_size: 1}}, "
+                "{ingestion: {tenant_shard_size: -1}}]}}",
+                true},
+      MergeCase{"and is judged",
+                "{t: {'<<': [{ingestion: {tenant_shard_size: -1}}, "
+                "{ingestion: {tenant_shard_size: 1}}]}}",
+                false},
+      MergeCase{"a null empties what is merged before it",
+                "{t: {'<<': [{ingestion: ~}, {ingestion: {tenant_shard_size: -1}}]}}", true},
+      MergeCase{"but not what comes after it",
+                "{t: {'<<': [{ingestion: {tenant_shard_size: -1}}, {ingestion: ~}]}}", false},
+      MergeCase{"what is emptied must have the right type",
+                "{t: {ingestion: ~, '<<': {ingestion: {tenant_shard_size: x}}}}", false},
+      MergeCase{"maps are filled together",
+                "{t: {cost_attribution: {dimensions: {a: b}}, "
+                "'<<': {cost_attribution: {dimensions: {c: b}}}}}",
+                false},
+      MergeCase{"no key of a map comes twice",
+                "{t: {cost_attribution: {dimensions: {a: b}}, "
+                "'<<': {cost_attribution: {dimensions: {a: c}}}}}",
+                false},
+      MergeCase{"an empty map keeps what is merged",
+                "{t: {cost_attribution: {dimensions: {}}, "
+                "'<<': {cost_attribution: {dimensions: {__a: __b}}}}}",
+                false},
+      MergeCase{"a null between two maps parts them",
+                "{t: {cost_attribution: {dimensions: {a: b}}, '<<': [{cost_attribution: ~}, "
+                "{cost_attribution: {dimensions: {a: b}}}]}}",
+                true},
+      MergeCase{"maps merge too", "{t: {cost_attribution: {dimensions: {'<<': {__a: __b}}}}}",
+                false},
+      MergeCase{"tenants merge too", "{t: {}, '<<': {u: ~}}", false},
+      MergeCase{"at the root as well", "{t: {}}\n'<<': {overrides: {t: {}}}", false},
+      MergeCase{"where a null empties them", "~\n'<<': {overrides: {t: ~}}", true},
+      MergeCase{"if they can be decoded", "~\n'<<': {overrides: {t: {x: 1}}}", false},
+      MergeCase{"and come once", "~\n'<<': [{overrides: {t: {}}}, {overrides: {t: {}}}]", false}},
+     [](const auto& instance) { return "Number" + std::to_string(instance.index); });
 
 // Since 3.0 unknown keys are collected in an inline map, which each merge starts anew.
 TEST(DecodedTenant, ReadsWhatAQuotedMergeTakesOutOfTheInlineMapAndNoMore) {

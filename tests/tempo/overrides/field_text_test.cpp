@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "table.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::tempo::field_text_test {
@@ -17,30 +18,27 @@ struct Text {
   std::string_view shown;  // "refused" if it is
 };
 
-class FieldText : public testing::TestWithParam<Text> {};
+using FieldText = TableTest<Text>;
 
-TEST_P(FieldText, IsReadInTheFieldsOwnUnit) {
+TEST_EACH_ROW(FieldText, IsReadInTheFieldsOwnUnit) {
   const auto value = read_field_text(GetParam().path, GetParam().scalar);
   EXPECT_EQ(value ? value->text : "refused", GetParam().shown)
       << GetParam().path << " " << GetParam().scalar;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, FieldText,
-    testing::ValuesIn(
-        {Text{"compaction.block_retention", "14d", "14d"},
-         Text{"ingestion.rate_limit_bytes", "5e6", "5000000"},
-         Text{"ingestion.rate_limit_bytes", "24h", "refused"},
-         Text{"ingestion.rate_limit_bytes", "'5'", "refused"},
-         Text{"ingestion.rate_limit_bytes", "~", "refused"},
-         Text{"read.unsafe_query_hints", "maybe", "refused"},
-         Text{"metrics_generator.processors", "span-metrics", "span-metrics"},        // one item
-         Text{"metrics_generator.processor.local_blocks.max_live_traces", "1", "1"},  // before 3.0
-         Text{"cost_attribution.dimensions.team", "x", "x"},                          // an entry
-         Text{"cost_attribution.dimensions", "x", "refused"},
-         Text{"storage.parquet_dedicated_columns", "x", "refused"},
-         Text{"ingestion", "1", "refused"}, Text{"no.such_field", "1", "refused"},
-         Text{"ingestion.rate_limit_bytes", "'", "refused"}}));
+ROWS(Table, FieldText,
+     {Text{"compaction.block_retention", "14d", "14d"},
+      Text{"ingestion.rate_limit_bytes", "5e6", "5000000"},
+      Text{"ingestion.rate_limit_bytes", "24h", "refused"},
+      Text{"ingestion.rate_limit_bytes", "'5'", "refused"},
+      Text{"ingestion.rate_limit_bytes", "~", "refused"},
+      Text{"read.unsafe_query_hints", "maybe", "refused"},
+      Text{"metrics_generator.processors", "span-metrics", "span-metrics"},        // one item
+      Text{"metrics_generator.processor.local_blocks.max_live_traces", "1", "1"},  // before 3.0
+      Text{"cost_attribution.dimensions.team", "x", "x"},                          // an entry
+      Text{"cost_attribution.dimensions", "x", "refused"},
+      Text{"storage.parquet_dedicated_columns", "x", "refused"}, Text{"ingestion", "1", "refused"},
+      Text{"no.such_field", "1", "refused"}, Text{"ingestion.rate_limit_bytes", "'", "refused"}});
 
 TEST(FieldText, SaysWhatTheFieldTakes) {
   const auto value = read_field_text("ingestion.rate_limit_bytes", "24h");

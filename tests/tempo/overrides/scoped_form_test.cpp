@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "table.hpp"
 #include "tempo/judged.hpp"
 #include "tempo/schema/field_value.hpp"
 
@@ -116,21 +117,19 @@ struct Quoted {
   const char* yaml;
 };
 
-class QuotedIfNeeded : public testing::TestWithParam<Quoted> {};
+using QuotedIfNeeded = TableTest<Quoted>;
 
-TEST_P(QuotedIfNeeded, IsAStringToEveryReader) {
+TEST_EACH_ROW(QuotedIfNeeded, IsAStringToEveryReader) {
   EXPECT_EQ(quoted_if_needed(GetParam().text), GetParam().yaml);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, QuotedIfNeeded,
-    testing::ValuesIn({Quoted{"span-metrics", "span-metrics"}, Quoted{"http.url", "http.url"},
-                       Quoted{"on", "\"on\""}, Quoted{"NULL", "\"NULL\""},
-                       Quoted{"0123", "\"0123\""}, Quoted{"", "\"\""}, Quoted{"a: b", "\"a: b\""},
-                       Quoted{"a\n\"\\", "\"a\\n\\\"\\\\\""}, Quoted{"\x01", "\"\\x01\""},
-                       Quoted{"\xC2\x85", "\"\\x85\""}, Quoted{"\xE2\x80\xA8", "\"\\u2028\""},
-                       Quoted{"\xEF\xBB\xBF", "\"\\ufeff\""},
-                       Quoted{"\xC3\xA9 b", "\"\xC3\xA9 b\""}}));
+ROWS(Table, QuotedIfNeeded,
+     {Quoted{"span-metrics", "span-metrics"}, Quoted{"http.url", "http.url"},
+      Quoted{"on", "\"on\""}, Quoted{"NULL", "\"NULL\""}, Quoted{"0123", "\"0123\""},
+      Quoted{"", "\"\""}, Quoted{"a: b", "\"a: b\""}, Quoted{"a\n\"\\", "\"a\\n\\\"\\\\\""},
+      Quoted{"\x01", "\"\\x01\""}, Quoted{"\xC2\x85", "\"\\x85\""},
+      Quoted{"\xE2\x80\xA8", "\"\\u2028\""}, Quoted{"\xEF\xBB\xBF", "\"\\ufeff\""},
+      Quoted{"\xC3\xA9 b", "\"\xC3\xA9 b\""}});
 
 }  // namespace
 }  // namespace tempo_admission::tempo

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "table.hpp"
 #include "tempo/judged.hpp"
 
 namespace tempo_admission::tempo {
@@ -13,8 +14,8 @@ struct Value {
   const char* legacy;  // the same in the legacy format
 };
 
-using FatalValue = testing::TestWithParam<Value>;
-using SurvivedValue = testing::TestWithParam<Value>;
+using FatalValue = TableTest<Value>;
+using SurvivedValue = TableTest<Value>;
 
 OverridesSettings with_legacy(Version version) {
   auto settings = on(version);
@@ -38,19 +39,19 @@ void expect_fatal(const std::string& text, const OverridesSettings& settings) {
   EXPECT_FALSE(what.tempo_rejects) << text;
 }
 
-TEST_P(FatalValue, IsAnErrorThoughTempoLoadsIt) {
+TEST_EACH_ROW(FatalValue, IsAnErrorThoughTempoLoadsIt) {
   for (const auto version : known_versions) {
     expect_fatal(tenant_with(GetParam().scoped), on(version));
     expect_fatal(flat(GetParam().legacy), with_legacy(version));
   }
 }
 
-TEST_P(FatalValue, IsReportedOnce) {
+TEST_EACH_ROW(FatalValue, IsReportedOnce) {
   EXPECT_EQ(judge_overrides(tenant_with(GetParam().scoped), {}).diagnostics.size(), 1U)
       << findings(tenant_with(GetParam().scoped));
 }
 
-TEST_P(SurvivedValue, IsNoError) {
+TEST_EACH_ROW(SurvivedValue, IsNoError) {
   for (const auto version : known_versions) {
     const auto text = tenant_with(GetParam().scoped);
     EXPECT_EQ(judge_overrides(text, on(version)).tempo_runs, true) << findings(text, on(version));
@@ -58,51 +59,48 @@ TEST_P(SurvivedValue, IsNoError) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Values, FatalValue,
-    testing::ValuesIn({Value{"metrics_generator: {collection_interval: -1s}",
-                             "metrics_generator_collection_interval: -1s"},
-                       Value{"metrics_generator: {collection_interval: -1ns}",
-                             "metrics_generator_collection_interval: -1ns"},
-                       Value{"metrics_generator: {collection_interval: -1}",
-                             "metrics_generator_collection_interval: -1"},
-                       Value{"metrics_generator: {forwarder: {queue_size: -1}}",
-                             "metrics_generator_forwarder_queue_size: -1"},
-                       Value{"metrics_generator: {forwarder: {queue_size: 9000000000000000000}}",
-                             "metrics_generator_forwarder_queue_size: 9000000000000000000"},
-                       Value{"metrics_generator: {forwarder: {queue_size: 9e18}}",
-                             "metrics_generator_forwarder_queue_size: 9e18"},
-                       Value{"metrics_generator: {forwarder: {queue_size: 35184372088819}}",
-                             "metrics_generator_forwarder_queue_size: 35184372088819"},
-                       Value{"metrics_generator: {forwarder: {queue_size: 1073741824}}",
-                             "metrics_generator_forwarder_queue_size: 1073741824"},
-                       Value{"metrics_generator: {forwarder: {queue_size: 1e11}}",
-                             "metrics_generator_forwarder_queue_size: 1e11"},
-                       Value{"metrics_generator: {forwarder: {workers: 4194304}}",
-                             "metrics_generator_forwarder_workers: 4194304"},
-                       Value{"metrics_generator: {forwarder: {workers: 2147483648}}",
-                             "metrics_generator_forwarder_workers: 2147483648"},
-                       Value{"compaction: {compaction_window: 1ms}", "compaction_window: 1ms"},
-                       Value{"compaction: {compaction_window: 999ms}",
-                             "compaction_window: 999ms"}}));
+ROWS(Values, FatalValue,
+     {Value{"metrics_generator: {collection_interval: -1s}",
+            "metrics_generator_collection_interval: -1s"},
+      Value{"metrics_generator: {collection_interval: -1ns}",
+            "metrics_generator_collection_interval: -1ns"},
+      Value{"metrics_generator: {collection_interval: -1}",
+            "metrics_generator_collection_interval: -1"},
+      Value{"metrics_generator: {forwarder: {queue_size: -1}}",
+            "metrics_generator_forwarder_queue_size: -1"},
+      Value{"metrics_generator: {forwarder: {queue_size: 9000000000000000000}}",
+            "metrics_generator_forwarder_queue_size: 9000000000000000000"},
+      Value{"metrics_generator: {forwarder: {queue_size: 9e18}}",
+            "metrics_generator_forwarder_queue_size: 9e18"},
+      Value{"metrics_generator: {forwarder: {queue_size: 35184372088819}}",
+            "metrics_generator_forwarder_queue_size: 35184372088819"},
+      Value{"metrics_generator: {forwarder: {queue_size: 1073741824}}",
+            "metrics_generator_forwarder_queue_size: 1073741824"},
+      Value{"metrics_generator: {forwarder: {queue_size: 1e11}}",
+            "metrics_generator_forwarder_queue_size: 1e11"},
+      Value{"metrics_generator: {forwarder: {workers: 4194304}}",
+            "metrics_generator_forwarder_workers: 4194304"},
+      Value{"metrics_generator: {forwarder: {workers: 2147483648}}",
+            "metrics_generator_forwarder_workers: 2147483648"},
+      Value{"compaction: {compaction_window: 1ms}", "compaction_window: 1ms"},
+      Value{"compaction: {compaction_window: 999ms}", "compaction_window: 999ms"}});
 
-INSTANTIATE_TEST_SUITE_P(
-    Values, SurvivedValue,
-    testing::ValuesIn({Value{"metrics_generator: {collection_interval: 0s}",
-                             "metrics_generator_collection_interval: 0s"},
-                       Value{"metrics_generator: {collection_interval: 15s}",
-                             "metrics_generator_collection_interval: 15s"},
-                       Value{"metrics_generator: {forwarder: {queue_size: 0}}",
-                             "metrics_generator_forwarder_queue_size: 0"},
-                       Value{"metrics_generator: {forwarder: {queue_size: 1073741823}}",
-                             "metrics_generator_forwarder_queue_size: 1073741823"},
-                       Value{"metrics_generator: {forwarder: {workers: -1}}",
-                             "metrics_generator_forwarder_workers: -1"},
-                       Value{"metrics_generator: {forwarder: {workers: 4194303}}",
-                             "metrics_generator_forwarder_workers: 4194303"},
-                       Value{"compaction: {compaction_window: 0s}", "compaction_window: 0s"},
-                       Value{"compaction: {compaction_window: 1s}", "compaction_window: 1s"},
-                       Value{"compaction: {compaction_window: 1h}", "compaction_window: 1h"}}));
+ROWS(Values, SurvivedValue,
+     {Value{"metrics_generator: {collection_interval: 0s}",
+            "metrics_generator_collection_interval: 0s"},
+      Value{"metrics_generator: {collection_interval: 15s}",
+            "metrics_generator_collection_interval: 15s"},
+      Value{"metrics_generator: {forwarder: {queue_size: 0}}",
+            "metrics_generator_forwarder_queue_size: 0"},
+      Value{"metrics_generator: {forwarder: {queue_size: 1073741823}}",
+            "metrics_generator_forwarder_queue_size: 1073741823"},
+      Value{"metrics_generator: {forwarder: {workers: -1}}",
+            "metrics_generator_forwarder_workers: -1"},
+      Value{"metrics_generator: {forwarder: {workers: 4194303}}",
+            "metrics_generator_forwarder_workers: 4194303"},
+      Value{"compaction: {compaction_window: 0s}", "compaction_window: 0s"},
+      Value{"compaction: {compaction_window: 1s}", "compaction_window: 1s"},
+      Value{"compaction: {compaction_window: 1h}", "compaction_window: 1h"}});
 
 std::string with_label(const std::string& name, const std::string& mode) {
   return tenant_with("metrics_generator: {generate_native_histograms: " + mode +

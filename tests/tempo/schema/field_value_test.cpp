@@ -7,6 +7,7 @@
 #include <string_view>
 #include <variant>
 
+#include "table.hpp"
 #include "tempo/overrides/file_checks.hpp"
 
 namespace tempo_admission::tempo {
@@ -30,9 +31,9 @@ struct ValueCase {
   std::string_view shown;
 };
 
-class FieldValues : public testing::TestWithParam<ValueCase> {};
+using FieldValues = TableTest<ValueCase>;
 
-TEST_P(FieldValues, AreDecodedAsTempoDoes) {
+TEST_EACH_ROW(FieldValues, AreDecodedAsTempoDoes) {
   EXPECT_EQ(shown(GetParam().path, GetParam().yaml), GetParam().shown) << GetParam().yaml;
 }
 
@@ -42,19 +43,16 @@ constexpr auto hints = "read.unsafe_query_hints";
 constexpr auto interval = "metrics_generator.collection_interval";
 constexpr auto retention = "compaction.block_retention";
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, FieldValues,
-    testing::ValuesIn({ValueCase{bytes, "5", "5"}, ValueCase{bytes, "0x10", "16"},
-                       ValueCase{bytes, "15e6", "15000000"}, ValueCase{bytes, "'5'", "refused"},
-                       ValueCase{bytes, "-1", "-1"}, ValueCase{bytes, "[5]", "refused"},
-                       ValueCase{series, "4294967295", "4294967295"},
-                       ValueCase{series, "4294967296", "refused"},
-                       ValueCase{series, "-1", "refused"}, ValueCase{hints, "true", "true"},
-                       ValueCase{hints, "1", "refused"}, ValueCase{interval, "90s", "90s"},
-                       ValueCase{interval, "1d", "refused"}, ValueCase{retention, "14d", "14d"},
-                       ValueCase{retention, "1.5h", "refused"},
-                       ValueCase{"forwarders", "[a, b]", "a,b"},
-                       ValueCase{"forwarders", "a", "refused"}}));
+ROWS(Table, FieldValues,
+     {ValueCase{bytes, "5", "5"}, ValueCase{bytes, "0x10", "16"},
+      ValueCase{bytes, "15e6", "15000000"}, ValueCase{bytes, "'5'", "refused"},
+      ValueCase{bytes, "-1", "-1"}, ValueCase{bytes, "[5]", "refused"},
+      ValueCase{series, "4294967295", "4294967295"}, ValueCase{series, "4294967296", "refused"},
+      ValueCase{series, "-1", "refused"}, ValueCase{hints, "true", "true"},
+      ValueCase{hints, "1", "refused"}, ValueCase{interval, "90s", "90s"},
+      ValueCase{interval, "1d", "refused"}, ValueCase{retention, "14d", "14d"},
+      ValueCase{retention, "1.5h", "refused"}, ValueCase{"forwarders", "[a, b]", "a,b"},
+      ValueCase{"forwarders", "a", "refused"}});
 
 TEST(FieldValues, KeepTheirUnitAndPosition) {
   const auto document = yaml::read_as_go("a: 5\n");
@@ -64,9 +62,9 @@ TEST(FieldValues, KeepTheirUnitAndPosition) {
   EXPECT_EQ(value->position, (Position{1, 4}));
 }
 
-class EnvReference : public testing::TestWithParam<std::pair<std::string_view, bool>> {};
+using EnvReference = TableTest<std::pair<std::string_view, bool>>;
 
-TEST_P(EnvReference, IsAVariableInBraces) {
+TEST_EACH_ROW(EnvReference, IsAVariableInBraces) {
   const std::string text = "k: " + std::string(GetParam().first) + "\n";
   auto document = yaml::read_as_go(text);
   EXPECT_FALSE(has_env_reference(document.root().entry(0).value));
@@ -76,11 +74,9 @@ TEST_P(EnvReference, IsAVariableInBraces) {
       << GetParam().first;
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, EnvReference,
-                         testing::ValuesIn<EnvReference::ParamType>(
-                             {std::pair{"\"${RATE}\"", true}, std::pair{"\"a${RATE}b\"", true},
-                              std::pair{"rate", false}, std::pair{"\"$RATE\"", false},
-                              std::pair{"\"$${RATE}\"", false}, std::pair{"[]", false}}));
+ROWS(Table, EnvReference,
+     {std::pair{"\"${RATE}\"", true}, std::pair{"\"a${RATE}b\"", true}, std::pair{"rate", false},
+      std::pair{"\"$RATE\"", false}, std::pair{"\"$${RATE}\"", false}, std::pair{"[]", false}});
 
 }  // namespace
 
@@ -91,9 +87,9 @@ struct Quoting {
   std::string_view quoted;
 };
 
-class StringInFlow : public testing::TestWithParam<Quoting> {};
+using StringInFlow = TableTest<Quoting>;
 
-TEST_P(StringInFlow, IsReadBackAsTheSameString) {
+TEST_EACH_ROW(StringInFlow, IsReadBackAsTheSameString) {
   const auto quoted = quoted_if_needed(GetParam().text);
   EXPECT_EQ(quoted, GetParam().quoted);
   const std::string text = "k: " + quoted + "\n";
@@ -101,16 +97,14 @@ TEST_P(StringInFlow, IsReadBackAsTheSameString) {
   EXPECT_EQ(document.root().entry(0).value.as_string(), GetParam().text);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, StringInFlow,
-    testing::ValuesIn({Quoting{"http.url", "http.url"}, Quoting{"", "\"\""},
-                       Quoting{"a b", "\"a b\""}, Quoting{"a: b", "\"a: b\""},
-                       Quoting{"1", "\"1\""}, Quoting{"1e3", "\"1e3\""}, Quoting{"NO", "\"NO\""},
-                       Quoting{"y", "\"y\""}, Quoting{"null", "\"null\""},
-                       Quoting{"say \"x\"", R"("say \"x\"")"}, Quoting{"a\\b", R"("a\\b")"},
-                       Quoting{"a\nb\tc", R"("a\nb\tc")"}, Quoting{"\x7f", R"("\x7f")"},
-                       Quoting{"\u2028", R"("\u2028")"}, Quoting{"\ufeff", R"("\ufeff")"},
-                       Quoting{"\u00e4", "\"\u00e4\""}}));
+ROWS(Table, StringInFlow,
+     {Quoting{"http.url", "http.url"}, Quoting{"", "\"\""}, Quoting{"a b", "\"a b\""},
+      Quoting{"a: b", "\"a: b\""}, Quoting{"1", "\"1\""}, Quoting{"1e3", "\"1e3\""},
+      Quoting{"NO", "\"NO\""}, Quoting{"y", "\"y\""}, Quoting{"null", "\"null\""},
+      Quoting{"say \"x\"", R"("say \"x\"")"}, Quoting{"a\\b", R"("a\\b")"},
+      Quoting{"a\nb\tc", R"("a\nb\tc")"}, Quoting{"\x7f", R"("\x7f")"},
+      Quoting{"\u2028", R"("\u2028")"}, Quoting{"\ufeff", R"("\ufeff")"},
+      Quoting{"\u00e4", "\"\u00e4\""}});
 
 std::string flow_of(std::string_view value) {
   const std::string text = "k:\n" + std::string(value) + "\n";

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "recorded_text.hpp"
+#include "table.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 
@@ -64,15 +65,15 @@ void collect(const FieldSpec& section, Version version, const std::string& prefi
   }
 }
 
-using TableOfFields = testing::TestWithParam<Version>;
+using TableOfFields = TableTest<Version>;
 
-TEST_P(TableOfFields, IsTheScopedStructsOfTheVersion) {
+TEST_EACH_ROW(TableOfFields, IsTheScopedStructsOfTheVersion) {
   FieldTypes fields;
   collect(Schema::compiled_in().scoped(), GetParam(), "", fields);
   EXPECT_EQ(fields, recorded_fields(GetParam(), "scoped"));
 }
 
-TEST_P(TableOfFields, IsTheLegacyStructOfTheVersion) {
+TEST_EACH_ROW(TableOfFields, IsTheLegacyStructOfTheVersion) {
   FieldTypes fields;
   collect(Schema::compiled_in().legacy(), GetParam(), "", fields);
   EXPECT_EQ(fields, recorded_fields(GetParam(), "legacy"));
@@ -89,7 +90,7 @@ void collect_defaults(const Fields& block, Version version, const std::string& p
 }
 
 // Reflection has listed the same structs of Tempo twice: once for each file.
-TEST_P(TableOfFields, IsThatOfTheDefaultsInTempoYaml) {
+TEST_EACH_ROW(TableOfFields, IsThatOfTheDefaultsInTempoYaml) {
   FieldTypes fields;
   collect(Schema::compiled_in().scoped(), GetParam(), "", fields);
   std::set<std::string> of_tenants;
@@ -106,12 +107,11 @@ TEST_P(TableOfFields, IsThatOfTheDefaultsInTempoYaml) {
   EXPECT_EQ(of_tenants, of_defaults);
 }
 
-INSTANTIATE_TEST_SUITE_P(EveryVersion, TableOfFields, testing::ValuesIn(known_versions),
-                         [](const auto& instance) {
-                           std::string name(to_string(instance.param));
-                           std::replace(name.begin(), name.end(), '.', '_');
-                           return name;
-                         });
+ROWS(EveryVersion, TableOfFields, known_versions, [](const auto& instance) {
+  std::string name(to_string(instance.param));
+  std::replace(name.begin(), name.end(), '.', '_');
+  return name;
+});
 
 TEST(Schema, FitsIntoTheReadersSetOfNames) {
   const auto& schema = Schema::compiled_in();

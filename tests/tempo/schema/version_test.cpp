@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "table.hpp"
+
 namespace tempo_admission::tempo::version_test {
 namespace {
 
@@ -13,38 +15,33 @@ struct Written {
   Fit fit;
 };
 
-class GoodVersion : public testing::TestWithParam<Written> {};
+using GoodVersion = TableTest<Written>;
 
-TEST_P(GoodVersion, IsReadWithItsPatch) {
+TEST_EACH_ROW(GoodVersion, IsReadWithItsPatch) {
   const auto parsed = parse_version(GetParam().text);
   ASSERT_TRUE(parsed) << GetParam().text;
   EXPECT_EQ(parsed->version, GetParam().version) << GetParam().text;
   EXPECT_EQ(parsed->fit, GetParam().fit) << GetParam().text;
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, GoodVersion,
-                         testing::ValuesIn({Written{"3.0", Version::v3_0, Fit::known},
-                                            Written{"v2.10.5", Version::v2_10_5, Fit::known},
-                                            Written{"2.9.0-rc.1", Version::v2_9_0, Fit::known},
-                                            Written{"2.10.0+security-01", Version::v2_10_0,
-                                                    Fit::known},
-                                            Written{"2.9.77", Version::v2_9_5, Fit::known},
-                                            Written{"2.3.1", Version::v2_4, Fit::older},
-                                            Written{"1.5", Version::v2_4, Fit::older},
-                                            Written{"2.11.0", Version::v2_10, Fit::newer},
-                                            Written{"99.1.0", known_versions.back(), Fit::newer},
-                                            Written{"100.0", known_versions.back(), Fit::newer}}));
+ROWS(Table, GoodVersion,
+     {Written{"3.0", Version::v3_0, Fit::known}, Written{"v2.10.5", Version::v2_10_5, Fit::known},
+      Written{"2.9.0-rc.1", Version::v2_9_0, Fit::known},
+      Written{"2.10.0+security-01", Version::v2_10_0, Fit::known},
+      Written{"2.9.77", Version::v2_9_5, Fit::known}, Written{"2.3.1", Version::v2_4, Fit::older},
+      Written{"1.5", Version::v2_4, Fit::older}, Written{"2.11.0", Version::v2_10, Fit::newer},
+      Written{"99.1.0", known_versions.back(), Fit::newer},
+      Written{"100.0", known_versions.back(), Fit::newer}});
 
-using BadVersion = testing::TestWithParam<const char*>;
+using BadVersion = TableTest<const char*>;
 
-TEST_P(BadVersion, IsAnError) {
+TEST_EACH_ROW(BadVersion, IsAnError) {
   EXPECT_FALSE(parse_version(GetParam())) << GetParam();
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, BadVersion,
-                         testing::ValuesIn({"", "latest", "main-abc", "3", "3.", "3.x", "3.0.",
-                                            "3.0x", "v", "-1.0", "99999999999.0", " 3.0",
-                                            "3.0.1.2"}));
+ROWS(Table, BadVersion,
+     {"", "latest", "main-abc", "3", "3.", "3.x", "3.0.", "3.0x", "v", "-1.0", "99999999999.0",
+      " 3.0", "3.0.1.2"});
 
 using enum Version;
 using Holds = VersionSet::Holds;

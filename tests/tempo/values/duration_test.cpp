@@ -4,6 +4,7 @@
 
 #include <limits>
 
+#include "table.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 
 namespace tempo_admission::tempo {
@@ -19,46 +20,40 @@ struct Written {
   std::optional<std::int64_t> nanoseconds;
 };
 
-class PrometheusDuration : public testing::TestWithParam<Written> {};
+using PrometheusDuration = TableTest<Written>;
 
 // The expected values come from model.ParseDuration of prometheus/common.
-TEST_P(PrometheusDuration, IsReadAsPrometheusReadsIt) {
+TEST_EACH_ROW(PrometheusDuration, IsReadAsPrometheusReadsIt) {
   EXPECT_EQ(parse_prometheus_duration(GetParam().text), GetParam().nanoseconds) << GetParam().text;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, PrometheusDuration,
-    testing::ValuesIn({Written{"0", 0}, Written{"0s", 0}, Written{"336h", 336 * hour},
-                       Written{"336h0m0s", 336 * hour}, Written{"14d", 336 * hour},
-                       Written{"2w", 336 * hour}, Written{"1y", 365 * 24 * hour},
-                       Written{"1d12h", 36 * hour}, Written{"1500ms", second + second / 2},
-                       Written{"292y", 292 * 365 * 24 * hour}}));
+ROWS(Table, PrometheusDuration,
+     {Written{"0", 0}, Written{"0s", 0}, Written{"336h", 336 * hour},
+      Written{"336h0m0s", 336 * hour}, Written{"14d", 336 * hour}, Written{"2w", 336 * hour},
+      Written{"1y", 365 * 24 * hour}, Written{"1d12h", 36 * hour},
+      Written{"1500ms", second + second / 2}, Written{"292y", 292 * 365 * 24 * hour}});
 
-INSTANTIATE_TEST_SUITE_P(
-    Refused, PrometheusDuration,
-    testing::ValuesIn({Written{"", {}}, Written{"24", {}}, Written{"1.5h", {}}, Written{"-1h", {}},
-                       Written{"1m1h", {}}, Written{"1h1h", {}}, Written{"1us", {}},
-                       Written{"h", {}}, Written{"300y", {}}, Written{"99999999999999999999s", {}},
-                       Written{"1h ", {}}}));
+ROWS(Refused, PrometheusDuration,
+     {Written{"", {}}, Written{"24", {}}, Written{"1.5h", {}}, Written{"-1h", {}},
+      Written{"1m1h", {}}, Written{"1h1h", {}}, Written{"1us", {}}, Written{"h", {}},
+      Written{"300y", {}}, Written{"99999999999999999999s", {}}, Written{"1h ", {}}});
 
 struct Held {
   std::int64_t nanoseconds;
   const char* text;
 };
 
-class DurationText : public testing::TestWithParam<Held> {};
+using DurationText = TableTest<Held>;
 
-TEST_P(DurationText, HasNoPartThatIsZero) {
+TEST_EACH_ROW(DurationText, HasNoPartThatIsZero) {
   EXPECT_EQ(duration_text(GetParam().nanoseconds), GetParam().text);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, DurationText,
-    testing::ValuesIn({Held{0, "0s"}, Held{30, "30ns"}, Held{1500, "1\u00b5s500ns"},
-                       Held{1'100'000, "1ms100\u00b5s"}, Held{second, "1s"},
-                       Held{90 * second, "1m30s"}, Held{336 * hour, "336h"},
-                       Held{hour + second / 2, "1h500ms"}, Held{-hour, "-1h"},
-                       Held{smallest, "-2562047h47m16s854ms775\u00b5s808ns"}}));
+ROWS(Table, DurationText,
+     {Held{0, "0s"}, Held{30, "30ns"}, Held{1500, "1\u00b5s500ns"},
+      Held{1'100'000, "1ms100\u00b5s"}, Held{second, "1s"}, Held{90 * second, "1m30s"},
+      Held{336 * hour, "336h"}, Held{hour + second / 2, "1h500ms"}, Held{-hour, "-1h"},
+      Held{smallest, "-2562047h47m16s854ms775\u00b5s808ns"}});
 
 TEST(DurationText, IsReadBackByBothGrammars) {
   for (const auto held : {336 * hour, 90 * second, hour + second / 2, second / 1000}) {

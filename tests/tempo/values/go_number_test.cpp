@@ -5,6 +5,8 @@
 #include <cmath>
 #include <limits>
 
+#include "table.hpp"
+
 namespace tempo_admission::tempo {
 namespace {
 
@@ -19,24 +21,22 @@ struct IntCase {
   std::optional<std::int64_t> held;
 };
 
-class GoInt : public testing::TestWithParam<IntCase> {};
+using GoInt = TableTest<IntCase>;
 
 // The expected values are what go-yaml v2 stored in an int on amd64.
-TEST_P(GoInt, HoldsWhatGoHolds) {
+TEST_EACH_ROW(GoInt, HoldsWhatGoHolds) {
   EXPECT_EQ(go_int(GetParam().written), GetParam().held);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, GoInt,
-                         testing::ValuesIn({IntCase{std::int64_t{-5}, -5}, IntCase{1.9, 1},
-                                            IntCase{-1.9, -1}, IntCase{1.5e7, 15000000},
-                                            IntCase{9223372036854775808.0, int_min},
-                                            IntCase{-infinity, int_min}, IntCase{-1e30, int_min}}));
+ROWS(Table, GoInt,
+     {IntCase{std::int64_t{-5}, -5}, IntCase{1.9, 1}, IntCase{-1.9, -1}, IntCase{1.5e7, 15000000},
+      IntCase{9223372036854775808.0, int_min}, IntCase{-infinity, int_min},
+      IntCase{-1e30, int_min}});
 
-INSTANTIATE_TEST_SUITE_P(
-    Refused, GoInt,
-    testing::ValuesIn({IntCase{std::uint64_t{1} << 63, {}}, IntCase{infinity, {}},
-                       IntCase{1e19, {}}, IntCase{std::nan(""), {}}, IntCase{std::string("12"), {}},
-                       IntCase{true, {}}, IntCase{yaml::Null{}, {}}}));
+ROWS(Refused, GoInt,
+     {IntCase{std::uint64_t{1} << 63, {}}, IntCase{infinity, {}}, IntCase{1e19, {}},
+      IntCase{std::nan(""), {}}, IntCase{std::string("12"), {}}, IntCase{true, {}},
+      IntCase{yaml::Null{}, {}}});
 
 struct UintCase {
   Scalar written;
@@ -46,29 +46,23 @@ struct UintCase {
 
 constexpr auto uint64_max = std::numeric_limits<std::uint64_t>::max();
 
-class GoUint : public testing::TestWithParam<UintCase> {};
+using GoUint = TableTest<UintCase>;
 
-TEST_P(GoUint, HoldsWhatGoHolds) {
+TEST_EACH_ROW(GoUint, HoldsWhatGoHolds) {
   EXPECT_EQ(go_uint(GetParam().written, GetParam().max), GetParam().held);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, GoUint,
-    testing::ValuesIn({UintCase{std::int64_t{5}, uint32_max, 5}, UintCase{1.9, uint32_max, 1},
-                       UintCase{-0.5, uint32_max, 0},
-                       UintCase{4294967295.5, uint32_max, 4294967295U},
-                       UintCase{uint64_max, uint64_max, uint64_max},
-                       UintCase{-1.0, uint64_max, uint64_max},
-                       UintCase{18446744073709551616.0, uint64_max, std::uint64_t{1} << 63}}));
+ROWS(Table, GoUint,
+     {UintCase{std::int64_t{5}, uint32_max, 5}, UintCase{1.9, uint32_max, 1},
+      UintCase{-0.5, uint32_max, 0}, UintCase{4294967295.5, uint32_max, 4294967295U},
+      UintCase{uint64_max, uint64_max, uint64_max}, UintCase{-1.0, uint64_max, uint64_max},
+      UintCase{18446744073709551616.0, uint64_max, std::uint64_t{1} << 63}});
 
-INSTANTIATE_TEST_SUITE_P(
-    Refused, GoUint,
-    testing::ValuesIn({UintCase{std::int64_t{-1}, uint64_max, {}}, UintCase{-1.0, uint32_max, {}},
-                       UintCase{std::int64_t{4294967296}, uint32_max, {}},
-                       UintCase{-infinity, uint32_max, {}},
-                       UintCase{18446744073709551616.0, uint32_max, {}},
-                       UintCase{infinity, uint64_max, {}}, UintCase{std::nan(""), uint64_max, {}},
-                       UintCase{std::string("1"), uint64_max, {}}}));
+ROWS(Refused, GoUint,
+     {UintCase{std::int64_t{-1}, uint64_max, {}}, UintCase{-1.0, uint32_max, {}},
+      UintCase{std::int64_t{4294967296}, uint32_max, {}}, UintCase{-infinity, uint32_max, {}},
+      UintCase{18446744073709551616.0, uint32_max, {}}, UintCase{infinity, uint64_max, {}},
+      UintCase{std::nan(""), uint64_max, {}}, UintCase{std::string("1"), uint64_max, {}}});
 
 TEST(GoFloat, TakesEveryNumber) {
   EXPECT_EQ(go_float(std::int64_t{-3}), -3.0);

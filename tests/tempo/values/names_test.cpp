@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 #include <string_view>
 
+#include "table.hpp"
+
 namespace tempo_admission::tempo {
 namespace {
 
@@ -11,21 +13,18 @@ struct Named {
   const char* label;
 };
 
-class SanitizedLabel : public testing::TestWithParam<Named> {};
+using SanitizedLabel = TableTest<Named>;
 
 // The expected values come from Prometheus' SanitizeFullLabelName.
-TEST_P(SanitizedLabel, IsWhatPrometheusMakesOfIt) {
+TEST_EACH_ROW(SanitizedLabel, IsWhatPrometheusMakesOfIt) {
   EXPECT_EQ(sanitized_label(GetParam().name), GetParam().label);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, SanitizedLabel,
-    testing::ValuesIn({Named{"", "_"}, Named{"service.name", "service_name"}, Named{"1a", "_a"},
-                       Named{"a1", "a1"}, Named{"1 bad", "__bad"},
-                       Named{"gr\u00f6\u00dfe", "gr__e"}, Named{"\u65e5\u672c", "__"},
-                       Named{"\U0001F600", "_"}, Named{"a\xff\xfe", "a__"},
-                       Named{"\xed\xa0\x80", "___"}, Named{"\xc0\x80", "__"},
-                       Named{"\xf4\x90\x80\x80", "____"}, Named{"\xe6\x97", "__"}}));
+ROWS(Table, SanitizedLabel,
+     {Named{"", "_"}, Named{"service.name", "service_name"}, Named{"1a", "_a"}, Named{"a1", "a1"},
+      Named{"1 bad", "__bad"}, Named{"gr\u00f6\u00dfe", "gr__e"}, Named{"\u65e5\u672c", "__"},
+      Named{"\U0001F600", "_"}, Named{"a\xff\xfe", "a__"}, Named{"\xed\xa0\x80", "___"},
+      Named{"\xc0\x80", "__"}, Named{"\xf4\x90\x80\x80", "____"}, Named{"\xe6\x97", "__"}});
 
 TEST(LabelName, IsLettersDigitsAndUnderscores) {
   for (const auto* name : {"a", "_a1", "trace_id"}) EXPECT_TRUE(is_label_name(name)) << name;
@@ -37,29 +36,25 @@ TEST(LabelName, IsLettersDigitsAndUnderscores) {
 
 namespace {
 
-using HeaderName = testing::TestWithParam<std::string_view>;
+using HeaderName = TableTest<std::string_view>;
 
-TEST_P(HeaderName, MayBeSaid) {
+TEST_EACH_ROW(HeaderName, MayBeSaid) {
   EXPECT_EQ(redacted_header_name(GetParam()), GetParam());
 }
 
-INSTANTIATE_TEST_SUITE_P(Usual, HeaderName,
-                         testing::ValuesIn<std::string_view>(
-                             {"Authorization", "x-scope-orgid", "X-Scope-OrgID",
-                              "X-Prometheus-Remote-Write-Version", "CF-Access-Client-Secret",
-                              "X-Amz-Security-Token", "X_Api.Key~1"}));
+ROWS(Usual, HeaderName,
+     {"Authorization", "x-scope-orgid", "X-Scope-OrgID", "X-Prometheus-Remote-Write-Version",
+      "CF-Access-Client-Secret", "X-Amz-Security-Token", "X_Api.Key~1"});
 
-using NoHeaderName = testing::TestWithParam<std::string_view>;
+using NoHeaderName = TableTest<std::string_view>;
 
-TEST_P(NoHeaderName, MustNotBeSaid) {
+TEST_EACH_ROW(NoHeaderName, MustNotBeSaid) {
   EXPECT_EQ(redacted_header_name(GetParam()), "<redacted>");
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Credentials, NoHeaderName,
-    testing::ValuesIn<std::string_view>({"", "Bearer s3cr3t", "Authorization: x", "a\nb",
-                                         "glc_eyJvIjoiNjU0MzIxIiwibiI6InRva2VuIn0",
-                                         "ghp_16C7e42F292c6912E7710c838347Ae178B4a"}));
+ROWS(Credentials, NoHeaderName,
+     {"", "Bearer s3cr3t", "Authorization: x", "a\nb", "glc_eyJvIjoiNjU0MzIxIiwibiI6InRva2VuIn0",
+      "ghp_16C7e42F292c6912E7710c838347Ae178B4a"});
 
 }  // namespace
 

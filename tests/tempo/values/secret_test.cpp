@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "table.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -23,57 +24,54 @@ std::string token(const std::string& prefix) {
   return prefix + "_AbCdEfGh12345678IjKlMnOp";
 }
 
-using Credential = testing::TestWithParam<std::string>;
+using Credential = TableTest<std::string>;
 
-TEST_P(Credential, LooksLikeASecret) {
+TEST_EACH_ROW(Credential, LooksLikeASecret) {
   EXPECT_TRUE(looks_like_secret(GetParam())) << GetParam();
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, Credential,
-                         testing::ValuesIn<std::string>(
-                             {token("glc"), token("glsa"), token("ghp"), token("github_pat"),
-                              "AKIA" + std::string("ABCDEFGHIJKLMNOP"), "Bearer abc", "bearer  xyz",
-                              "Authorization: Bearer abc", "Basic dXNlcjpwYXNz",
-                              "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2lnbmF0dXJl",
-                              "-----BEGIN RSA PRIVATE KEY-----\nMIIE", "a word and " + token("glc"),
-                              "https://user:secret@example.com", "postgres://u:p/w@db:5432/x?y",
-                              "see amqps://:secret@host"}));
+ROWS(Table, Credential,
+     {token("glc"), token("glsa"), token("ghp"), token("github_pat"),
+      "AKIA" + std::string("ABCDEFGHIJKLMNOP"), "Bearer abc", "bearer  xyz",
+      "Authorization: Bearer abc", "Basic dXNlcjpwYXNz",
+      "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2lnbmF0dXJl", "-----BEGIN RSA PRIVATE KEY-----\nMIIE",
+      "a word and " + token("glc"), "https://user:secret@example.com",
+      "postgres://u:p/w@db:5432/x?y", "see amqps://:secret@host"});
 
-using Harmless = testing::TestWithParam<std::string>;
+using Harmless = TableTest<std::string>;
 
-TEST_P(Harmless, DoesNotLookLikeASecret) {
+TEST_EACH_ROW(Harmless, DoesNotLookLikeASecret) {
   EXPECT_FALSE(looks_like_secret(GetParam())) << GetParam();
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, Harmless,
-    testing::ValuesIn<std::string>({"",
-                                    "team-a",
-                                    "write-team-a-observability-platform-production",
-                                    "2027-01-01T00:00:00Z",
-                                    "b4af8459-3937-4d6b-9f0e-1c2d3e4f5a6b",
-                                    "B4aF8459-3937-4D6b-9f0E-1c2D3e4F5a6b",
-                                    "Team A, the Platform Team of Northern Europe",
-                                    "Bearer ${TOKEN}",
-                                    "${TOKEN}",
-                                    "Basic Platform",
-                                    "Bearer",
-                                    "the bearer token of a team",
-                                    "Bearer authentication",
-                                    "tempo-distributed-1.61.3",
-                                    "glc_short",
-                                    "app.kubernetes.io/managed-by",
-                                    "https://tempo-gateway.example.com:3200/v1",
-                                    "https://user@example.com:3200",
-                                    "https://user:${PASSWORD}@example.com",
-                                    "http://a:1 b@c",
-                                    "mail a:b@example.com",
-                                    "/etc/tempo/overrides/PerTenantOverrides.yaml",
-                                    "metrics_generator_processor_span_metrics_histogram_buckets",
-                                    "GrafanaEnterpriseTracesProvisioner",
-                                    "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa1",
-                                    "{env=\"dev\", team=~\"a|b\"}",
-                                    "traces:write"}));
+ROWS(Table, Harmless,
+     {"",
+      "team-a",
+      "write-team-a-observability-platform-production",
+      "2027-01-01T00:00:00Z",
+      "b4af8459-3937-4d6b-9f0e-1c2d3e4f5a6b",
+      "B4aF8459-3937-4D6b-9f0E-1c2D3e4F5a6b",
+      "Team A, the Platform Team of Northern Europe",
+      "Bearer ${TOKEN}",
+      "${TOKEN}",
+      "Basic Platform",
+      "Bearer",
+      "the bearer token of a team",
+      "Bearer authentication",
+      "tempo-distributed-1.61.3",
+      "glc_short",
+      "app.kubernetes.io/managed-by",
+      "https://tempo-gateway.example.com:3200/v1",
+      "https://user@example.com:3200",
+      "https://user:${PASSWORD}@example.com",
+      "http://a:1 b@c",
+      "mail a:b@example.com",
+      "/etc/tempo/overrides/PerTenantOverrides.yaml",
+      "metrics_generator_processor_span_metrics_histogram_buckets",
+      "GrafanaEnterpriseTracesProvisioner",
+      "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa1",
+      "{env=\"dev\", team=~\"a|b\"}",
+      "traces:write"});
 
 TEST(FindSecret, PointsAtTheCredentialItself) {
   const std::string text = "Authorization: Bearer abc";
@@ -117,10 +115,10 @@ TEST(FindSecretsByLine, StopsWhereThereIsNoEnd) {
   EXPECT_EQ(secrets_in(text).size(), 10U);
 }
 
-class RandomText : public testing::TestWithParam<std::pair<std::string_view, std::size_t>> {};
+using RandomText = TableTest<std::pair<std::string_view, std::size_t>>;
 
 // The bound allows for chance: random text may happen to look like words.
-TEST_P(RandomText, IsNearlyAlwaysFound) {
+TEST_EACH_ROW(RandomText, IsNearlyAlwaysFound) {
   const auto [alphabet, length] = GetParam();
   std::mt19937 random(9);
   int found = 0;
@@ -129,13 +127,11 @@ TEST_P(RandomText, IsNearlyAlwaysFound) {
   EXPECT_GE(found, 950);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Alphabets, RandomText,
-    testing::ValuesIn<RandomText::ParamType>(
-        {std::pair{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/", 32U},
-         std::pair{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789", 40U},
-         std::pair{"abcdefghijklmnopqrstuvwxyz0123456789", 32U}, std::pair{"0123456789abcdef", 32U},
-         std::pair{"0123456789abcdef", 64U}}));
+ROWS(Alphabets, RandomText,
+     {std::pair{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/", 32U},
+      std::pair{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789", 40U},
+      std::pair{"abcdefghijklmnopqrstuvwxyz0123456789", 32U}, std::pair{"0123456789abcdef", 32U},
+      std::pair{"0123456789abcdef", 64U}});
 
 TEST(WithoutCredentials, RedactsWhatIsCertain) {
   EXPECT_EQ(without_credentials("unknown field 'password:hunter2' in 's3'"),

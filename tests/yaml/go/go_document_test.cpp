@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "table.hpp"
+
 namespace tempo_admission::yaml {
 namespace {
 
@@ -56,62 +58,54 @@ struct DecodeCase {
   std::string_view decoded;
 };
 
-class Decode : public testing::TestWithParam<DecodeCase> {};
+using Decode = TableTest<DecodeCase>;
 
-TEST_P(Decode, GivesWhatGoYamlV2Meets) {
+TEST_EACH_ROW(Decode, GivesWhatGoYamlV2Meets) {
   const GoDocument generic = read_as_go(GetParam().yaml);
   ASSERT_EQ(generic.outcome(), GoOutcome::accepted)
       << GetParam().yaml << testing::PrintToString(codes(generic));
   EXPECT_EQ(printed(generic.root()), GetParam().decoded) << GetParam().yaml;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Rewriting, Decode,
-    testing::ValuesIn({DecodeCase{"k: 1_000", "{'k': 1000}"}, DecodeCase{"k: 0x10", "{'k': 16}"},
-                       DecodeCase{"k: 1e3", "{'k': 1000}"}, DecodeCase{"k: 15e6", "{'k': 1.5e+07}"},
-                       DecodeCase{"k: 1e-5", "{'k': 1e-05}"}, DecodeCase{"k: 0.1", "{'k': 0.1}"},
-                       DecodeCase{"k: -0.0", "{'k': -0}"}, DecodeCase{"k: .NaN", "{'k': .nan}"},
-                       DecodeCase{"k: 2024-1-1", "{'k': 2024-01-01T00:00:00Z}"},
-                       DecodeCase{"k: 2024-01-01 1:2:3.50", "{'k': 2024-01-01T01:02:03.5Z}"},
-                       DecodeCase{"k: ~", "{'k': null}"}, DecodeCase{"k:", "{'k': null}"},
-                       DecodeCase{"k: True", "{'k': true}"}, DecodeCase{"k: yes", "{'k': 'yes'}"},
-                       DecodeCase{"k: \"5\"", "{'k': '5'}"}, DecodeCase{"k: !!str 5", "{'k': '5'}"},
-                       DecodeCase{"k: !!binary aGk=", "{'k': 'hi'}"},
-                       DecodeCase{"k: !local 5", "{'k': '5'}"}}));
+ROWS(Rewriting, Decode,
+     {DecodeCase{"k: 1_000", "{'k': 1000}"}, DecodeCase{"k: 0x10", "{'k': 16}"},
+      DecodeCase{"k: 1e3", "{'k': 1000}"}, DecodeCase{"k: 15e6", "{'k': 1.5e+07}"},
+      DecodeCase{"k: 1e-5", "{'k': 1e-05}"}, DecodeCase{"k: 0.1", "{'k': 0.1}"},
+      DecodeCase{"k: -0.0", "{'k': -0}"}, DecodeCase{"k: .NaN", "{'k': .nan}"},
+      DecodeCase{"k: 2024-1-1", "{'k': 2024-01-01T00:00:00Z}"},
+      DecodeCase{"k: 2024-01-01 1:2:3.50", "{'k': 2024-01-01T01:02:03.5Z}"},
+      DecodeCase{"k: ~", "{'k': null}"}, DecodeCase{"k:", "{'k': null}"},
+      DecodeCase{"k: True", "{'k': true}"}, DecodeCase{"k: yes", "{'k': 'yes'}"},
+      DecodeCase{"k: \"5\"", "{'k': '5'}"}, DecodeCase{"k: !!str 5", "{'k': '5'}"},
+      DecodeCase{"k: !!binary aGk=", "{'k': 'hi'}"}, DecodeCase{"k: !local 5", "{'k': '5'}"}});
 
-INSTANTIATE_TEST_SUITE_P(
-    Keys, Decode,
-    testing::ValuesIn(
-        {// Keys of the root become Go strings, whatever they look like; null does not.
-         DecodeCase{"1: x\n0x10: y\n", "{'1': 'x', '0x10': 'y'}"},
-         DecodeCase{"~: x\na: y", "{'a': 'y'}"},
-         DecodeCase{"k: {0123: x, 1e3: y, ~: z}", "{'k': {83: 'x', 1000: 'y', null: 'z'}}"},
-         DecodeCase{"k: {1: a, 0x1: b}", "{'k': {1: 'b'}}"},
-         DecodeCase{"k: {1: a, 1.0: b}", "{'k': {1: 'a', 1: 'b'}}"},
-         DecodeCase{"k: {.nan: a, .NaN: b}", "{'k': {.nan: null, .nan: null}}"},
-         DecodeCase{"a: &x k\nb: {*x : 1, c: 2}", "{'a': 'k', 'b': {'k': 1, 'c': 2}}"},
-         DecodeCase{"k: {\"<<\": {a: 1}}", "{'k': {<<: {'a': 1}}}"}}));
+ROWS(Keys, Decode,
+     {// Keys of the root become Go strings, whatever they look like; null does not.
+      DecodeCase{"1: x\n0x10: y\n", "{'1': 'x', '0x10': 'y'}"},
+      DecodeCase{"~: x\na: y", "{'a': 'y'}"},
+      DecodeCase{"k: {0123: x, 1e3: y, ~: z}", "{'k': {83: 'x', 1000: 'y', null: 'z'}}"},
+      DecodeCase{"k: {1: a, 0x1: b}", "{'k': {1: 'b'}}"},
+      DecodeCase{"k: {1: a, 1.0: b}", "{'k': {1: 'a', 1: 'b'}}"},
+      DecodeCase{"k: {.nan: a, .NaN: b}", "{'k': {.nan: null, .nan: null}}"},
+      DecodeCase{"a: &x k\nb: {*x : 1, c: 2}", "{'a': 'k', 'b': {'k': 1, 'c': 2}}"},
+      DecodeCase{"k: {\"<<\": {a: 1}}", "{'k': {<<: {'a': 1}}}"}});
 
-INSTANTIATE_TEST_SUITE_P(
-    Merge, Decode,
-    testing::ValuesIn(
-        {DecodeCase{"a: &x {k: 1, l: 2}\nb: {<<: *x, l: 3}",
-                    "{'a': {'k': 1, 'l': 2}, 'b': {'l': 3, +'k': 1}}"},
-         DecodeCase{"b: {l: 3, <<: {k: 1, l: 2}}", "{'b': {'l': 3, +'k': 1}}"},
-         DecodeCase{"b: {<<: [{k: 1}, {k: 2, l: 3}]}", "{'b': {+'k': 1, +'l': 3}}"},
-         DecodeCase{"b: {<<: {<<: {k: 1}, l: 2}}", "{'b': {+'l': 2, +'k': 1}}"},
-         DecodeCase{"b: {!!merge <<: {k: 1}}", "{'b': {+'k': 1}}"},
-         DecodeCase{"<<: {k: 1}\n", "{+'k': 1}"},
-         // A mapping with string keys takes merged keys as strings; any other keeps their types.
-         DecodeCase{"b: {a: 1, <<: {2: x, ~: y}}", "{'b': {'a': 1, +'2': 'x'}}"},
-         DecodeCase{"b: {1: a, <<: {2: x}}", "{'b': {1: 'a', +2: 'x'}}"},
-         DecodeCase{"1: a\n<<: {1: b}\n", "{+'1': 'b'}"},
-         // Entries that are not merged are not checked either.
-         DecodeCase{"a: &x\n  k: 1\n  <<: {k: *x}\n", "{'a': {'k': 1}}"}}));
+ROWS(Merge, Decode,
+     {DecodeCase{"a: &x {k: 1, l: 2}\nb: {<<: *x, l: 3}",
+                 "{'a': {'k': 1, 'l': 2}, 'b': {'l': 3, +'k': 1}}"},
+      DecodeCase{"b: {l: 3, <<: {k: 1, l: 2}}", "{'b': {'l': 3, +'k': 1}}"},
+      DecodeCase{"b: {<<: [{k: 1}, {k: 2, l: 3}]}", "{'b': {+'k': 1, +'l': 3}}"},
+      DecodeCase{"b: {<<: {<<: {k: 1}, l: 2}}", "{'b': {+'l': 2, +'k': 1}}"},
+      DecodeCase{"b: {!!merge <<: {k: 1}}", "{'b': {+'k': 1}}"},
+      DecodeCase{"<<: {k: 1}\n", "{+'k': 1}"},
+      // A mapping with string keys takes merged keys as strings; any other keeps their types.
+      DecodeCase{"b: {a: 1, <<: {2: x, ~: y}}", "{'b': {'a': 1, +'2': 'x'}}"},
+      DecodeCase{"b: {1: a, <<: {2: x}}", "{'b': {1: 'a', +2: 'x'}}"},
+      DecodeCase{"1: a\n<<: {1: b}\n", "{+'1': 'b'}"},
+      // Entries that are not merged are not checked either.
+      DecodeCase{"a: &x\n  k: 1\n  <<: {k: *x}\n", "{'a': {'k': 1}}"}});
 
-INSTANTIATE_TEST_SUITE_P(Roots, Decode,
-                         testing::Values(DecodeCase{"{}", "{}"},
-                                         DecodeCase{"a: 1\n---\n]", "{'a': 1}"}));
+ROWS(Roots, Decode, {DecodeCase{"{}", "{}"}, DecodeCase{"a: 1\n---\n]", "{'a': 1}"}});
 
 struct RefuseCase {
   std::string_view yaml;
@@ -119,9 +113,9 @@ struct RefuseCase {
   Position first;
 };
 
-class Refuse : public testing::TestWithParam<RefuseCase> {};
+using Refuse = TableTest<RefuseCase>;
 
-TEST_P(Refuse, NamesEveryFaultWithItsPlace) {
+TEST_EACH_ROW(Refuse, NamesEveryFaultWithItsPlace) {
   const GoDocument generic = read_as_go(GetParam().yaml);
   EXPECT_EQ(generic.outcome(), GoOutcome::refused);
   EXPECT_EQ(codes(generic), GetParam().codes);
@@ -129,27 +123,25 @@ TEST_P(Refuse, NamesEveryFaultWithItsPlace) {
   EXPECT_EQ(generic.diagnostics().front().position, GetParam().first);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Faults, Refuse,
-    testing::ValuesIn(
-        {RefuseCase{"[a]", {"yaml/not-a-mapping"}, {1, 1}},
-         RefuseCase{"hello", {"yaml/not-a-mapping"}, {1, 1}},
-         RefuseCase{
-             "a: 1\na: 2\nb: {c: 1, c: 2}\n", {"yaml/duplicate-key", "yaml/duplicate-key"}, {2, 1}},
-         RefuseCase{"a: {1: x, '1': y}", {"yaml/duplicate-key"}, {1, 11}},
-         RefuseCase{"a: {<<: {}, <<: {}}", {"yaml/duplicate-key"}, {1, 13}},
-         RefuseCase{"a: {[x]: 1}", {"yaml/complex-key"}, {1, 5}},
-         RefuseCase{"a: {[x]: 1, {y: 1}: 2}", {"yaml/complex-key", "yaml/complex-key"}, {1, 5}},
-         RefuseCase{"a: {<<: 5}\nb: {<<: [1]}", {"yaml/merge", "yaml/merge"}, {1, 9}},
-         RefuseCase{"a: &x [1]\nb: {<<: *x}", {"yaml/merge"}, {2, 9}},
-         RefuseCase{"a: {'<<': 5}", {"yaml/merge"}, {1, 11}},
-         RefuseCase{"a: &x {b: *x}", {"yaml/alias-cycle"}, {1, 11}},
-         RefuseCase{"a: &x {<<: *x}", {"yaml/alias-cycle"}, {1, 12}},
-         RefuseCase{"a: *x\nb: *y", {"yaml/unknown-anchor", "yaml/unknown-anchor"}, {1, 4}},
-         RefuseCase{"a: !!bool yes\nb: !!int x", {"yaml/tag", "yaml/tag"}, {1, 11}},
-         RefuseCase{"a: \"\\tx\\n\"", {"yaml/indented-text"}, {1, 4}},
-         RefuseCase{"a: [\" x\\n\"]", {"yaml/indented-text"}, {1, 5}},
-         RefuseCase{"a: [\n", {"yaml/syntax"}, {2, 1}}}));
+ROWS(Faults, Refuse,
+     {RefuseCase{"[a]", {"yaml/not-a-mapping"}, {1, 1}},
+      RefuseCase{"hello", {"yaml/not-a-mapping"}, {1, 1}},
+      RefuseCase{
+          "a: 1\na: 2\nb: {c: 1, c: 2}\n", {"yaml/duplicate-key", "yaml/duplicate-key"}, {2, 1}},
+      RefuseCase{"a: {1: x, '1': y}", {"yaml/duplicate-key"}, {1, 11}},
+      RefuseCase{"a: {<<: {}, <<: {}}", {"yaml/duplicate-key"}, {1, 13}},
+      RefuseCase{"a: {[x]: 1}", {"yaml/complex-key"}, {1, 5}},
+      RefuseCase{"a: {[x]: 1, {y: 1}: 2}", {"yaml/complex-key", "yaml/complex-key"}, {1, 5}},
+      RefuseCase{"a: {<<: 5}\nb: {<<: [1]}", {"yaml/merge", "yaml/merge"}, {1, 9}},
+      RefuseCase{"a: &x [1]\nb: {<<: *x}", {"yaml/merge"}, {2, 9}},
+      RefuseCase{"a: {'<<': 5}", {"yaml/merge"}, {1, 11}},
+      RefuseCase{"a: &x {b: *x}", {"yaml/alias-cycle"}, {1, 11}},
+      RefuseCase{"a: &x {<<: *x}", {"yaml/alias-cycle"}, {1, 12}},
+      RefuseCase{"a: *x\nb: *y", {"yaml/unknown-anchor", "yaml/unknown-anchor"}, {1, 4}},
+      RefuseCase{"a: !!bool yes\nb: !!int x", {"yaml/tag", "yaml/tag"}, {1, 11}},
+      RefuseCase{"a: \"\\tx\\n\"", {"yaml/indented-text"}, {1, 4}},
+      RefuseCase{"a: [\" x\\n\"]", {"yaml/indented-text"}, {1, 5}},
+      RefuseCase{"a: [\n", {"yaml/syntax"}, {2, 1}}});
 
 TEST(ReadGeneric, GivesNoRootForANullDocument) {
   for (const std::string_view text : {"", "# x", "---\n", "~", "null", "!!null ''"}) {

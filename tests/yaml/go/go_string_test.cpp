@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::yaml {
 namespace go_string_test {
 
@@ -17,32 +19,30 @@ void PrintTo(const Case& one, std::ostream* out) {
   *out << one.text;
 }
 
-class WrittenStyle : public testing::TestWithParam<Case> {};
+using WrittenStyle = TableTest<Case>;
 
-TEST_P(WrittenStyle, IsTheOneOfGoYaml) {
+TEST_EACH_ROW(WrittenStyle, IsTheOneOfGoYaml) {
   EXPECT_EQ(go_written_style(GetParam().text), GetParam().style);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    GoString, WrittenStyle,
-    testing::ValuesIn({Case{"plain", "Bearer ${A}", ScalarStyle::plain},
-                       Case{"quote_inside", "${A:-\"}", ScalarStyle::plain},
-                       Case{"colon", "a: ${A}", ScalarStyle::single_quoted},
-                       Case{"colon_inside", "a:${A}", ScalarStyle::plain},
-                       Case{"comment", "${A} #b", ScalarStyle::single_quoted},
-                       Case{"hash_inside", "${A}#b", ScalarStyle::plain},
-                       Case{"bracket", "[${A}", ScalarStyle::single_quoted},
-                       Case{"dash", "- $", ScalarStyle::single_quoted},
-                       Case{"document", "---$", ScalarStyle::single_quoted},
-                       Case{"space", "${A} ", ScalarStyle::single_quoted},
-                       Case{"tab", "a\t$", ScalarStyle::double_quoted},
-                       Case{"control", "\x01$", ScalarStyle::double_quoted},
-                       Case{"emoji", "😀$", ScalarStyle::double_quoted},
-                       Case{"letter", "é$", ScalarStyle::plain},
-                       Case{"lines", "$a\nb", ScalarStyle::literal},
-                       Case{"lines_and_space", "$a \nb", ScalarStyle::double_quoted},
-                       Case{"separator", "$\u2028a", ScalarStyle::single_quoted}}),
-    [](const auto& info) { return std::string(info.param.name); });
+ROWS(GoString, WrittenStyle,
+     {Case{"plain", "Bearer ${A}", ScalarStyle::plain},
+      Case{"quote_inside", "${A:-\"}", ScalarStyle::plain},
+      Case{"colon", "a: ${A}", ScalarStyle::single_quoted},
+      Case{"colon_inside", "a:${A}", ScalarStyle::plain},
+      Case{"comment", "${A} #b", ScalarStyle::single_quoted},
+      Case{"hash_inside", "${A}#b", ScalarStyle::plain},
+      Case{"bracket", "[${A}", ScalarStyle::single_quoted},
+      Case{"dash", "- $", ScalarStyle::single_quoted},
+      Case{"document", "---$", ScalarStyle::single_quoted},
+      Case{"space", "${A} ", ScalarStyle::single_quoted},
+      Case{"tab", "a\t$", ScalarStyle::double_quoted},
+      Case{"control", "\x01$", ScalarStyle::double_quoted},
+      Case{"emoji", "😀$", ScalarStyle::double_quoted}, Case{"letter", "é$", ScalarStyle::plain},
+      Case{"lines", "$a\nb", ScalarStyle::literal},
+      Case{"lines_and_space", "$a \nb", ScalarStyle::double_quoted},
+      Case{"separator", "$\u2028a", ScalarStyle::single_quoted}},
+     [](const auto& info) { return std::string(info.param.name); });
 
 TEST(GoString, EscapesWhatGoYamlDoes) {
   EXPECT_EQ(go_double_quoted("a\\\"\x01\t😀é"), R"(a\\\"\x01\t\U0001F600é)");

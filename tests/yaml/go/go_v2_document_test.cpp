@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "table.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::yaml::go_v2_document_test {
@@ -63,9 +64,9 @@ struct NullCase {
   bool is_null;
   bool keeps_old_value;
 };
-class NullOfV2 : public testing::TestWithParam<NullCase> {};
+using NullOfV2 = TableTest<NullCase>;
 
-TEST_P(NullOfV2, IsPassedOverByItsText) {
+TEST_EACH_ROW(NullOfV2, IsPassedOverByItsText) {
   const auto text = "a: " + std::string(GetParam().text);
   const auto document = read_as_go_v2(text);
   const auto value = document.root().entry(0).value;
@@ -73,13 +74,11 @@ TEST_P(NullOfV2, IsPassedOverByItsText) {
   EXPECT_EQ(value.keeps_old_value(), GetParam().keeps_old_value);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Every, NullOfV2,
-    testing::ValuesIn({NullCase{"", true, true}, NullCase{"~", true, true},
-                       NullCase{"null", true, true}, NullCase{"Null", true, false},
-                       NullCase{"'null'", false, true}, NullCase{"'~'", false, true},
-                       NullCase{"''", false, false}, NullCase{"!!null ''", true, true},
-                       NullCase{"!!str ''", false, false}, NullCase{"[]", false, false}}));
+ROWS(Every, NullOfV2,
+     {NullCase{"", true, true}, NullCase{"~", true, true}, NullCase{"null", true, true},
+      NullCase{"Null", true, false}, NullCase{"'null'", false, true}, NullCase{"'~'", false, true},
+      NullCase{"''", false, false}, NullCase{"!!null ''", true, true},
+      NullCase{"!!str ''", false, false}, NullCase{"[]", false, false}});
 
 TEST(GoNodeOfV2, MergesOnlyUnquotedKeysThatAreNoAlias) {
   const auto document = read_as_go_v2("'<<': 1\n<<: {}\n!!merge '<<': {}\n! '<<': {}\n");

@@ -6,6 +6,8 @@
 #include <limits>
 #include <random>
 
+#include "table.hpp"
+
 namespace tempo_admission::yaml {
 namespace {
 
@@ -14,25 +16,21 @@ struct FormatCase {
   std::string_view text;
 };
 
-class FormatGoFloat : public testing::TestWithParam<FormatCase> {};
+using FormatGoFloat = TableTest<FormatCase>;
 
-TEST_P(FormatGoFloat, WritesAsStrconv) {
+TEST_EACH_ROW(FormatGoFloat, WritesAsStrconv) {
   EXPECT_EQ(format_go_float(GetParam().value), GetParam().text);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Values, FormatGoFloat,
-    testing::ValuesIn({FormatCase{0, "0"}, FormatCase{-0.0, "-0"}, FormatCase{1, "1"},
-                       FormatCase{0.1, "0.1"}, FormatCase{-1.25, "-1.25"},
-                       FormatCase{100000, "100000"}, FormatCase{123456.5, "123456.5"},
-                       FormatCase{1e6, "1e+06"}, FormatCase{1234567, "1.234567e+06"},
-                       FormatCase{1e21, "1e+21"}, FormatCase{1e100, "1e+100"},
-                       FormatCase{0.0001, "0.0001"}, FormatCase{0.00001, "1e-05"},
-                       FormatCase{5e-324, "5e-324"},
-                       FormatCase{1.7976931348623157e308, "1.7976931348623157e+308"},
-                       FormatCase{std::numeric_limits<double>::infinity(), ".inf"},
-                       FormatCase{-std::numeric_limits<double>::infinity(), "-.inf"},
-                       FormatCase{std::numeric_limits<double>::quiet_NaN(), ".nan"}}));
+ROWS(Values, FormatGoFloat,
+     {FormatCase{0, "0"}, FormatCase{-0.0, "-0"}, FormatCase{1, "1"}, FormatCase{0.1, "0.1"},
+      FormatCase{-1.25, "-1.25"}, FormatCase{100000, "100000"}, FormatCase{123456.5, "123456.5"},
+      FormatCase{1e6, "1e+06"}, FormatCase{1234567, "1.234567e+06"}, FormatCase{1e21, "1e+21"},
+      FormatCase{1e100, "1e+100"}, FormatCase{0.0001, "0.0001"}, FormatCase{0.00001, "1e-05"},
+      FormatCase{5e-324, "5e-324"}, FormatCase{1.7976931348623157e308, "1.7976931348623157e+308"},
+      FormatCase{std::numeric_limits<double>::infinity(), ".inf"},
+      FormatCase{-std::numeric_limits<double>::infinity(), "-.inf"},
+      FormatCase{std::numeric_limits<double>::quiet_NaN(), ".nan"}});
 
 TEST(FormatGoFloatProperty, ReadsBackAsTheSameNumber) {
   std::mt19937_64 random(1);

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "table.hpp"
+
 namespace tempo_admission::yaml::value_test {
 namespace {
 
@@ -25,9 +27,9 @@ struct Keys {
   std::vector<std::string> keys;
 };
 
-class KeysAsText : public testing::TestWithParam<Keys> {};
+using KeysAsText = TableTest<Keys>;
 
-TEST_P(KeysAsText, AreWhatJsonHolds) {
+TEST_EACH_ROW(KeysAsText, AreWhatJsonHolds) {
   const std::string text = GetParam().yaml;
   const auto read = read_value(text);
   ASSERT_TRUE(read.value.has_value()) << read.value.error().message;
@@ -36,12 +38,11 @@ TEST_P(KeysAsText, AreWhatJsonHolds) {
   EXPECT_EQ(keys, GetParam().keys);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, KeysAsText,
-                         testing::Values(Keys{"no: 1\n010: 1\n1.10: 1\n", {"false", "8", "1.1"}},
-                                         Keys{"1e5: 1\n1e21: 1\n.inf: 1\n",
-                                              {"100000", "1e+21", ".inf"}},
-                                         Keys{"2024-01-01: 1\n'no': 1\n", {"2024-01-01", "no"}},
-                                         Keys{"b: 1\na: 1\nb: 2\n", {"b", "a"}}));
+ROWS(Table, KeysAsText,
+     {Keys{"no: 1\n010: 1\n1.10: 1\n", {"false", "8", "1.1"}},
+      Keys{"1e5: 1\n1e21: 1\n.inf: 1\n", {"100000", "1e+21", ".inf"}},
+      Keys{"2024-01-01: 1\n'no': 1\n", {"2024-01-01", "no"}},
+      Keys{"b: 1\na: 1\nb: 2\n", {"b", "a"}}});
 
 struct Lost {
   const char* yaml;
@@ -49,9 +50,9 @@ struct Lost {
   Position lost;
 };
 
-class LostValues : public testing::TestWithParam<Lost> {};
+using LostValues = TableTest<Lost>;
 
-TEST_P(LostValues, AreRemembered) {
+TEST_EACH_ROW(LostValues, AreRemembered) {
   const std::string text = GetParam().yaml;
   const auto read = read_value(text);
   ASSERT_TRUE(read.value.has_value()) << read.value.error().message;
@@ -60,26 +61,22 @@ TEST_P(LostValues, AreRemembered) {
   EXPECT_EQ(last.lost ? last.lost.position() : Position{}, GetParam().lost);
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, LostValues,
-                         testing::ValuesIn({Lost{"a: 1\na: 2\n", Loss::replaced, {1, 1}},
-                                            Lost{"a: 1\n'a': 2\n", Loss::replaced, {1, 1}},
-                                            Lost{"1: 1\n'1': 2\n", Loss::either, {1, 1}},
-                                            Lost{"a: 1\n<<: {a: 2}\n", Loss::merged, {1, 1}},
-                                            Lost{"<<: {a: 2}\na: 1\n", Loss::none, {}},
-                                            Lost{"<<: [{a: 2}, {a: 3}]\n", Loss::none, {}},
-                                            Lost{"a: 1\n", Loss::none, {}}}));
+ROWS(Table, LostValues,
+     {Lost{"a: 1\na: 2\n", Loss::replaced, {1, 1}}, Lost{"a: 1\n'a': 2\n", Loss::replaced, {1, 1}},
+      Lost{"1: 1\n'1': 2\n", Loss::either, {1, 1}},
+      Lost{"a: 1\n<<: {a: 2}\n", Loss::merged, {1, 1}}, Lost{"<<: {a: 2}\na: 1\n", Loss::none, {}},
+      Lost{"<<: [{a: 2}, {a: 3}]\n", Loss::none, {}}, Lost{"a: 1\n", Loss::none, {}}});
 
-using NotAKey = testing::TestWithParam<const char*>;
+using NotAKey = TableTest<const char*>;
 
-TEST_P(NotAKey, IsSaidWithItsPlace) {
+TEST_EACH_ROW(NotAKey, IsSaidWithItsPlace) {
   const std::string text = GetParam();
   const auto read = read_value(text);
   ASSERT_FALSE(read.value.has_value());
   EXPECT_EQ(read.value.error().position, (Position{1, 1}));
 }
 
-INSTANTIATE_TEST_SUITE_P(Table, NotAKey,
-                         testing::Values("~: 1\n", "18446744073709551615: 1\n", "[a]: 1\n"));
+ROWS(Table, NotAKey, {"~: 1\n", "18446744073709551615: 1\n", "[a]: 1\n"});
 
 TEST(FindMember, LooksOnlyIntoMappings) {
   const std::string text = "a: [b]\n";

@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "table.hpp"
+
 namespace tempo_admission::yaml::written_value_test {
 namespace {
 
@@ -17,25 +19,24 @@ struct Writing {
   const char* written;  // recorded from sigs.k8s.io/yaml 1.6.0
 };
 
-class AsToYaml : public testing::TestWithParam<Writing> {};
+using AsToYaml = TableTest<Writing>;
 
-TEST_P(AsToYaml, WritesTheSameBytes) {
+TEST_EACH_ROW(AsToYaml, WritesTheSameBytes) {
   EXPECT_EQ(rewritten(GetParam().yaml).text, GetParam().written);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Table, AsToYaml,
-    testing::ValuesIn({Writing{"{}", "{}\n"}, Writing{"[]", "[]\n"}, Writing{"~", "null\n"},
-                       Writing{"b: {c: 1}\na: [x, {w: 1, z: 2}, [3]]\n",
-                               "a:\n- x\n- w: 1\n  z: 2\n- - 3\nb:\n  c: 1\n"},
-                       Writing{"a: {}\nb: []\n", "a: {}\nb: []\n"},
-                       Writing{"no: yes\n'on': 'yes'\n", "\"false\": true\n\"on\": \"yes\"\n"},
-                       Writing{"a: '5'\nb: '2024-01-01'\nc: '12:30'\nd: ''\n",
-                               "a: \"5\"\nb: \"2024-01-01\"\nc: \"12:30\"\nd: \"\"\n"},
-                       Writing{"a: '*'\nb: 'x: y'\nc: ' x'\n", "a: '*'\nb: 'x: y'\nc: ' x'\n"},
-                       Writing{"a: \"\\t\"\n", "a: \"\\t\"\n"},
-                       Writing{"a: |\n  one\n   two\nb: |-\n  one\n\n  two\n",
-                               "a: |\n  one\n   two\nb: |-\n  one\n\n  two\n"}}));
+ROWS(Table, AsToYaml,
+     {Writing{"{}", "{}\n"}, Writing{"[]", "[]\n"}, Writing{"~", "null\n"},
+      Writing{"b: {c: 1}\na: [x, {w: 1, z: 2}, [3]]\n",
+              "a:\n- x\n- w: 1\n  z: 2\n- - 3\nb:\n  c: 1\n"},
+      Writing{"a: {}\nb: []\n", "a: {}\nb: []\n"},
+      Writing{"no: yes\n'on': 'yes'\n", "\"false\": true\n\"on\": \"yes\"\n"},
+      Writing{"a: '5'\nb: '2024-01-01'\nc: '12:30'\nd: ''\n",
+              "a: \"5\"\nb: \"2024-01-01\"\nc: \"12:30\"\nd: \"\"\n"},
+      Writing{"a: '*'\nb: 'x: y'\nc: ' x'\n", "a: '*'\nb: 'x: y'\nc: ' x'\n"},
+      Writing{"a: \"\\t\"\n", "a: \"\\t\"\n"},
+      Writing{"a: |\n  one\n   two\nb: |-\n  one\n\n  two\n",
+              "a: |\n  one\n   two\nb: |-\n  one\n\n  two\n"}});
 
 TEST(WriteAsGo, KnowsWhereKeysAndValuesWere) {
   const std::string text = "b: {d: 1}\na: [x]\n";

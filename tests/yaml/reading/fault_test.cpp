@@ -4,6 +4,7 @@
 
 #include <string_view>
 
+#include "table.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::yaml::fault_test {
@@ -15,9 +16,9 @@ struct FaultCase {
   Position position;
 };
 
-class ReadFault : public testing::TestWithParam<FaultCase> {};
+using ReadFault = TableTest<FaultCase>;
 
-TEST_P(ReadFault, HasACodeAndAPosition) {
+TEST_EACH_ROW(ReadFault, HasACodeAndAPosition) {
   const auto document = read(GetParam().yaml);
   ASSERT_FALSE(document);
   const Diagnostic& fault = document.error();
@@ -27,21 +28,18 @@ TEST_P(ReadFault, HasACodeAndAPosition) {
   EXPECT_TRUE(fault.tempo_rejects);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Faults, ReadFault,
-    testing::ValuesIn({FaultCase{"a: b: c\n", "yaml/syntax", {1, 5}},
-                       FaultCase{"a: 1\n b: 2\n", "yaml/syntax", {2, 3}},
-                       FaultCase{"a: [1, 2\n", "yaml/syntax", {2, 1}},
-                       FaultCase{"a:\n\tb: 1\n", "yaml/syntax", {2, 1}},
-                       FaultCase{"a: 'x\n", "yaml/syntax", {2, 1}},
-                       FaultCase{"\xC3\xA4: \"\\q\"\n", "yaml/syntax", {1, 5}},
-                       FaultCase{"a: *x\n", "yaml/unknown-anchor", {1, 4}},
-                       FaultCase{"a: &x [*x]\n", "yaml/alias-cycle", {1, 8}},
-                       FaultCase{"a: t\xE4m\n", "yaml/encoding", {1, 5}},
-                       FaultCase{"a: x\n# \xC3", "yaml/encoding", {2, 3}},
-                       FaultCase{"a: \x07\n", "yaml/control-character", {1, 4}},
-                       FaultCase{
-                           std::string_view("a: x\0\n", 6), "yaml/control-character", {1, 5}}}));
+ROWS(Faults, ReadFault,
+     {FaultCase{"a: b: c\n", "yaml/syntax", {1, 5}},
+      FaultCase{"a: 1\n b: 2\n", "yaml/syntax", {2, 3}},
+      FaultCase{"a: [1, 2\n", "yaml/syntax", {2, 1}},
+      FaultCase{"a:\n\tb: 1\n", "yaml/syntax", {2, 1}}, FaultCase{"a: 'x\n", "yaml/syntax", {2, 1}},
+      FaultCase{"\xC3\xA4: \"\\q\"\n", "yaml/syntax", {1, 5}},
+      FaultCase{"a: *x\n", "yaml/unknown-anchor", {1, 4}},
+      FaultCase{"a: &x [*x]\n", "yaml/alias-cycle", {1, 8}},
+      FaultCase{"a: t\xE4m\n", "yaml/encoding", {1, 5}},
+      FaultCase{"a: x\n# \xC3", "yaml/encoding", {2, 3}},
+      FaultCase{"a: \x07\n", "yaml/control-character", {1, 4}},
+      FaultCase{std::string_view("a: x\0\n", 6), "yaml/control-character", {1, 5}}});
 
 TEST(SyntaxFault, IsOursWhereLibyamlsWordsAreKnown) {
   const auto fault = syntax_fault({.problem = "could not find expected ':'"}, "a", {1, 1});

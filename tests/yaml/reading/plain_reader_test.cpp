@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "table.hpp"
 #include "yaml/libyaml_twin.hpp"
 
 namespace tempo_admission::yaml {
@@ -21,9 +22,9 @@ std::string name_of(const testing::TestParamInfo<Named>& info) {
   return std::string(info.param.name);
 }
 
-using PlainText = testing::TestWithParam<Named>;
+using PlainText = TableTest<Named>;
 
-TEST_P(PlainText, IsReadAsLibyamlReadsIt) {
+TEST_EACH_ROW(PlainText, IsReadAsLibyamlReadsIt) {
   const Twins twins = read_twice(GetParam().text);
   EXPECT_TRUE(twins.is_usual);
   EXPECT_EQ(twins.difference, "");
@@ -56,11 +57,11 @@ constexpr Named usual_texts[] = {
     {"KeyWithSpaces", "a b  c: 1\n"},
     {"DashesInAList", "a:\n- -1\n- --x\n- a- -b\n"},
 };
-INSTANTIATE_TEST_SUITE_P(All, PlainText, testing::ValuesIn(usual_texts), name_of);
+ROWS(All, PlainText, usual_texts, name_of);
 
-using UnusualText = testing::TestWithParam<Named>;
+using UnusualText = TableTest<Named>;
 
-TEST_P(UnusualText, IsLeftToLibyaml) {
+TEST_EACH_ROW(UnusualText, IsLeftToLibyaml) {
   EXPECT_EQ(read_plain_text(std::make_shared<const Source>(GetParam().text), {}), nullptr);
 }
 
@@ -116,7 +117,7 @@ constexpr Named unusual_texts[] = {
     {"PercentSign", "a: %b\n"},
     {"AtSign", "a: @b\n"},
 };
-INSTANTIATE_TEST_SUITE_P(All, UnusualText, testing::ValuesIn(unusual_texts), name_of);
+ROWS(All, UnusualText, unusual_texts, name_of);
 
 TEST(PlainReader, LeavesAKeyThatMayBeTooLongToLibyaml) {
   const std::string text = std::string(1025, 'k') + ": 1\n";

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "table.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::yaml::second_mark_test {
@@ -22,23 +23,22 @@ struct SkippedCase {
   std::string_view left;
 };
 
-class SkipFirstColumns : public testing::TestWithParam<SkippedCase> {};
+using SkipFirstColumns = TableTest<SkippedCase>;
 
-TEST_P(SkipFirstColumns, TakesOneCharacterOfEachLineThatIsScanned) {
+TEST_EACH_ROW(SkipFirstColumns, TakesOneCharacterOfEachLineThatIsScanned) {
   Effort effort(1'000'000);
   auto text = std::string(mark).append(GetParam().text);
   EXPECT_EQ(skip_first_columns(text, effort), std::nullopt);
   EXPECT_EQ(text, std::string(mark).append(GetParam().left));
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Lines, SkipFirstColumns,
-    testing::ValuesIn({SkippedCase{"a: b\n", "a: b\n"}, SkippedCase{"a:\n  b: c\n", "a:\n  b: c\n"},
-                       SkippedCase{"a: b\ncd: e\n", "a: b\n d: e\n"},
-                       SkippedCase{"a: |\n  x\n\n  y\ncd: e\n", "a: |\n  x\n\n  y\n d: e\n"},
-                       SkippedCase{"a: 'b\nc'\nde: f\n", "a: 'b\nc'\n e: f\n"},
-                       SkippedCase{"# a\n# b\n  c: d\n", "# a\n# b\n  c: d\n"},
-                       SkippedCase{"a:\n\n  b: c\n", "a:\n   b: c\n"}}));
+ROWS(Lines, SkipFirstColumns,
+     {SkippedCase{"a: b\n", "a: b\n"}, SkippedCase{"a:\n  b: c\n", "a:\n  b: c\n"},
+      SkippedCase{"a: b\ncd: e\n", "a: b\n d: e\n"},
+      SkippedCase{"a: |\n  x\n\n  y\ncd: e\n", "a: |\n  x\n\n  y\n d: e\n"},
+      SkippedCase{"a: 'b\nc'\nde: f\n", "a: 'b\nc'\n e: f\n"},
+      SkippedCase{"# a\n# b\n  c: d\n", "# a\n# b\n  c: d\n"},
+      SkippedCase{"a:\n\n  b: c\n", "a:\n   b: c\n"}});
 
 TEST(SkipFirstColumns, FindsWhatBecomesAScalarAfterAnother) {
   Effort effort(1'000'000);

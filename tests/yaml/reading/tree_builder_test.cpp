@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "table.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::yaml::tree_builder_test {
@@ -30,31 +31,29 @@ struct TextCase {
   ScalarStyle style;
 };
 
-class ScalarText : public testing::TestWithParam<TextCase> {};
+using ScalarText = TableTest<TextCase>;
 
-TEST_P(ScalarText, IsUnescapedAndUnfolded) {
+TEST_EACH_ROW(ScalarText, IsUnescapedAndUnfolded) {
   const Document document = good(GetParam().yaml);
   const Node value = value_of(document, "k");
   EXPECT_EQ(value.text(), GetParam().text);
   EXPECT_EQ(value.style(), GetParam().style);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Styles, ScalarText,
-    testing::ValuesIn(
-        {TextCase{"k: plain text # comment\n", "plain text", ScalarStyle::plain},
-         TextCase{"k: two\n  lines\n\n  more\n", "two lines\nmore", ScalarStyle::plain},
-         TextCase{"k: 'it''s'\n", "it's", ScalarStyle::single_quoted},
-         TextCase{"k: \"a\\tb\\u00e9\\x41\"\n",
-                  "a\tb\xC3\xA9"
-                  "A",
-                  ScalarStyle::double_quoted},
-         TextCase{"k: \"same\"\n", "same", ScalarStyle::double_quoted},
-         TextCase{"k: |\n  a\n   b\n\n", "a\n b\n", ScalarStyle::literal},
-         TextCase{"k: >-\n  a\n  b\n", "a b", ScalarStyle::folded},
-         TextCase{"k:\n", "", ScalarStyle::plain},
-         TextCase{"k: \xE6\x97\xA5\xE6\x9C\xAC\n", "\xE6\x97\xA5\xE6\x9C\xAC", ScalarStyle::plain},
-         TextCase{"k: |\r\n  a\r\n  b\r\n", "a\nb\n", ScalarStyle::literal}}));
+ROWS(Styles, ScalarText,
+     {TextCase{"k: plain text # comment\n", "plain text", ScalarStyle::plain},
+      TextCase{"k: two\n  lines\n\n  more\n", "two lines\nmore", ScalarStyle::plain},
+      TextCase{"k: 'it''s'\n", "it's", ScalarStyle::single_quoted},
+      TextCase{"k: \"a\\tb\\u00e9\\x41\"\n",
+               "a\tb\xC3\xA9"
+               "A",
+               ScalarStyle::double_quoted},
+      TextCase{"k: \"same\"\n", "same", ScalarStyle::double_quoted},
+      TextCase{"k: |\n  a\n   b\n\n", "a\n b\n", ScalarStyle::literal},
+      TextCase{"k: >-\n  a\n  b\n", "a b", ScalarStyle::folded},
+      TextCase{"k:\n", "", ScalarStyle::plain},
+      TextCase{"k: \xE6\x97\xA5\xE6\x9C\xAC\n", "\xE6\x97\xA5\xE6\x9C\xAC", ScalarStyle::plain},
+      TextCase{"k: |\r\n  a\r\n  b\r\n", "a\nb\n", ScalarStyle::literal}});
 
 struct PlaceCase {
   std::string_view name;
@@ -62,34 +61,31 @@ struct PlaceCase {
   Position value;  // of the value of "k"
 };
 
-class NodePosition : public testing::TestWithParam<PlaceCase> {};
+using NodePosition = TableTest<PlaceCase>;
 
-TEST_P(NodePosition, PointsAtTheContent) {
+TEST_EACH_ROW(NodePosition, PointsAtTheContent) {
   const Document document = good(GetParam().yaml);
   EXPECT_EQ(value_of(document, "k").position(), GetParam().value) << GetParam().name;
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Places, NodePosition,
-    testing::ValuesIn(
-        {PlaceCase{"plain", "a: 1\nk:   5\n", {2, 6}}, PlaceCase{"quoted", "k: 'x'\n", {1, 4}},
-         PlaceCase{"next line", "k:\n   5\n", {2, 4}},
-         PlaceCase{"CRLF", "a: 1\r\nk: 5\r\n", {2, 4}},
-         PlaceCase{"CR alone", "a: 1\rk: 5\r", {2, 4}},
-         PlaceCase{
-             "code points", "\"\xF0\x9F\x98\x80\": 1\n{\"\xC3\xA4\": x, k: 5}: 1\nk: 5\n", {3, 4}},
-         PlaceCase{"code points on the line", "{\"\xE6\x97\xA5\": x, k: 5}\n", {1, 13}},
-         PlaceCase{"byte order mark", "\xEF\xBB\xBFk: 5\n", {1, 4}},
-         PlaceCase{"NEL ends no line here", "a: x\xC2\x85k: 5\n", {1, 9}},
-         PlaceCase{"behind an anchor", "k: &name 5\n", {1, 10}},
-         PlaceCase{"behind a tag and a comment", "k: !!str # why\n  5\n", {2, 3}},
-         PlaceCase{"anchored block mapping", "k: &name\n  a: 1\n", {2, 3}},
-         PlaceCase{"anchored flow mapping", "k: &name {a: 1}\n", {1, 10}},
-         PlaceCase{"anchored list", "k: &name\n- 1\n", {2, 1}},
-         PlaceCase{"anchored indented list", "k: &name\n  - 1\n", {2, 3}},
-         PlaceCase{"anchored nothing", "k: &name\na: 1\n", {1, 9}},
-         PlaceCase{"block mapping", "k:\n  a: 1\n", {2, 3}},
-         PlaceCase{"UTF-16", std::string_view("\xFF\xFE\x0A\0k\0:\0 \0005\0", 12), {2, 4}}}));
+ROWS(Places, NodePosition,
+     {PlaceCase{"plain", "a: 1\nk:   5\n", {2, 6}}, PlaceCase{"quoted", "k: 'x'\n", {1, 4}},
+      PlaceCase{"next line", "k:\n   5\n", {2, 4}}, PlaceCase{"CRLF", "a: 1\r\nk: 5\r\n", {2, 4}},
+      PlaceCase{"CR alone", "a: 1\rk: 5\r", {2, 4}},
+      PlaceCase{
+          "code points", "\"\xF0\x9F\x98\x80\": 1\n{\"\xC3\xA4\": x, k: 5}: 1\nk: 5\n", {3, 4}},
+      PlaceCase{"code points on the line", "{\"\xE6\x97\xA5\": x, k: 5}\n", {1, 13}},
+      PlaceCase{"byte order mark", "\xEF\xBB\xBFk: 5\n", {1, 4}},
+      PlaceCase{"NEL ends no line here", "a: x\xC2\x85k: 5\n", {1, 9}},
+      PlaceCase{"behind an anchor", "k: &name 5\n", {1, 10}},
+      PlaceCase{"behind a tag and a comment", "k: !!str # why\n  5\n", {2, 3}},
+      PlaceCase{"anchored block mapping", "k: &name\n  a: 1\n", {2, 3}},
+      PlaceCase{"anchored flow mapping", "k: &name {a: 1}\n", {1, 10}},
+      PlaceCase{"anchored list", "k: &name\n- 1\n", {2, 1}},
+      PlaceCase{"anchored indented list", "k: &name\n  - 1\n", {2, 3}},
+      PlaceCase{"anchored nothing", "k: &name\na: 1\n", {1, 9}},
+      PlaceCase{"block mapping", "k:\n  a: 1\n", {2, 3}},
+      PlaceCase{"UTF-16", std::string_view("\xFF\xFE\x0A\0k\0:\0 \0005\0", 12), {2, 4}}});
 
 TEST(Alias, IsSeenThrough) {
   const Document document = good("a: &x {b: 1}\nk: *x\n");

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "policy/review.hpp"
+#include "table.hpp"
 
 namespace tempo_admission::policy::tempo_version_test {
 namespace {
@@ -18,9 +19,9 @@ struct Case {
   std::string_view doubt;
 };
 
-class Choice : public testing::TestWithParam<Case> {};
+using Choice = TableTest<Case>;
 
-TEST_P(Choice, IsTheFirstThatIsSaid) {
+TEST_EACH_ROW(Choice, IsTheFirstThatIsSaid) {
   const auto& c = GetParam();
   std::string text = "mode: enforce\ntempo: {defaultVersion: \"2.9\"";
   if (!c.file_version.empty()) text += ", version: " + std::string(c.file_version);
@@ -41,19 +42,17 @@ TEST_P(Choice, IsTheFirstThatIsSaid) {
 using enum tempo::Version;
 constexpr auto newest = tempo::known_versions.back();
 
-INSTANTIATE_TEST_SUITE_P(
-    Sources, Choice,
-    testing::ValuesIn(
-        {Case{"Flag", "3.0.3", "'3.0'", "'3.0'", v2_10, v2_10, "flag", ""},
-         Case{"Rule", "3.0.3", "'3.0'", "'2.10'", {}, v2_10, "rule", ""},
-         Case{"File", "3.0.3", "'2.10'", "", {}, v2_10, "rule", ""},
-         Case{"Auto", "2.10.5", "auto", "", {}, v2_10, "label", ""},
-         Case{"Label", "v3.0.3", "", "", {}, v3_0, "label", ""},
-         Case{"NoLabel", "", "", "", {}, v2_9, "default", ""},
-         Case{"Older", "2.3.0", "", "", {}, tempo::Version::v2_4, "label", "tempo/version-older"},
-         Case{"Newer", "9.0.0", "", "", {}, newest, "label", "tempo/version-newer"},
-         Case{"Unreadable", "main-abc", "", "", {}, v2_9, "default", "tempo/version-unreadable"}}),
-    [](const auto& test) { return std::string(test.param.name); });
+ROWS(Sources, Choice,
+     {Case{"Flag", "3.0.3", "'3.0'", "'3.0'", v2_10, v2_10, "flag", ""},
+      Case{"Rule", "3.0.3", "'3.0'", "'2.10'", {}, v2_10, "rule", ""},
+      Case{"File", "3.0.3", "'2.10'", "", {}, v2_10, "rule", ""},
+      Case{"Auto", "2.10.5", "auto", "", {}, v2_10, "label", ""},
+      Case{"Label", "v3.0.3", "", "", {}, v3_0, "label", ""},
+      Case{"NoLabel", "", "", "", {}, v2_9, "default", ""},
+      Case{"Older", "2.3.0", "", "", {}, tempo::Version::v2_4, "label", "tempo/version-older"},
+      Case{"Newer", "9.0.0", "", "", {}, newest, "label", "tempo/version-newer"},
+      Case{"Unreadable", "main-abc", "", "", {}, v2_9, "default", "tempo/version-unreadable"}},
+     [](const auto& test) { return std::string(test.param.name); });
 
 Policy policy_with(const std::string& tempo, const std::string& rule = "") {
   return policy_of(policy_text("mode: enforce\ntempo: {" + tempo +
