@@ -94,7 +94,7 @@ function(add_room_test name)
   if(TEMPO_ADMISSION_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(${name}_test PRIVATE -ffold-simple-inlines)
   endif()
-  compile_in_batches(${name}_test 40)
+  compile_in_batches(${name}_test 120)
   link_first(${name}_test ${name} test_data)
   if(TEMPO_ADMISSION_ISOLATE_TESTS)
     # Without NO_PRETTY_VALUES a row of a table is called by its bytes in memory.

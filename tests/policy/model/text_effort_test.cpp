@@ -12,7 +12,7 @@ using testing::Contains;
 using testing::HasSubstr;
 using testing::Not;
 
-constexpr const char* good =
+constexpr const char* one_good_tenant =
     "overrides:\n  team-a:\n    ingestion: {rate_limit_bytes: 15000000, burst_size_bytes: "
     "20000000}\n";
 constexpr const char* too_costly = "yaml/too-costly";
@@ -23,7 +23,7 @@ std::string nest(std::size_t depth) {
 
 // Valid as far as it can be read: about 400,000 steps for a depth of 800.
 std::string costly(std::size_t depth) {
-  return good +
+  return one_good_tenant +
          std::string("  team-b: {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}, x: ") +
          nest(depth) + "}\n";
 }
@@ -102,12 +102,13 @@ TEST(TextEffort, OrderOfJudgingLeavesTheFindingsInPolicyOrder) {
 }
 
 TEST(TextEffort, RecordsAChangeOnceForAllRules) {
-  const auto decision = validate(policy_of(rules("abc", 500'000)), create(overrides_map(good)));
+  const auto decision =
+      validate(policy_of(rules("abc", 500'000)), create(overrides_map(one_good_tenant)));
   EXPECT_EQ(audit_value(decision, "tenant-changes"), "added team-a");
 }
 
 TEST(TextEffort, OfACostlyStoredTextDoesNotKeepItFromBeingRepaired) {
-  const auto review = update(overrides_map(good), overrides_map(costly(5'000)));
+  const auto review = update(overrides_map(one_good_tenant), overrides_map(costly(5'000)));
   const auto decision = validate(policy_of(rules("ab", 20'000)), review);
   EXPECT_TRUE(decision.allowed);
   EXPECT_THAT(codes_of(decision), Not(Contains(too_costly)));
@@ -134,7 +135,8 @@ constexpr const char* protections =
 
 TEST(TextEffort, OfACostlyStoredTextLeavesNothingToCompareAndSaysSo) {
   const auto policy = policy_of(rules("a", 20'000, protections));
-  const auto decision = validate(policy, update(overrides_map(good), overrides_map(costly(5'000))));
+  const auto decision =
+      validate(policy, update(overrides_map(one_good_tenant), overrides_map(costly(5'000))));
   EXPECT_TRUE(decision.allowed);
   EXPECT_EQ(severity_of_code(decision, "tenants/not-compared"), Severity::warning);
   EXPECT_THAT(find_code(decision, "tenants/not-compared")->what.message,
@@ -144,7 +146,7 @@ TEST(TextEffort, OfACostlyStoredTextLeavesNothingToCompareAndSaysSo) {
 TEST(TextEffort, OfACostlyStoredTextIsOnlyForAllowedChangersToRepair) {
   const auto policy =
       policy_of(rules("a", 20'000, protections + std::string(", allowedChangers: [admin]")));
-  const auto review = update(overrides_map(good), overrides_map(costly(5'000)));
+  const auto review = update(overrides_map(one_good_tenant), overrides_map(costly(5'000)));
   const auto by_admin = validate(policy, as_user(review, "admin"));
   EXPECT_TRUE(by_admin.allowed);
   EXPECT_EQ(severity_of_code(by_admin, "tenants/not-compared"), Severity::warning);
@@ -154,7 +156,7 @@ TEST(TextEffort, OfACostlyStoredTextIsOnlyForAllowedChangersToRepair) {
 }
 
 TEST(TextEffort, OfACostlyStoredTextIsQuietWhereNothingIsProtected) {
-  const auto review = update(overrides_map(good), overrides_map(costly(5'000)));
+  const auto review = update(overrides_map(one_good_tenant), overrides_map(costly(5'000)));
   EXPECT_THAT(codes_of(validate(policy_of(rules("a", 20'000)), review)),
               Not(Contains("tenants/not-compared")));
 }
@@ -177,7 +179,7 @@ TEST(TextEffort, OfACostlyStoredTextDoesNotOpenTheWayToRemoveItsTenants) {
   const auto stored = overrides_map(costly(5'000));
   EXPECT_THAT(codes_of(validate(policy, update(config_map({{"other", "x"}}), stored))),
               Contains("tenants/removed"));
-  EXPECT_TRUE(validate(policy, update(overrides_map(good), stored)).allowed);
+  EXPECT_TRUE(validate(policy, update(overrides_map(one_good_tenant), stored)).allowed);
 }
 
 TEST(TextEffort, OfCostlyDeclaredTenantsDoesNotOpenTheWayToRemoveThem) {
@@ -200,7 +202,7 @@ TEST(TextEffort, OfCostlyDeclaredTenantsDoesNotOpenTheWayToRemoveThem) {
 TEST(TextEffort, OfACostlyStoredTextStillLeavesTheAllowedChangers) {
   const auto policy = policy_of(rules("a", 20'000, ", allowedChangers: [admin]"));
   const auto review =
-      as_user(update(overrides_map(good), overrides_map(costly(5'000))), "somebody");
+      as_user(update(overrides_map(one_good_tenant), overrides_map(costly(5'000))), "somebody");
   EXPECT_THAT(codes_of(validate(policy, review)), Contains("tenants/changer-not-allowed"));
 }
 
@@ -215,7 +217,7 @@ TEST(TextEffort, IsEnoughForTheStoredTextWhereItWasEnoughForTheNew) {
   const auto text = costly(800);
   const auto policy = policy_of(rules("a", 500'000));
   EXPECT_THAT(codes_of(validate(policy, create(overrides_map(text)))), Not(Contains(too_costly)));
-  const auto review = update(overrides_map(good), overrides_map(text));
+  const auto review = update(overrides_map(one_good_tenant), overrides_map(text));
   EXPECT_THAT(audit_value(validate(policy, review), "tenant-changes"), HasSubstr("team-b"));
 }
 
@@ -368,8 +370,8 @@ TEST(TextAllowance, OfBytesIsSharedByAllKeys) {
   auto text = rules("a", 1'000'000);
   text.replace(text.find("textLimits"), text.find("tenants:") - text.find("textLimits"), limits);
   const auto policy = policy_of(text);
-  EXPECT_TRUE(validate(policy, create(config_map({{"overrides.yaml", good}}))).allowed);
-  const auto two = config_map({{"overrides.yaml", good}, {"more.yaml", good}});
+  EXPECT_TRUE(validate(policy, create(config_map({{"overrides.yaml", one_good_tenant}}))).allowed);
+  const auto two = config_map({{"overrides.yaml", one_good_tenant}, {"more.yaml", good}});
   EXPECT_THAT(codes_of(validate(policy, create(two))), Contains("yaml/too-large"));
 }
 
@@ -378,8 +380,8 @@ TEST(TextAllowance, OfNodesIsSharedByAllKeys) {
   text.replace(text.find("textLimits"), text.find("tenants:") - text.find("textLimits"),
                "textLimits: {nodes: 15}\n");
   const auto policy = policy_of(text);
-  EXPECT_TRUE(validate(policy, create(config_map({{"overrides.yaml", good}}))).allowed);
-  const auto two = config_map({{"overrides.yaml", good}, {"more.yaml", good}});
+  EXPECT_TRUE(validate(policy, create(config_map({{"overrides.yaml", one_good_tenant}}))).allowed);
+  const auto two = config_map({{"overrides.yaml", one_good_tenant}, {"more.yaml", good}});
   EXPECT_THAT(codes_of(validate(policy, create(two))), Contains("yaml/too-many-nodes"));
 }
 
