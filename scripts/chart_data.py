@@ -26,6 +26,8 @@ from chart_templates import ANY_KEY, Keys, Reads, definitions_in
 
 HELM = sys.argv[2] if len(sys.argv) > 2 else "helm"
 OUTPUT = Path(__file__).resolve().parent.parent / "src/helm/charts"
+# The program reads these files at each start. Its fast reader takes no wrapped list, and no line over 1,024 bytes.
+LINE_WIDTH = 900
 HEADER = "# Written by scripts/chart_data.py. src/helm/chart_data.hpp explains the sections.\n"
 
 # These keep their defaults while Helm is asked about tempo.yaml: the enterprise edition, the names of objects, a
@@ -285,7 +287,7 @@ class Recorder:
 
 def section_text(section: str, facts: list[Fact]) -> str:
     def flow(value: Any) -> str:
-        text: str = yaml.safe_dump([value], default_flow_style=True, width=110, sort_keys=False)
+        text: str = yaml.safe_dump([value], default_flow_style=True, width=LINE_WIDTH, sort_keys=False)
         return text.strip()[1:-1].replace("\n", "\n    ")
 
     groups = defaultdict(list)
@@ -339,7 +341,7 @@ def chart_text(name: str, records: dict[str, Record]) -> str:
         since = dict.fromkeys(facts, index) | since
     for fact, first in since.items():
         runs[first, len(versions)].append(fact)
-    text: str = HEADER + yaml.safe_dump({"releases": dict(releases)}, default_flow_style=None, width=110, sort_keys=False)
+    text: str = HEADER + yaml.safe_dump({"releases": dict(releases)}, default_flow_style=None, width=LINE_WIDTH, sort_keys=False)
     for (first, end), run in sorted(runs.items()):
         text += f"{name} >={versions[first]}" + (f" <{versions[end]}" if end < len(versions) else "") + ":\n"
         for section in sorted({fact[0] for fact in run}):

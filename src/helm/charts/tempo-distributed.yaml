@@ -3,29 +3,21 @@ releases:
   2.4.0: [1.9.0]
   2.4.1: [1.9.1, 1.9.2, 1.9.3, 1.9.4, 1.9.5, 1.9.6, 1.9.7, 1.9.8, 1.9.9]
   2.4.2: [1.9.10, 1.9.11]
-  2.5.0: [1.10.0, 1.11.0, 1.11.1, 1.12.0, 1.13.0, 1.13.1, 1.13.2, 1.14.0, 1.15.0, 1.15.1, 1.15.2, 1.15.3, 1.15.4,
-    1.16.0, 1.16.1, 1.16.2, 1.17.0]
-  2.6.0: [1.18.0, 1.18.1, 1.18.2, 1.18.3, 1.18.4, 1.18.5, 1.19.0, 1.20.0, 1.20.1, 1.21.0, 1.21.1, 1.22.0, 1.22.1,
-    1.22.2, 1.23.0, 1.23.1, 1.23.2, 1.24.0, 1.25.0, 1.25.1, 1.25.2, 1.26.0, 1.26.1, 1.26.2, 1.26.3, 1.27.0, 1.28.0,
-    1.28.1, 1.28.2]
+  2.5.0: [1.10.0, 1.11.0, 1.11.1, 1.12.0, 1.13.0, 1.13.1, 1.13.2, 1.14.0, 1.15.0, 1.15.1, 1.15.2, 1.15.3, 1.15.4, 1.16.0, 1.16.1, 1.16.2, 1.17.0]
+  2.6.0: [1.18.0, 1.18.1, 1.18.2, 1.18.3, 1.18.4, 1.18.5, 1.19.0, 1.20.0, 1.20.1, 1.21.0, 1.21.1, 1.22.0, 1.22.1, 1.22.2, 1.23.0, 1.23.1, 1.23.2, 1.24.0, 1.25.0, 1.25.1, 1.25.2, 1.26.0, 1.26.1, 1.26.2, 1.26.3, 1.27.0, 1.28.0, 1.28.1, 1.28.2]
   2.7.0: [1.29.0, 1.30.0, 1.31.0, 1.32.0]
-  2.7.1: [1.32.1, 1.32.2, 1.32.3, 1.32.4, 1.32.5, 1.32.6, 1.32.7, 1.33.0, 1.34.0, 1.35.0, 1.36.0, 1.37.0, 1.38.0,
-    1.38.1, 1.38.2, 1.38.3, 1.39.0, 1.39.1, 1.39.2, 1.39.3]
+  2.7.1: [1.32.1, 1.32.2, 1.32.3, 1.32.4, 1.32.5, 1.32.6, 1.32.7, 1.33.0, 1.34.0, 1.35.0, 1.36.0, 1.37.0, 1.38.0, 1.38.1, 1.38.2, 1.38.3, 1.39.0, 1.39.1, 1.39.2, 1.39.3]
   2.7.2: [1.39.4, 1.39.5, 1.40.0, 1.40.1, 1.40.2, 1.40.3, 1.40.4, 1.41.0, 1.41.1, 1.41.2]
   2.8.0: [1.42.0, 1.42.1, 1.42.2]
   2.8.1: [1.42.3, 1.43.0, 1.44.0, 1.44.1, 1.45.0, 1.46.0, 1.46.1, 1.46.2]
   2.8.2: [1.46.3, 1.46.4, 1.46.5, 1.47.0, 1.47.1, 1.47.2, 1.47.3, 1.47.4, 1.48.0, 1.48.1]
-  2.9.0: [1.49.0, 1.50.0, 1.51.0, 1.51.1, 1.51.2, 1.52.0, 1.52.1, 1.52.2, 1.52.3, 1.52.4, 1.52.5, 1.52.6, 1.52.7,
-    1.52.8, 1.52.9, 1.52.10, 1.53.0, 1.53.1, 1.53.2, 1.54.0, 1.54.1, 1.55.0, 1.56.0, 1.56.1, 1.56.2, 1.57.0, 1.57.1,
-    1.58.0, 1.58.1, 1.59.0, 1.60.0, 1.61.0, 1.61.1, 1.61.2, 1.61.3, 1.62.0, 1.62.1]
+  2.9.0: [1.49.0, 1.50.0, 1.51.0, 1.51.1, 1.51.2, 1.52.0, 1.52.1, 1.52.2, 1.52.3, 1.52.4, 1.52.5, 1.52.6, 1.52.7, 1.52.8, 1.52.9, 1.52.10, 1.53.0, 1.53.1, 1.53.2, 1.54.0, 1.54.1, 1.55.0, 1.56.0, 1.56.1, 1.56.2, 1.57.0, 1.57.1, 1.58.0, 1.58.1, 1.59.0, 1.60.0, 1.61.0, 1.61.1, 1.61.2, 1.61.3, 1.62.0, 1.62.1]
   2.10.0: [1.63.0, 1.63.1, 1.64.0, 2.0.0, 2.1.0, 2.1.1, 2.1.2]
   2.10.1: [2.1.3, 2.2.0, 2.3.0, 2.3.1, 2.3.2, 2.4.2, 2.4.3, 2.5.0, 2.5.1, 2.6.0]
   2.10.2: [2.6.1, 2.6.2]
   2.10.3: [2.6.3, 2.6.4, 2.6.5, 2.7.0, 2.8.0, 2.9.0, 2.10.0, 2.11.0, 2.12.0, 2.12.1, 2.13.0, 2.14.0, 2.14.1, 2.14.2]
   2.10.4: [2.14.3, 2.14.4, 2.15.0, 2.15.1, 2.16.0, 2.16.1, 2.16.2, 2.16.3, 2.16.4, 2.16.5, 2.16.6]
-  2.10.5: [2.16.7, 2.17.0, 2.17.1, 2.17.2, 2.17.3, 2.17.4, 2.17.5, 2.17.6, 2.17.7, 2.17.8, 2.17.9, 2.17.10, 2.18.0,
-    2.19.0, 2.20.0, 2.20.1, 2.21.0, 2.21.1, 2.21.2, 2.21.3, 2.21.4, 2.22.0, 2.22.1, 2.23.0, 2.23.1, 2.23.2, 2.23.3,
-    2.23.4]
+  2.10.5: [2.16.7, 2.17.0, 2.17.1, 2.17.2, 2.17.3, 2.17.4, 2.17.5, 2.17.6, 2.17.7, 2.17.8, 2.17.9, 2.17.10, 2.18.0, 2.19.0, 2.20.0, 2.20.1, 2.21.0, 2.21.1, 2.21.2, 2.21.3, 2.21.4, 2.22.0, 2.22.1, 2.23.0, 2.23.1, 2.23.2, 2.23.3, 2.23.4]
   2.10.6: [2.23.5, 2.24.0, 2.25.0, 2.25.1]
   2.10.7: [2.25.2, 2.25.3, 2.25.4, 2.25.5, 2.26.0, 2.26.1, 2.26.2]
   3.0.0: [3.0.0]
@@ -68,8 +60,7 @@ tempo-distributed >=1.9.0 <1.32.0:
     "querier.config.search.google_cloud_run":
       - [querier.search.google_cloud_run, ==querier.config.search.google_cloud_run]
   keys:
-    querier.config.search: [external_backend, external_endpoints, external_hedge_requests_at, external_hedge_requests_up_to, google_cloud_run,
-        prefer_self]
+    querier.config.search: [external_backend, external_endpoints, external_hedge_requests_at, external_hedge_requests_up_to, google_cloud_run, prefer_self]
 tempo-distributed >=1.9.0 <1.33.0:
   defaults:
     global_overrides.per_tenant_override_config: /runtime-config/overrides.yaml
@@ -158,25 +149,19 @@ tempo-distributed >=1.9.0 <3.0.0:
   keys:
     "": [compactor, ingester]
     adminApi: [livenessProbe, priorityClassName]
-    compactor: [affinity, annotations, config, dnsConfigOverides, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes,
-        hostAliases, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, replicas,
-        resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    compactor: [affinity, annotations, config, dnsConfigOverides, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     compactor.config: [compaction]
-    compactor.config.compaction: [block_retention, compacted_block_retention, compaction_cycle, compaction_window, max_block_bytes, max_compaction_objects,
-        max_time_per_tenant, retention_concurrency, v2_in_buffer_bytes, v2_out_buffer_bytes, v2_prefetch_traces_count]
+    compactor.config.compaction: [block_retention, compacted_block_retention, compaction_cycle, compaction_window, max_block_bytes, max_compaction_objects, max_time_per_tenant, retention_concurrency, v2_in_buffer_bytes, v2_out_buffer_bytes, v2_prefetch_traces_count]
     compactor.dnsConfigOverides: [dnsConfig, enabled]
     compactor.image: [pullSecrets, registry, repository, tag]
     compactor.service: [annotations]
     enterprise: [podAnnotations, podDisruptionBudget]
     enterpriseGateway: [livenessProbe, priorityClassName]
     enterpriseGateway.ingress: [ingressClassName]
-    ingester: [affinity, annotations, appProtocol, autoscaling, config, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, hostAliases, image, nodeSelector, persistence, podAnnotations, podDisruptionBudget, podLabels,
-        priorityClassName, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    ingester: [affinity, annotations, appProtocol, autoscaling, config, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, nodeSelector, persistence, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     ingester.appProtocol: [grpc]
     ingester.autoscaling: [behavior, enabled, maxReplicas, minReplicas, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
-    ingester.config: [complete_block_timeout, flush_all_on_shutdown, flush_check_period, max_block_bytes, max_block_duration, replication_factor,
-        trace_idle_period]
+    ingester.config: [complete_block_timeout, flush_all_on_shutdown, flush_check_period, max_block_bytes, max_block_duration, replication_factor, trace_idle_period]
     ingester.image: [pullSecrets, registry, repository, tag]
     ingester.persistence: [annotations, enabled, inMemory, size, storageClass]
     ingester.service: [annotations]
@@ -195,8 +180,7 @@ tempo-distributed >=1.9.0 <3.0.3:
     metricsGenerator.config: [traces_storage]
 tempo-distributed >=1.9.0:
   defaults:
-    cache.caches: [{memcached: {consistent_hash: true, host: '{{ include "tempo.fullname" . }}-memcached', service: memcached-client,
-            timeout: 500ms}, roles: [parquet-footer, bloom, frontend-search]}]
+    cache.caches: [{memcached: {consistent_hash: true, host: '{{ include "tempo.fullname" . }}-memcached', service: memcached-client, timeout: 500ms}, roles: [parquet-footer, bloom, frontend-search]}]
     distributor.config.log_received_spans.enabled: false
     distributor.config.log_received_spans.filter_by_status_error: false
     distributor.config.log_received_spans.include_all_attributes: false
@@ -347,21 +331,12 @@ tempo-distributed >=1.9.0:
       - [distributor.receivers.zipkin, ==traces.zipkin.receiverConfig]
       - [distributor.receivers.zipkin.endpoint, '0.0.0.0:9411']
   keys:
-    "": [adminApi, cache, config, configStorageType, distributor, enterprise, enterpriseFederationFrontend, enterpriseGateway,
-        externalConfigSecretName, externalConfigVersion, externalRuntimeConfigName, extraObjects, fullnameOverride,
-        gateway, global, grafana-agent-operator, license, memberlist, memcached, memcachedExporter, metaMonitoring,
-        metricsGenerator, minio, multitenancyEnabled, nameOverride, overrides, prometheusRule, querier, queryFrontend,
-        rbac, reportingEnabled, server, serviceAccount, storage, tags, tempo, tokengenJob, traces, useExternalConfig]
-    adminApi: [affinity, annotations, containerSecurityContext, env, extraArgs, extraContainers, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, hostAliases, image, initContainers, nodeSelector, persistence, podAnnotations, podDisruptionBudget,
-        podLabels, readinessProbe, replicas, resources, securityContext, service, strategy, terminationGracePeriodSeconds,
-        tolerations, topologySpreadConstraints]
+    "": [adminApi, cache, config, configStorageType, distributor, enterprise, enterpriseFederationFrontend, enterpriseGateway, externalConfigSecretName, externalConfigVersion, externalRuntimeConfigName, extraObjects, fullnameOverride, gateway, global, grafana-agent-operator, license, memberlist, memcached, memcachedExporter, metaMonitoring, metricsGenerator, minio, multitenancyEnabled, nameOverride, overrides, prometheusRule, querier, queryFrontend, rbac, reportingEnabled, server, serviceAccount, storage, tags, tempo, tokengenJob, traces, useExternalConfig]
+    adminApi: [affinity, annotations, containerSecurityContext, env, extraArgs, extraContainers, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, nodeSelector, persistence, podAnnotations, podDisruptionBudget, podLabels, readinessProbe, replicas, resources, securityContext, service, strategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     adminApi.image: [registry, repository, tag]
     adminApi.persistence: [subPath]
     adminApi.service: [annotations, labels]
-    distributor: [affinity, annotations, appProtocol, autoscaling, config, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, hostAliases, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName,
-        replicas, resources, service, serviceDiscovery, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    distributor: [affinity, annotations, appProtocol, autoscaling, config, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, replicas, resources, service, serviceDiscovery, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     distributor.appProtocol: [grpc]
     distributor.autoscaling: [behavior, enabled, maxReplicas, minReplicas, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
     distributor.config: [extend_writes, log_received_spans, log_received_traces]
@@ -371,24 +346,16 @@ tempo-distributed >=1.9.0:
     distributor.serviceDiscovery: [annotations, labels]
     enterprise: [enabled, image]
     enterprise.image: [registry, repository, tag]
-    enterpriseFederationFrontend: [affinity, annotations, autoscaling, enabled, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes,
-        hostAliases, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, proxy_targets,
-        replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    enterpriseFederationFrontend: [affinity, annotations, autoscaling, enabled, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, proxy_targets, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     enterpriseFederationFrontend.autoscaling: [enabled, maxReplicas, minReplicas, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
     enterpriseFederationFrontend.image: [pullSecrets, registry, repository, tag]
     enterpriseFederationFrontend.service: [annotations, loadBalancerIP, loadBalancerSourceRanges, port, type]
-    enterpriseGateway: [affinity, annotations, containerSecurityContext, env, extraArgs, extraContainers, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, hostAliases, image, ingress, initContainers, nodeSelector, persistence, podAnnotations, podDisruptionBudget,
-        podLabels, proxy, readinessProbe, replicas, resources, securityContext, service, strategy, terminationGracePeriodSeconds,
-        tolerations, topologySpreadConstraints, useDefaultProxyURLs]
+    enterpriseGateway: [affinity, annotations, containerSecurityContext, env, extraArgs, extraContainers, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, ingress, initContainers, nodeSelector, persistence, podAnnotations, podDisruptionBudget, podLabels, proxy, readinessProbe, replicas, resources, securityContext, service, strategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints, useDefaultProxyURLs]
     enterpriseGateway.image: [registry, repository, tag]
     enterpriseGateway.ingress: [annotations, enabled, hosts, tls]
     enterpriseGateway.persistence: [subPath]
     enterpriseGateway.service: [annotations, labels, port]
-    gateway: [affinity, autoscaling, basicAuth, enabled, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes,
-        hostAliases, image, ingress, nginxConfig, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName,
-        readinessProbe, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints,
-        verboseLogging]
+    gateway: [affinity, autoscaling, basicAuth, enabled, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, ingress, nginxConfig, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, readinessProbe, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints, verboseLogging]
     gateway.autoscaling: [behavior, enabled, maxReplicas, minReplicas, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
     gateway.basicAuth: [enabled, existingSecret, htpasswd, password, username]
     gateway.image: [pullPolicy, pullSecrets, registry, repository, tag]
@@ -396,8 +363,7 @@ tempo-distributed >=1.9.0:
     gateway.nginxConfig: [file, httpSnippet, logFormat, resolver, serverSnippet]
     gateway.service: [additionalPorts, annotations, clusterIP, labels, loadBalancerIP, nodePort, port, type]
     license: [contents, external, secretName]
-    memcached: [affinity, annotations, enabled, extraArgs, extraEnv, extraEnvFrom, host, image, nodeSelector, podAnnotations,
-        podDisruptionBudget, podLabels, priorityClassName, replicas, resources, service, tolerations, topologySpreadConstraints]
+    memcached: [affinity, annotations, enabled, extraArgs, extraEnv, extraEnvFrom, host, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, replicas, resources, service, tolerations, topologySpreadConstraints]
     memcached.image: [pullPolicy, pullSecrets, registry, repository, tag]
     memcached.service: [annotations]
     memcachedExporter: [enabled, hostAliases, image, resources]
@@ -408,21 +374,15 @@ tempo-distributed >=1.9.0:
     metaMonitoring.grafanaAgent.metrics: [additionalRemoteWriteConfigs, remote, scrapeK8s]
     metaMonitoring.grafanaAgent.metrics.scrapeK8s: [enabled, kubeStateMetrics]
     metaMonitoring.grafanaAgent.metrics.scrapeK8s.kubeStateMetrics: [labelSelectors, namespace]
-    metaMonitoring.serviceMonitor: [annotations, clusterLabel, enabled, interval, labels, metricRelabelings, namespace, namespaceSelector, relabelings,
-        scheme, scrapeTimeout, tlsConfig]
-    metricsGenerator: [affinity, annotations, appProtocol, config, enabled, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes,
-        hostAliases, image, kind, nodeSelector, persistence, podAnnotations, podDisruptionBudget, podLabels, ports,
-        priorityClassName, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints,
-        walEmptyDir]
+    metaMonitoring.serviceMonitor: [annotations, clusterLabel, enabled, interval, labels, metricRelabelings, namespace, namespaceSelector, relabelings, scheme, scrapeTimeout, tlsConfig]
+    metricsGenerator: [affinity, annotations, appProtocol, config, enabled, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, kind, nodeSelector, persistence, podAnnotations, podDisruptionBudget, podLabels, ports, priorityClassName, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints, walEmptyDir]
     metricsGenerator.appProtocol: [grpc]
     metricsGenerator.config: [metrics_ingestion_time_range_slack, processor, registry, storage]
     metricsGenerator.image: [pullSecrets, registry, repository, tag]
     metricsGenerator.persistence: [annotations, enabled, size, storageClass]
     metricsGenerator.service: [annotations]
     prometheusRule: [annotations, enabled, groups, labels, namespace]
-    querier: [affinity, annotations, appProtocol, autoscaling, config, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, hostAliases, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName,
-        replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    querier: [affinity, annotations, appProtocol, autoscaling, config, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, replicas, resources, service, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     querier.appProtocol: [grpc]
     querier.autoscaling: [behavior, enabled, maxReplicas, minReplicas, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
     querier.config: [frontend_worker, max_concurrent_queries, search, trace_by_id]
@@ -431,9 +391,7 @@ tempo-distributed >=1.9.0:
     querier.config.trace_by_id: [query_timeout]
     querier.image: [pullSecrets, registry, repository, tag]
     querier.service: [annotations]
-    queryFrontend: [affinity, annotations, appProtocol, autoscaling, config, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, hostAliases, image, ingress, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName,
-        query, replicas, resources, service, serviceDiscovery, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    queryFrontend: [affinity, annotations, appProtocol, autoscaling, config, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, image, ingress, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, query, replicas, resources, service, serviceDiscovery, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     queryFrontend.appProtocol: [grpc]
     queryFrontend.autoscaling: [behavior, enabled, maxReplicas, minReplicas, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
     queryFrontend.config: [max_outstanding_per_tenant, max_retries, search, trace_by_id]
@@ -446,8 +404,7 @@ tempo-distributed >=1.9.0:
     queryFrontend.service: [annotations, labels, loadBalancerIP, loadBalancerSourceRanges, port, type]
     queryFrontend.serviceDiscovery: [annotations, labels]
     rbac: [create, pspEnabled]
-    server: [grpc_server_max_recv_msg_size, grpc_server_max_send_msg_size, httpListenPort, http_server_read_timeout, http_server_write_timeout,
-        logFormat, logLevel]
+    server: [grpc_server_max_recv_msg_size, grpc_server_max_send_msg_size, httpListenPort, http_server_read_timeout, http_server_write_timeout, logFormat, logLevel]
     serviceAccount: [annotations, automountServiceAccountToken, create, imagePullSecrets, name]
     storage: [admin, trace]
     storage.admin: [azure, backend, filesystem, gcs, s3, swift]
@@ -641,8 +598,7 @@ tempo-distributed >=1.32.6 <3.0.0:
 tempo-distributed >=1.32.6:
   keys:
     "": [provisioner]
-    provisioner: [additionalTenants, affinity, annotations, apiUrl, enabled, env, extraArgs, extraVolumeMounts, hookType, image,
-        labels, nodeSelector, priorityClassName, provisionedSecretPrefix, securityContext, tolerations]
+    provisioner: [additionalTenants, affinity, annotations, apiUrl, enabled, env, extraArgs, extraVolumeMounts, hookType, image, labels, nodeSelector, priorityClassName, provisionedSecretPrefix, securityContext, tolerations]
     provisioner.image: [digest, pullPolicy, registry, repository, tag]
 tempo-distributed >=1.32.7 <3.0.0:
   keys:
@@ -714,8 +670,7 @@ tempo-distributed >=1.38.2:
     "storage.trace.blocklist_poll_tenant_index_builders":
       - [storage.trace.blocklist_poll_tenant_index_builders, =storage.trace.blocklist_poll_tenant_index_builders]
   keys:
-    storage.trace: [blocklist_poll, blocklist_poll_concurrency, blocklist_poll_fallback, blocklist_poll_stale_tenant_index, blocklist_poll_tenant_index_builders,
-        search]
+    storage.trace: [blocklist_poll, blocklist_poll_concurrency, blocklist_poll_fallback, blocklist_poll_stale_tenant_index, blocklist_poll_tenant_index_builders, search]
 tempo-distributed >=1.39.0:
   keys:
     gateway: [annotations]
@@ -827,8 +782,7 @@ tempo-distributed >=1.52.8 <2.17.3:
     query-frontend: {args: [queryFrontend.extraArgs, global.extraArgs], tag: [queryFrontend.image.tag, tempo.image.tag]}
 tempo-distributed >=1.52.8 <2.25.4:
   containers:
-    metrics-generator: {args: [metricsGenerator.extraArgs, global.extraArgs], tag: [metricsGenerator.image.tag, tempo.image.tag], if: [
-          metricsGenerator.enabled]}
+    metrics-generator: {args: [metricsGenerator.extraArgs, global.extraArgs], tag: [metricsGenerator.image.tag, tempo.image.tag], if: [metricsGenerator.enabled]}
 tempo-distributed >=1.52.9 <3.0.0:
   keys:
     compactor: [strategy]
@@ -910,24 +864,17 @@ tempo-distributed >=2.11.0:
     "!memcached.enabled":
       - [cache, ==cache]
     "memcached.enabled":
-      - [cache.caches, [{memcached: {host: release-tempo-memcached, service: memcached-client, consistent_hash: =memcached.consistentHash,
-              timeout: =memcached.timeout}, roles: [parquet-footer, bloom, frontend-search]}]]
+      - [cache.caches, [{memcached: {host: release-tempo-memcached, service: memcached-client, consistent_hash: =memcached.consistentHash, timeout: =memcached.timeout}, roles: [parquet-footer, bloom, frontend-search]}]]
   keys:
     "": [memcachedBloom, memcachedFrontendSearch, memcachedParquetFooter]
     memcached: [consistentHash, timeout]
-    memcachedBloom: [affinity, annotations, consistentHash, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, image, initContainers, livenessProbe, maxUnavailable, nodeSelector, podAnnotations, podDisruptionBudget,
-        podLabels, priorityClassName, readinessProbe, replicas, resources, service, timeout, tolerations, topologySpreadConstraints]
+    memcachedBloom: [affinity, annotations, consistentHash, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, image, initContainers, livenessProbe, maxUnavailable, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, readinessProbe, replicas, resources, service, timeout, tolerations, topologySpreadConstraints]
     memcachedBloom.image: [pullSecrets, registry, repository, tag]
     memcachedBloom.service: [annotations]
-    memcachedFrontendSearch: [affinity, annotations, consistentHash, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, image, initContainers, livenessProbe, maxUnavailable, nodeSelector, podAnnotations, podDisruptionBudget,
-        podLabels, priorityClassName, readinessProbe, replicas, resources, service, timeout, tolerations, topologySpreadConstraints]
+    memcachedFrontendSearch: [affinity, annotations, consistentHash, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, image, initContainers, livenessProbe, maxUnavailable, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, readinessProbe, replicas, resources, service, timeout, tolerations, topologySpreadConstraints]
     memcachedFrontendSearch.image: [pullSecrets, registry, repository, tag]
     memcachedFrontendSearch.service: [annotations]
-    memcachedParquetFooter: [affinity, annotations, consistentHash, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraVolumeMounts,
-        extraVolumes, image, initContainers, livenessProbe, maxUnavailable, nodeSelector, podAnnotations, podDisruptionBudget,
-        podLabels, priorityClassName, readinessProbe, replicas, resources, service, timeout, tolerations, topologySpreadConstraints]
+    memcachedParquetFooter: [affinity, annotations, consistentHash, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, image, initContainers, livenessProbe, maxUnavailable, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, readinessProbe, replicas, resources, service, timeout, tolerations, topologySpreadConstraints]
     memcachedParquetFooter.image: [pullSecrets, registry, repository, tag]
     memcachedParquetFooter.service: [annotations]
 tempo-distributed >=2.12.0 <3.0.0:
@@ -957,9 +904,7 @@ tempo-distributed >=2.16.0:
     distributor: {args: [global.extraArgs, defaults.extraArgs, distributor.extraArgs], tag: [distributor.image.tag, tempo.image.tag]}
   keys:
     "": [defaults]
-    defaults: [affinity, containerSecurityContext, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases,
-        livenessProbe, nodeSelector, podAnnotations, podLabels, podSecurityContext, priorityClassName, readinessProbe,
-        resources, tolerations]
+    defaults: [affinity, containerSecurityContext, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, livenessProbe, nodeSelector, podAnnotations, podLabels, podSecurityContext, priorityClassName, readinessProbe, resources, tolerations]
     distributor: [containerSecurityContext, extraPorts, podSecurityContext]
     tempo: [resources]
 tempo-distributed >=2.16.1:
@@ -996,8 +941,7 @@ tempo-distributed >=2.17.0 <2.24.0:
     config: 3432793617
 tempo-distributed >=2.17.0 <3.0.0:
   containers:
-    compactor: {args: [global.extraArgs, defaults.extraArgs, compactor.extraArgs], tag: [compactor.image.tag, tempo.image.tag],
-        if: ['!backendScheduler.enabled']}
+    compactor: {args: [global.extraArgs, defaults.extraArgs, compactor.extraArgs], tag: [compactor.image.tag, tempo.image.tag], if: ['!backendScheduler.enabled']}
   defaults:
     backendScheduler.enabled: false
   fields:
@@ -1025,10 +969,8 @@ tempo-distributed >=2.17.0 <3.0.0:
     backendWorker.dnsConfigOverides: [dnsConfig, enabled]
 tempo-distributed >=2.17.0:
   containers:
-    backend-scheduler: {args: [global.extraArgs, defaults.extraArgs, backendScheduler.extraArgs], tag: [backendScheduler.image.tag, tempo.image.tag],
-        if: [backendScheduler.enabled]}
-    backend-worker: {args: [global.extraArgs, defaults.extraArgs, backendWorker.extraArgs], tag: [backendWorker.image.tag, tempo.image.tag],
-        if: [backendScheduler.enabled]}
+    backend-scheduler: {args: [global.extraArgs, defaults.extraArgs, backendScheduler.extraArgs], tag: [backendScheduler.image.tag, tempo.image.tag], if: [backendScheduler.enabled]}
+    backend-worker: {args: [global.extraArgs, defaults.extraArgs, backendWorker.extraArgs], tag: [backendWorker.image.tag, tempo.image.tag], if: [backendScheduler.enabled]}
   defaults:
     backendScheduler.config.backend_flush_interval: 1m
     backendScheduler.config.job_timeout: 15s
@@ -1090,26 +1032,17 @@ tempo-distributed >=2.17.0:
       - [backend_scheduler_client.grpc_client_config, ==backendWorker.config.backend_scheduler_client.grpc_client_config]
   keys:
     "": [backendScheduler, backendWorker]
-    backendScheduler: [affinity, annotations, config, containerSecurityContext, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom,
-        extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe,
-        nodeSelector, persistence, persistentVolumeClaimRetentionPolicy, podAnnotations, podLabels, podSecurityContext,
-        priorityClassName, readinessProbe, resources, service, statefulStrategy, terminationGracePeriodSeconds, tolerations,
-        topologySpreadConstraints]
+    backendScheduler: [affinity, annotations, config, containerSecurityContext, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe, nodeSelector, persistence, persistentVolumeClaimRetentionPolicy, podAnnotations, podLabels, podSecurityContext, priorityClassName, readinessProbe, resources, service, statefulStrategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     backendScheduler.config: [backend_flush_interval, job_timeout, local_work_path, maintenance_interval, provider, work]
     backendScheduler.config.provider: [compaction, retention]
-    backendScheduler.config.provider.compaction: [compaction, max_compaction_level, max_input_blocks, max_jobs_per_tenant, measure_interval, min_cycle_interval,
-        min_input_blocks]
+    backendScheduler.config.provider.compaction: [compaction, max_compaction_level, max_input_blocks, max_jobs_per_tenant, measure_interval, min_cycle_interval, min_input_blocks]
     backendScheduler.config.provider.retention: [interval]
     backendScheduler.config.work: [dead_job_timeout, prune_age]
     backendScheduler.image: [pullSecrets, registry, repository, tag]
     backendScheduler.persistence: [annotations, enableStatefulSetRecreationForSizeChange, enabled, inMemory, labels, size, storageClass]
     backendScheduler.persistentVolumeClaimRetentionPolicy: [enabled, whenDeleted, whenScaled]
     backendScheduler.service: [annotations]
-    backendWorker: [affinity, annotations, autoscaling, config, containerSecurityContext, extraArgs, extraContainers, extraEnv, extraEnvFrom,
-        extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe,
-        maxUnavailable, nodeSelector, persistence, persistentVolumeClaimRetentionPolicy, podAnnotations, podDisruptionBudget,
-        podLabels, podSecurityContext, priorityClassName, readinessProbe, replicas, resources, service, statefulStrategy,
-        terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    backendWorker: [affinity, annotations, autoscaling, config, containerSecurityContext, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe, maxUnavailable, nodeSelector, persistence, persistentVolumeClaimRetentionPolicy, podAnnotations, podDisruptionBudget, podLabels, podSecurityContext, priorityClassName, readinessProbe, replicas, resources, service, statefulStrategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     backendWorker.autoscaling: [enabled, hpa, keda, maxReplicas, minReplicas]
     backendWorker.autoscaling.hpa: [behavior, enabled, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
     backendWorker.autoscaling.keda: [enabled, triggers]
@@ -1185,10 +1118,8 @@ tempo-distributed >=2.24.0 <3.0.0:
     liveStore.dnsConfigOverides: [dnsConfig, enabled]
 tempo-distributed >=2.24.0:
   containers:
-    block-builder: {args: [global.extraArgs, defaults.extraArgs, blockBuilder.extraArgs], tag: [blockBuilder.image.tag, tempo.image.tag],
-        if: [blockBuilder.enabled]}
-    live-store: {args: [global.extraArgs, defaults.extraArgs, liveStore.extraArgs], tag: [liveStore.image.tag, tempo.image.tag],
-        if: [liveStore.enabled]}
+    block-builder: {args: [global.extraArgs, defaults.extraArgs, blockBuilder.extraArgs], tag: [blockBuilder.image.tag, tempo.image.tag], if: [blockBuilder.enabled]}
+    live-store: {args: [global.extraArgs, defaults.extraArgs, liveStore.extraArgs], tag: [liveStore.image.tag, tempo.image.tag], if: [liveStore.enabled]}
   defaults:
     blockBuilder.config.partitions_per_instance: 1
     ingest.kafka.address: ''
@@ -1208,19 +1139,13 @@ tempo-distributed >=2.24.0:
       - [live_store, ==liveStore.config]
   keys:
     "": [blockBuilder, ingest, liveStore]
-    blockBuilder: [affinity, annotations, config, containerSecurityContext, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom,
-        extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe,
-        nodeSelector, podAnnotations, podLabels, podSecurityContext, priorityClassName, readinessProbe, replicas, resources,
-        service, statefulStrategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    blockBuilder: [affinity, annotations, config, containerSecurityContext, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe, nodeSelector, podAnnotations, podLabels, podSecurityContext, priorityClassName, readinessProbe, replicas, resources, service, statefulStrategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     blockBuilder.config: [partitions_per_instance]
     blockBuilder.image: [pullSecrets, registry, repository, tag]
     blockBuilder.service: [annotations]
     ingest: [kafka]
     ingest.kafka: [address, auto_create_topic_default_partitions, auto_create_topic_enabled, topic]
-    liveStore: [affinity, annotations, config, containerSecurityContext, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom,
-        extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe,
-        nodeSelector, podAnnotations, podLabels, podSecurityContext, priorityClassName, readinessProbe, replicas, resources,
-        service, statefulStrategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    liveStore: [affinity, annotations, config, containerSecurityContext, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe, nodeSelector, podAnnotations, podLabels, podSecurityContext, priorityClassName, readinessProbe, replicas, resources, service, statefulStrategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     liveStore.image: [pullSecrets, registry, repository, tag]
     liveStore.service: [annotations]
 tempo-distributed >=2.25.1 <3.0.0:
@@ -1245,8 +1170,7 @@ tempo-distributed >=2.25.1:
     tests.integration: [enabled]
 tempo-distributed >=2.25.4 <3.0.0:
   containers:
-    ingester: {args: [global.extraArgs, defaults.extraArgs, ingester.extraArgs], tag: [ingester.image.tag, tempo.image.tag],
-        if: [ingester.enabled]}
+    ingester: {args: [global.extraArgs, defaults.extraArgs, ingester.extraArgs], tag: [ingester.image.tag, tempo.image.tag], if: [ingester.enabled]}
   keys:
     ingester: [containerSecurityContext, dnsConfigOverides, extraPorts, lifecycle, podSecurityContext]
     ingester.dnsConfigOverides: [dnsConfig, enabled]
@@ -1254,8 +1178,7 @@ tempo-distributed >=2.25.4 <3.0.0:
     metricsGenerator.dnsConfigOverides: [dnsConfig, enabled]
 tempo-distributed >=2.25.4:
   containers:
-    metrics-generator: {args: [global.extraArgs, defaults.extraArgs, metricsGenerator.extraArgs], tag: [metricsGenerator.image.tag, tempo.image.tag],
-        if: [metricsGenerator.enabled]}
+    metrics-generator: {args: [global.extraArgs, defaults.extraArgs, metricsGenerator.extraArgs], tag: [metricsGenerator.image.tag, tempo.image.tag], if: [metricsGenerator.enabled]}
   keys:
     metricsGenerator: [containerSecurityContext, extraPorts, lifecycle, livenessProbe, podSecurityContext, readinessProbe]
     metricsGenerator.persistence: [inMemory]

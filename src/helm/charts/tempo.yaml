@@ -79,19 +79,14 @@ tempo >=1.8.0:
       - [storage, ==tempo.storage]
       - [usage_report.reporting_enabled, =tempo.reportingEnabled]
   keys:
-    "": [affinity, annotations, config, extraLabels, extraVolumes, fullnameOverride, global, nameOverride, nodeSelector,
-        persistence, podAnnotations, podLabels, priorityClassName, replicas, revisionHistoryLimit, securityContext,
-        service, serviceAccount, serviceMonitor, tags, tempo, tempoQuery, tolerations]
+    "": [affinity, annotations, config, extraLabels, extraVolumes, fullnameOverride, global, nameOverride, nodeSelector, persistence, podAnnotations, podLabels, priorityClassName, replicas, revisionHistoryLimit, securityContext, service, serviceAccount, serviceMonitor, tags, tempo, tempoQuery, tolerations]
     persistence: [accessModes, annotations, enabled, selector, size, storageClassName]
     service: [annotations, clusterIP, externalIPs, labels, loadBalancerIP, loadBalancerSourceRanges, type]
     serviceAccount: [annotations, automountServiceAccountToken, create, imagePullSecrets, labels, name]
     serviceMonitor: [additionalLabels, annotations, enabled, interval, scrapeTimeout]
-    tempo: [extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, metricsGenerator, multitenancyEnabled, overrides, pullPolicy,
-        pullSecrets, querier, queryFrontend, receivers, reportingEnabled, repository, resources, retention, securityContext,
-        server, storage, tag, updateStrategy]
+    tempo: [extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, metricsGenerator, multitenancyEnabled, overrides, pullPolicy, pullSecrets, querier, queryFrontend, receivers, reportingEnabled, repository, resources, retention, securityContext, server, storage, tag, updateStrategy]
     tempo.metricsGenerator: [enabled, remoteWriteUrl]
-    tempoQuery: [enabled, extraArgs, extraEnv, extraVolumeMounts, ingress, pullPolicy, pullSecrets, repository, resources, securityContext,
-        service, tag]
+    tempoQuery: [enabled, extraArgs, extraEnv, extraVolumeMounts, ingress, pullPolicy, pullSecrets, repository, resources, securityContext, service, tag]
     tempoQuery.ingress: [annotations, enabled, extraPaths, hosts, ingressClassName, labels, path, pathType, tls]
     tempoQuery.service: [port]
 tempo >=1.10.0:
