@@ -32,9 +32,10 @@ class Sample {
 };
 
 // The few recorded files of this size test the parser's limits. Those that are nested thousands of
-// levels deep take longer to parse than the thousands of other files together.
-inline bool is_slow_to_parse(std::string_view recorded_file) {
-  return recorded_file.size() > 10'000;
+// levels deep take longer to parse than the thousands of other files together. Their verdicts are
+// still compared by day, for the newest Tempo.
+inline bool is_too_slow_by_day(std::string_view recorded_file) {
+  return recorded_file.size() > 10'000 && !draws_all();
 }
 
 }  // namespace tempo_admission

@@ -39,10 +39,9 @@ TEST_EACH_ROW(RecordedVerdicts, AreOurs) {
   settings.version = version;
   std::size_t differences = 0;
   std::size_t asked = 0;
-  Sample sample(static_cast<std::size_t>(version));
   for (const auto& recorded : recorded_lines(file)) {
     const auto text = file_of(recorded);
-    if (is_slow_to_parse(text) && sample.skips_next()) continue;
+    if (is_too_slow_by_day(text) && version != known_versions.back()) continue;
 
     // A version may have been asked about only some of the generated files.
     if (file == generated && !recorded.at("tempo").contains(to_string(version))) continue;

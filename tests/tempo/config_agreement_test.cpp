@@ -34,10 +34,12 @@ TEST_EACH_ROW(ConfigVerdicts, AreTempos) {
   const auto& cases = recorded_lines("config_cases.jsonl.gz");
   Sample sample(static_cast<std::size_t>(GetParam()));
   for (const auto& recorded : cases) {
-    if (sample.skips_next()) continue;
+    const auto text = file_of(recorded);
+    const bool is_skipped =
+        is_too_slow_by_day(text) ? GetParam() != known_versions.back() : sample.skips_next();
+    if (is_skipped) continue;
 
     const std::string verdict = verdict_of(recorded, GetParam());
-    const auto text = file_of(recorded);
     const auto judgement = judge_config(text, settings);
     if (judgement.tempo_accepts == counts_as_loaded(recorded, GetParam())) continue;
     if (++differences <= shown_differences)

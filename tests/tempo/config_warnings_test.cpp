@@ -89,7 +89,7 @@ TEST_EACH_ROW(ConfigWarnings, AreTempos) {
   std::size_t warned = 0;
   Sample sample(static_cast<std::size_t>(GetParam()));
   for (const auto& recorded : recorded_lines("config_cases.jsonl.gz")) {
-    if (sample.skips_next()) continue;
+    if (sample.skips_next() || is_too_slow_by_day(file_of(recorded))) continue;
 
     if (recorded.at("tempo").at(version) != "accept") continue;
     const auto expected = tempos(recorded, version);

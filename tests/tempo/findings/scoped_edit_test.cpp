@@ -54,7 +54,7 @@ TEST(ScopedEdit, ChangesNoLimit) {
   std::size_t changed = 0;
   for (const auto& recorded : recorded_lines("cases.jsonl.gz")) {
     const auto text = file_of(recorded);
-    if (is_slow_to_parse(text) && !draws_all()) continue;
+    if (is_too_slow_by_day(text)) continue;
     const auto before = judge_overrides(text, tempo);
     const auto found =
         std::ranges::find(before.diagnostics, "overrides/legacy-deprecated", &Diagnostic::code);

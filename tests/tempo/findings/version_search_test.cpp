@@ -19,9 +19,6 @@ namespace {
 
 const std::vector<Version> all_older(known_versions.begin(), known_versions.end() - 1);
 
-// Parsing this one for each version takes several times as long as all other files together.
-constexpr const char* deepest_file = "syntax--deeper";
-
 VersionSet recorded_loaders(const nlohmann::json& recorded) {
   VersionSet loading;
   for (const Version version : known_versions)
@@ -34,10 +31,9 @@ void expect_no_shortcut_shows(const std::string& file, const auto& judge) {
   std::size_t disputed = 0;
   for (const auto& recorded : recorded_lines(file)) {
     const auto loading = recorded_loaders(recorded);
-    if (loading.empty()) continue;
-    if (recorded.at("name") == deepest_file && !draws_all()) continue;
-    disputed += loading == VersionSet::all() ? 0 : 1;
     const auto text = file_of(recorded);
+    if (loading.empty() || is_too_slow_by_day(text)) continue;
+    disputed += loading == VersionSet::all() ? 0 : 1;
     const FileResult result = judge(text, known_versions.back(), all_older);
     EXPECT_EQ(list_of(result.loaded_by), list_of(loading)) << recorded.at("name");
     const bool runs = std::any_of(known_versions.rbegin(), known_versions.rend(), [&](Version one) {
