@@ -3,7 +3,7 @@ import re
 import subprocess
 import sys
 
-COUNTER = ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null"]
+COUNTER = ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--demangle=no", "--cachegrind-out-file=/dev/null"]
 COUNT = r"I +refs: +([\d,]+)"
 
 

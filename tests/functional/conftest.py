@@ -1,6 +1,7 @@
 """Fixtures: certificates made once, servers ended with their test."""
 
 import gc
+import itertools
 
 import pytest
 
@@ -8,6 +9,14 @@ from support.program import Serve, make_certificates
 
 # The tests parse many large reports, which have no cycles. By default, Python looks for cycles after each 700 new objects.
 gc.set_threshold(100_000)
+
+FOLDER_NUMBERS = itertools.count()
+
+
+@pytest.fixture
+def tmp_path(tmp_path_factory):
+    """Replaces the fixture of pytest, which lists the folders of all earlier tests to find a free number."""
+    return tmp_path_factory.mktemp(f"test{next(FOLDER_NUMBERS)}", numbered=False)
 
 
 @pytest.fixture(scope="session")

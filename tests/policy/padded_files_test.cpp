@@ -2,6 +2,7 @@
 // protections lapse.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <array>
 #include <functional>
 #include <string>
@@ -113,7 +114,8 @@ int most_accepted(const Policy& policy, const Padding& padding) {
   int accepted = 0;
   int refused = 65'536;
   while (refused - accepted > 1) {
-    const int middle = accepted + (refused - accepted) / 2;
+    // Large files are slow to write and to judge, so the search comes from below.
+    const int middle = std::min(2 * accepted + 1, accepted + (refused - accepted) / 2);
     const bool is_accepted = validate(policy, create(config_map(padding.data(middle)))).allowed;
     (is_accepted ? accepted : refused) = middle;
   }

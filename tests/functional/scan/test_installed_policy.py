@@ -3,10 +3,10 @@
 import base64
 
 import pytest
-import yaml
 from fake_api_server import FakeApiServer, status
 from program import run
 from stored_objects import GOOD, codes, overrides, querier, report_of
+from support import fast_yaml
 
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\n"
 CAP = "tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 5}]}]\n"
@@ -16,7 +16,7 @@ def webhook(namespace, rules):
     def one(kind, **rest):
         return {"kind": kind, "metadata": {"name": "guard", "namespace": namespace, "uid": f"{kind}-{namespace}"}, **rest}
 
-    registration = yaml.safe_load_all(run("policy", "webhooks", "--service", "guard", "--namespace", namespace).stdout)
+    registration = fast_yaml.load_all(run("policy", "webhooks", "--service", "guard", "--namespace", namespace).stdout)
     container = {"args": ["serve", "--policy", "/rules/policy.yaml", "--mode=warn", f"--own-namespace={namespace}"],
                  "volumeMounts": [{"name": "rules", "mountPath": "/rules"}]}
     pod = {"containers": [container], "volumes": [{"name": "rules", "configMap": {"name": "guard"}}]}

@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 import yaml
 from guarded_cluster import GuardedCluster
+from support import fast_yaml
 from support.objects import modified, pod_of
 from support.program import ROOT
 from support.sequences.releases import HASHED, START, config_of, objects_of, runtime_of
@@ -102,7 +103,7 @@ def answer_of(cluster, stored, workload, dry_run):
 def test_the_answers_are_the_golden_ones(clusters, case):
     answers = {preset + (", dry run" if dry_run else ""): answer_of(cluster, *CASES[case], dry_run)
                for preset, cluster in clusters.items() for dry_run in (False, True)}
-    golden = yaml.safe_load(GOLDEN.read_text())
+    golden = fast_yaml.load(GOLDEN.read_text())
     if os.environ.get("TEMPO_ADMISSION_GOLDEN") == "write":
         golden[case] = answers
         GOLDEN.write_text(yaml.safe_dump(golden, width=1000, allow_unicode=True))
