@@ -33,8 +33,9 @@ build() {
     flock "$lock" # tests that start together would each compile Prometheus' packages
     # Most packages come along with Prometheus' types and never run, so optimizing them is wasted.
     local unoptimized=(-gcflags={crypto,net,vendor,google.golang.org,golang.org,github.com/prometheus}'/...=-dwarf=false -l -N')
-    CGO_ENABLED=0 "$go" build -gcflags='all=-dwarf=false -l' "${unoptimized[@]}" -ldflags=-s -o "$program" . {lock}>&- ||
-        skip "the Go program could not be built"
+    # Packages compile side by side, so more threads in each compiler only cost time.
+    CGO_ENABLED=0 GOMAXPROCS=1 "$go" build -p "$(nproc)" -gcflags='all=-dwarf=false -l' "${unoptimized[@]}" -ldflags=-s \
+        -o "$program" . {lock}>&- || skip "the Go program could not be built"
     exec {lock}>&-
 }
 build
