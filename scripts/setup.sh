@@ -155,7 +155,8 @@ python_tools() {
     cmp -s "$wanted" "$stamp" && return
     echo "setup: Python tools into .venv: $(grep -v '^#' "$wanted" | tr '\n' ' ')"
     [[ -x .venv/bin/pip ]] || "$(our_python)" -m venv .venv
-    .venv/bin/python -m pip install --quiet --disable-pip-version-check -r "$wanted" </dev/null
+    # Most modules are never imported, and Python compiles the others at their first use.
+    .venv/bin/python -m pip install --quiet --no-compile --disable-pip-version-check -r "$wanted" </dev/null
     cp "$wanted" "$stamp"
 }
 

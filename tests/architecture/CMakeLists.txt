@@ -2,8 +2,7 @@
 foreach(check folder_direction built ci include_direction size_gate finding_codes config_schema records docs_links conformance_count dashboard hashed_names chart python_imports)
   add_test(NAME architecture.${check}
            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${check}_test.py)
-  set_tests_properties(architecture.${check} PROPERTIES LABELS architecture TIMEOUT 120
-                       ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  set_tests_properties(architecture.${check} PROPERTIES LABELS architecture TIMEOUT 120)
 endforeach()
 
 # The pages about findings are what the program prints of their declarations.

@@ -10,7 +10,7 @@ foreach(folder ${folders})
                    --junitxml=${CMAKE_CURRENT_BINARY_DIR}/${name}-results.xml ${folder})
   # The cost lets these start first, and the timeout leaves room for the sanitizers.
   set_tests_properties(functional.${name} PROPERTIES LABELS functional TIMEOUT 7200 COST 100
-    ENVIRONMENT "TEMPO_ADMISSION_BINARY=$<TARGET_FILE:tempo-admission>;PYTHONDONTWRITEBYTECODE=1")
+    ENVIRONMENT "TEMPO_ADMISSION_BINARY=$<TARGET_FILE:tempo-admission>")
 endforeach()
 
 # The schemas that the program prints take what Tempo loads.

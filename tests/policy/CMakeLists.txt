@@ -78,7 +78,7 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME policy_schema
   COMMAND ${Python3_EXECUTABLE} -m pytest -q -p no:cacheprovider
           ${CMAKE_CURRENT_SOURCE_DIR}/test_schema.py)
-set_tests_properties(policy_schema PROPERTIES ENVIRONMENT PYTHONDONTWRITEBYTECODE=1 TIMEOUT 60)
+set_tests_properties(policy_schema PROPERTIES TIMEOUT 60)
 
 # A second opinion on references to environment variables: what a rule allows, it allows whatever they become.
 add_answering_program(env_judge env_judge_main.cpp admission nlohmann_json::nlohmann_json)
