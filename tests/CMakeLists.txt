@@ -14,6 +14,7 @@ set_source_files_properties(test_data.cpp PROPERTIES COMPILE_DEFINITIONS
 
 add_library(test_main STATIC main.cpp table.cpp)
 target_link_libraries(test_main PUBLIC GTest::gmock PRIVATE build_settings test_settings)
+set_target_properties(test_main PROPERTIES IS_TEST ON)
 compile_in_batches(test_main 40)
 
 foreach(room base catalog yaml kube helm discovery tempo policy check admission crypto server client provision app)
