@@ -94,6 +94,7 @@ function(add_room_test name)
   if(TEMPO_ADMISSION_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(${name}_test PRIVATE -ffold-simple-inlines)
   endif()
+  # A room is one batch. The largest, policy, takes 1.8 of the 2 GiB that scripts/jobs.sh leaves each compiler.
   compile_in_batches(${name}_test 120)
   link_first(${name}_test ${name} test_data)
   if(TEMPO_ADMISSION_ISOLATE_TESTS)

@@ -34,8 +34,8 @@ build() {
     # Most packages come along with Prometheus' types and never run, so optimizing them is wasted.
     local unoptimized=(-gcflags={crypto,net,vendor,google.golang.org,golang.org,github.com/prometheus}'/...=-dwarf=false -l -N')
     # Packages compile side by side, so more threads in each compiler only cost time.
-    CGO_ENABLED=0 GOMAXPROCS=1 "$go" build -p "$(nproc)" -gcflags='all=-dwarf=false -l' "${unoptimized[@]}" -ldflags=-s \
-        -o "$program" . {lock}>&- || skip "the Go program could not be built"
+    CGO_ENABLED=0 GOMAXPROCS=1 "$go" build -p "$(../../scripts/jobs.sh)" -gcflags='all=-dwarf=false -l' \
+        "${unoptimized[@]}" -ldflags=-s -o "$program" . {lock}>&- || skip "the Go program could not be built"
     exec {lock}>&-
 }
 build
