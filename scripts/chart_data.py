@@ -26,7 +26,7 @@ from chart_templates import ANY_KEY, Keys, Reads, definitions_in
 
 HELM = sys.argv[2] if len(sys.argv) > 2 else "helm"
 OUTPUT = Path(__file__).resolve().parent.parent / "src/helm/charts"
-# The program reads these files at each start. Its fast reader takes no wrapped list, and no line over 1,024 bytes.
+# Each check of values reads these files. The fast YAML reader takes no wrapped list, and no line over 1,024 bytes.
 LINE_WIDTH = 900
 HEADER = "# Written by scripts/chart_data.py. src/helm/chart_data.hpp explains the sections.\n"
 
