@@ -30,6 +30,18 @@ bool belong_together(const TestDefinition& test, const RowsDefinition& table) {
          std::string_view(test.origin.file) == table.origin.file;
 }
 
+void require_a_table(const TestDefinition& test, const std::vector<RowsDefinition>& tables) {
+  for (const RowsDefinition& table : tables)
+    if (belong_together(test, table)) return;
+  refuse(test.origin, "has no rows");
+}
+
+void require_a_test(const RowsDefinition& table, const std::vector<TestDefinition>& tests) {
+  for (const TestDefinition& test : tests)
+    if (belong_together(test, table)) return;
+  refuse(table.origin, "has no test");
+}
+
 // Other characters have a meaning in --gtest_filter, by which ctest runs a single test.
 bool is_valid_name(std::string_view name) {
   const auto is_allowed = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
@@ -73,20 +85,12 @@ void register_tests() {
 
 void register_tests(const std::vector<TestDefinition>& tests,
                     const std::vector<RowsDefinition>& tables) {
-  for (const TestDefinition& test : tests) {
-    const auto is_its_table = [&](const RowsDefinition& table) {
-      return belong_together(test, table);
-    };
-    if (std::ranges::none_of(tables, is_its_table)) refuse(test.origin, "has no rows");
-  }
+  for (const TestDefinition& test : tests) require_a_table(test, tables);
   for (const RowsDefinition& table : tables) {
-    const auto is_its_test = [&](const TestDefinition& test) {
-      return belong_together(test, table);
-    };
-    if (std::ranges::none_of(tests, is_its_test)) refuse(table.origin, "has no test");
+    require_a_test(table, tests);
     const std::vector<NamedRow> rows = checked_rows(table);
     for (const TestDefinition& test : tests) {
-      if (!is_its_test(test)) continue;
+      if (!belong_together(test, table)) continue;
       for (const NamedRow& row : rows) register_test(table.prefix, test, row);
     }
   }
