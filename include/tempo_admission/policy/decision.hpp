@@ -84,7 +84,8 @@ enum class Action : std::uint8_t { refuse, warn, record };
 
 // What audit and warn count as `would_deny`. No mode would deny an object that no rule selects.
 [[nodiscard]] inline bool denies_if_enforced(const Finding& finding) {
-  return finding.what.severity == Severity::error && !finding.evidence.has(Evidence::unlabelled);
+  return finding.what.severity == Severity::error && !finding.evidence.has(Evidence::unlabelled) &&
+         !finding.evidence.has(Evidence::patched_if_enforced);
 }
 
 // A change to one tenant, for the audit record. Values of secret fields are "<redacted>".

@@ -24,8 +24,9 @@ enum class Evidence : std::uint8_t {
 
   // Is the finding only a notice?
 
-  advice,            // The finding is worth knowing, but this write breaks nothing.
-  unchecked_secret,  // A file is in a Secret, and no rule checks Secrets.
+  advice,               // The finding is worth knowing, but this write breaks nothing.
+  unchecked_secret,     // A file is in a Secret, and no rule checks Secrets.
+  patched_if_enforced,  // A rule that only warns or audits would repair the Service by its patch.
 
   // Does the stored object already have the fault?
 

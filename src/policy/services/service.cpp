@@ -121,7 +121,7 @@ class ServiceJudge {
   static EvidenceSet old_if(bool is_old) { return evidence_if(is_old, Evidence::old_annotation); }
 
   void add_finding(Finding finding, EvidenceSet evidence = {}) {
-    finding.evidence = evidence;
+    finding.evidence.add(evidence);
     write_.review().collector().add(std::move(finding), decision_);
   }
 

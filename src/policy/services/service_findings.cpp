@@ -25,6 +25,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -178,16 +179,18 @@ Finding unapplied_addition(ServiceWrite& write, const Addition& addition, const 
   const Claim& claim = addition.claim;
   const std::string& key = claim.annotation->key;
   const std::string shown = shown_value(claim, addition.value);
+  const EvidenceSet evidence = evidence_if(!claim.is_enforced(), Evidence::patched_if_enforced);
   if (addition.replaced) {
     const char* complaint =
         claim.is_enforced() ? " is stale and must be " : " is stale and would become ";
-    return with_repair(
-        claim_finding(claim, info, service_and_key(write, claim) + complaint + shown), write, claim,
-        addition.value);
+    Finding finding = claim_finding(claim, info, service_and_key(write, claim) + complaint + shown);
+    finding.evidence = evidence;
+    return with_repair(std::move(finding), write, claim, addition.value);
   }
   const char* complaint = claim.is_enforced() ? " is missing" : " is missing and would be added";
   Finding finding = claim_finding(claim, info, "annotation " + key + ": " + shown + complaint,
                                   claim.rule->reason);
+  finding.evidence = evidence;
   finding.missing = key + "=" + redacted_value(claim, addition.value);
   return finding;
 }

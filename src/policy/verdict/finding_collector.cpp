@@ -102,6 +102,7 @@ constexpr auto evidence_table = [] {
       in_all_situations(Evidence::retention_limit, unchanged),
       in_all_situations(Evidence::inherited, unchanged),
       in_all_situations(Evidence::confirmed, unchanged),
+      in_all_situations(Evidence::patched_if_enforced, unchanged),
       in_all_situations(Evidence::awaits_config_map, unchanged),
   });
   // clang-format on

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 from guarded_cluster import RECOMMENDED, GuardedCluster, preflight_copy_of
-from reviews import service
+from reviews import review, service
 from rollouts import resource
 from support.draws import draws
 from support.sequences.releases import Values, objects_of
@@ -56,3 +56,12 @@ def test_audit_counts_what_enforcing_does(certs, tmp_path, tmp_path_factory, way
             seen[done].add(one["kind"])
         assert not [name for name in auditing.server.metrics() if '"denied"' in name or '"patched"' in name]
     assert seen[0] == {"ConfigMap", "Deployment", "TempoStack"} and seen[1] == {"ConfigMap", "Service"}
+
+
+@pytest.mark.parametrize(("value", "more_rules", "is_refused"), [
+    ("tracing", "", False), ("tracing", "severity: {service/missing-annotation: error}", False), ("'{{ label \"absent\" }}'", "", True)])
+def test_a_required_annotation_counts_as_a_refusal_only_if_enforcing_cannot_add_it(serve, policy, value, more_rules, is_refused):
+    rules = f"mode: audit\nservices: [{{name: own, selector: {{}}, required: true, annotations: {{team: {value}}}}}]\n{more_rules}"
+    server = serve("--policy", policy(rules))
+    answers = [server.post(phase, review(service())).review for phase in ("mutate", "validate")]
+    assert ("would-deny" in str(answers), server.metric("tempo_admission_would_deny_total")) == (is_refused, is_refused)
