@@ -1,5 +1,7 @@
 #include "tempo_admission/policy/decide.hpp"
 
+#include <exception>
+#include <utility>
 #include <vector>
 #include "policy/answer/answer.hpp"
 #include "policy/answer/conclusion.hpp"
@@ -30,6 +32,25 @@ void answer(const Policy& policy, const Question& question, Decision& decision) 
   decision.audit_annotations = audit_annotations(decision, policy, question.phase, request);
 }
 
+// An exempt user's change of a tenant is recorded like any other. Such a user acts in an emergency,
+// so the findings are dropped, and not even an error of this program may stop the write.
+void record_exempt_write(const Review& review, Decision& decision) {
+  const kube::AdmissionRequest& request = review.request;
+  if (!request.is_core("ConfigMap") ||
+      matches_any(review.model.exempt.namespaces, request.namespace_name))
+    return;
+  try {
+    Decision as_for_others;
+    judge_config_map(review, as_for_others);
+    decision.is_of_exempt_user = !as_for_others.rules.empty();
+    decision.changes = std::move(as_for_others.changes);
+    decision.lacks_changes = as_for_others.lacks_changes;
+  } catch (const std::exception&) {
+    decision.is_of_exempt_user = true;
+    decision.lacks_changes = true;
+  }
+}
+
 }  // namespace
 
 Decision decide(const Policy& policy, const Question& question) {
@@ -37,9 +58,12 @@ Decision decide(const Policy& policy, const Question& question) {
   const Model& model = in_namespace(policy, question).model();
   const kube::AdmissionRequest& request = question.request;
   const bool is_object = question.holder.is == Holder::Is::object;
-  if (!request.sub_resource.empty() || (is_object && is_exempt(model.exempt, request)))
+  if (!request.sub_resource.empty() || only_serves_deletion(request)) return decision;
+  if (is_object && is_exempt(model.exempt, request)) {
+    record_exempt_write({question, model}, decision);
+    answer(policy, question, decision);
     return decision;
-  if (only_serves_deletion(request)) return decision;
+  }
   Review review{question, model};
   std::vector<TextRule> rules;
   if (question.holder.is_known_to_be_read_by_tempo())

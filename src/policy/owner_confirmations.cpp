@@ -21,6 +21,7 @@
 
 #include "policy/change/loss_messages.hpp"
 #include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -138,7 +139,8 @@ std::string key_for_entry(std::string_view entry) {
 // Returns whether the policy lets owners confirm, and the webhook may fetch their ConfigMap.
 bool owners_may_confirm(const Policy& policy, const Question& question) {
   return policy.model().owners_confirm && question.fetched.is_allowed &&
-         kube::is_dns_subdomain(question.request.namespace_name);
+         kube::is_dns_subdomain(question.request.namespace_name) &&
+         !is_exempt(policy.model().exempt, question.request);
 }
 
 // Returns a copy of the namespace's policy in which the valid entries are suppressions.

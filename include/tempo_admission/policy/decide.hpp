@@ -15,7 +15,7 @@ namespace tempo_admission::policy {
 // Pure and thread-safe: equal arguments give equal decisions. Subresources, exempt namespaces and
 // users, and kinds other than Service, ConfigMap and Secret are allowed unchanged. So is an update
 // that a deletion may wait for. A file that is in no object yet always gets Tempo's own verdict,
-// even if no rule is for it.
+// even if no rule is for it. The decision on an exempt user's write still lists its changes.
 [[nodiscard]] Decision decide(const Policy& policy, const Question& question);
 
 // The webhook's question: nothing is known but the request.

@@ -145,6 +145,8 @@ struct Decision {
   tempo::VersionSet loaded_by;      // if that is unknown: the versions known to load the files
   bool depends_on_version = false;  // something stops this Tempo that would not stop another
   bool is_of_copy = false;          // the object is a preflight copy, which no Tempo reads
+  bool lacks_changes = false;       // a file could not be compared, so `changes` is incomplete
+  bool is_of_exempt_user = false;   // rules select the object, but only its changes are recorded
 };
 
 // What the finding says, in words that quote no file. They are valid for the life of the program.

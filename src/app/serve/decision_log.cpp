@@ -153,6 +153,8 @@ void add_verdict(JsonWriter& line, const policy::Policy& policy, kube::Phase pha
   add_files(line, decision);
   if (decision.tempo_accepts) line.boolean("tempoAccepts", *decision.tempo_accepts);
   if (decision.tempo_runs) line.boolean("tempoRuns", *decision.tempo_runs);
+  if (decision.is_of_exempt_user)
+    line.boolean("exemptUser", true).boolean("tenantsCompared", !decision.lacks_changes);
   add_tenant_changes(line, decision);
   add_access_changes(line, decision);
 }

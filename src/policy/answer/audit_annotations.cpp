@@ -35,6 +35,7 @@ std::string bounded_list(const Items& items, std::string_view separator, const T
 
 // One mode for all rules, or each rule's own.
 std::string modes_of(const Decision& decision, const Policy& policy) {
+  if (decision.is_of_exempt_user) return "exempt";
   const auto& hits = decision.rules;
   const bool is_uniform = std::all_of(
       hits.begin(), hits.end(), [&](const RuleHit& hit) { return hit.mode == hits.front().mode; });
@@ -110,7 +111,7 @@ std::vector<std::pair<std::string, std::string>> audit_annotations(
     const Decision& decision, const Policy& policy, kube::Phase phase,
     const kube::AdmissionRequest& request) {
   std::vector<std::pair<std::string, std::string>> annotations;
-  if (decision.rules.empty()) return annotations;
+  if (decision.rules.empty() && !decision.is_of_exempt_user) return annotations;
   annotations.reserve(usual_annotations);
   const auto add = [&](std::string_view key, std::string value) {
     if (!value.empty()) annotations.emplace_back(key, std::move(value));

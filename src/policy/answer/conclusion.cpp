@@ -121,6 +121,7 @@ void append_part(Decision& part, Decision& decision) {
   std::ranges::move(part.suppressed, std::back_inserter(decision.suppressed));
   decision.suppressed_count += part.suppressed_count;
   std::ranges::move(part.changes, std::back_inserter(decision.changes));
+  decision.lacks_changes |= part.lacks_changes;
   if (!part.tempo_version) return;
   decision.tempo_version = part.tempo_version;
   decision.tempo_version_from = part.tempo_version_from;

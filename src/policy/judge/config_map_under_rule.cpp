@@ -87,6 +87,7 @@ void ConfigMapUnderRule::check_diff(FileDiff& diff) {
   check_changes(rule, diff, request, review.terms.asker, announced(),
                 std::bind_front(&BindingLimits::of, &limits), findings, readings.after.effort());
   std::ranges::move(diff.changes, std::back_inserter(decision.changes));
+  decision.lacks_changes |= diff.lacks_changes || diff.unread != FileDiff::Unread::none;
 }
 
 void ConfigMapUnderRule::check_way_of_leaving(

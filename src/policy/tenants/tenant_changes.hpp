@@ -36,6 +36,7 @@ struct FileDiff {
   bool removes_all = false;               // none of the stored tenants remains
   // For the audit record; empty if another rule has compared the same files.
   std::vector<TenantChange> changes = {};
+  bool lacks_changes = false;  // one of the files is broken, or the budget has run out
 };
 
 // The tenants of one file by name; the first one if a name is duplicated. Views `tenants`.

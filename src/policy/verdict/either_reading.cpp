@@ -137,7 +137,10 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
   Decision joint = std::move(literal);
   joint.findings = std::move(findings);
   // The audit record lists the tenants' changes from the reading in which Tempo can run the file.
-  if (literal_error_mode > expanded_error_mode) joint.changes = std::move(expanded.changes);
+  if (literal_error_mode > expanded_error_mode) {
+    joint.changes = std::move(expanded.changes);
+    joint.lacks_changes = expanded.lacks_changes;
+  }
   // Adding up the suppressed findings would count twice what both readings have, so the longer
   // list stands for both.
   if (expanded.suppressed_count > joint.suppressed_count) {

@@ -189,6 +189,7 @@ class DeclaredJudge {
         config_map_.readings.before.effort().spend(steps_to_compare(before), comparing);
     const bool is_known = !config_map_.was_selected || (before.is_complete && is_affordable);
     FileDiff diff{.key = config_map_.rule.keys.front(), .needs_changer = true};
+    diff.lacks_changes = config_map_.judges_new() && !after.is_complete;
     if (is_known)
       compare(before, after, diff);
     else if (config_map_.is_removed() || (after.is_complete && after.tenants.empty()))

@@ -157,6 +157,7 @@ class KeyComparison {
       return;
     }
     mark_all_lost(stored);
+    file.lacks_changes = !is_readable(stored);
     for (const auto& tenant : stored.tenants) file.removed.push_back(tenant.name);
     if (stored.hides_tenants) {
       file.removed.emplace_back(hidden_tenants);
@@ -222,10 +223,11 @@ class KeyComparison {
 
   // Fills `file` with the differences between two forms. `stored` is null for a new file.
   void compare(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
+    const bool are_both_readable = is_readable(updated) && (!stored || is_readable(*stored));
+    file.lacks_changes = !are_both_readable || budget_for_new().is_spent();
     if (budget_for_new().is_spent()) return;  // The request is refused anyway.
     const bool is_too_large =
         stored && (!stored->is_complete || !pay_for_comparison(*stored, updated));
-    const bool are_both_readable = is_readable(updated) && (!stored || is_readable(*stored));
     if (is_too_large)
       record_too_large(*stored, updated, file);
     else if (are_both_readable)
