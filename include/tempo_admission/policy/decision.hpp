@@ -57,6 +57,8 @@ struct Finding {
   std::string confirmation = {};
   std::string owners_entry = {};
   std::size_t expired_confirmations = 0;  // the owners' entries that would have covered it
+  // Of a shorter retention: its tenants, without those whose names the writer may not learn.
+  std::vector<std::string> losing_tenants = {};
 };
 
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
@@ -151,6 +153,13 @@ struct Decision {
 
 // What the finding says, in words that quote no file. They are valid for the life of the program.
 [[nodiscard]] std::string_view meaning_of(const Diagnostic& what);
+
+// The tenant that any output may name beside the finding; empty if there is none. `tenant_name`
+// itself serves suppressions, and may come from a Secret or from a fetched ConfigMap.
+[[nodiscard]] std::string_view shown_tenant(const Diagnostic& what);
+
+// The message, with that tenant in front unless the message names it already.
+[[nodiscard]] std::string message_with_tenant(const Diagnostic& what);
 
 // A hint that quotes no file either; empty if this case has none.
 [[nodiscard]] std::string_view advice_for(Detail detail);

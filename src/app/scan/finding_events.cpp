@@ -20,6 +20,7 @@
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/status.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
@@ -50,8 +51,8 @@ std::string event_message(const check::CheckResult& result) {
   std::string text =
       counted(summary.errors, "error") + ", " + counted(summary.warnings, "warning") + ": ";
   if (what.position.known()) text += first.key + ':' + std::to_string(what.position.line) + ": ";
-  if (!what.tenant_name.empty()) text += "tenant " + in_quotes(what.tenant_name) + ": ";
-  text += what.message + " [" + what.code + ']' + (what.hint.empty() ? "" : "; " + what.hint);
+  text += policy::message_with_tenant(what) + " [" + what.code + ']' +
+          (what.hint.empty() ? "" : "; " + what.hint);
   tempo::redact(text);
   std::ranges::replace(text, '\n', ' ');
   return kube::clean_text(text, event_message_limit_bytes);

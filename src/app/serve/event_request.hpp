@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -19,6 +20,7 @@ struct KubernetesEvent {
   std::string_view api_version, kind, namespace_name, name;  // of the object that it is about
   std::string_view uid = {};                                 // empty if that is not known
   std::string_view name_suffix = {};                         // empty: the API server makes one up
+  std::map<std::string_view, std::string> annotations = {};
 };
 
 [[nodiscard]] inline client::Request event_request(const KubernetesEvent& event) {
@@ -26,6 +28,11 @@ struct KubernetesEvent {
   TextBuffer body;
   JsonWriter json(body);
   json.begin_object().text("apiVersion", "v1").text("kind", "Event").begin_object("metadata");
+  if (!event.annotations.empty()) {
+    json.begin_object("annotations");
+    for (const auto& [key, value] : event.annotations) json.key(key).item(value);
+    json.end_object();
+  }
   const std::string prefix = std::string(event.component) + '-';
   if (event.name_suffix.empty())
     json.text("generateName", prefix).end_object();

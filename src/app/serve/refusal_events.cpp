@@ -13,12 +13,15 @@
 #include <utility>
 
 #include "app/input_file.hpp"
+#include "app/refusal_event_fields.hpp"
 #include "app/serve/api_writes.hpp"
 #include "app/serve/event_request.hpp"
 #include "app/serve/log.hpp"
 #include "app/serve/outcome.hpp"
 #include "app/serve/refusals.hpp"
 #include "app/signals.hpp"
+#include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
@@ -35,12 +38,6 @@ constexpr std::chrono::seconds time_for_event{3};
 constexpr std::chrono::minutes repeat_window{10};
 constexpr int already_exists = 409;
 
-// Every name in a review is untrusted, and a waiting Event must stay small.
-std::string bounded_name(std::string_view name) {
-  constexpr std::size_t max_bytes = 253;
-  return kube::clean_text(name.substr(0, max_bytes + 1), max_bytes);
-}
-
 // "UPDATE by alice would be refused [overrides/unknown-field]: overrides.yaml:4: unknown field"
 std::string message_of_refusal(const Refusal& refusal) {
   const policy::Finding& first = *refusal.first_reason;
@@ -50,19 +47,27 @@ std::string message_of_refusal(const Refusal& refusal) {
                      joined(refusal.codes) + "]: ";
   if (first.what.position.known())
     text += first.key + ':' + std::to_string(first.what.position.line) + ": ";
-  if (!first.what.tenant_name.empty())
-    text += "tenant " + in_quotes(bounded_name(first.what.tenant_name)) + ": ";
-  text += first.what.message;
+  text += policy::message_with_tenant(first.what);
   tempo::redact(text);
   std::ranges::replace(text, '\n', ' ');
   return kube::clean_text(text, event_message_limit_bytes);
 }
 
+std::string violations_as_json(const Refusal& refusal) {
+  TextBuffer text;
+  JsonWriter json(text);
+  json.begin_list();
+  for (const Violation& violation : refusal.violations)
+    json.begin_object().text("tenant", violation.tenant).text("code", violation.code).end_object();
+  json.end_list();
+  return text.take();
+}
+
 std::size_t digest_of_refusal(const Refusal& refusal) {
   const kube::AdmissionRequest& request = *refusal.request;
-  return std::hash<std::string>()(std::string(request.namespace_name) + '/' +
-                                  bounded_name(request.kind.kind) + '/' +
-                                  bounded_name(request.name) + '/' + message_of_refusal(refusal));
+  return std::hash<std::string>()(
+      std::string(request.namespace_name) + '/' + bounded_name(request.kind.kind) + '/' +
+      bounded_name(request.name) + '/' + message_of_refusal(refusal) + violations_as_json(refusal));
 }
 
 // Several webhooks may send one write to several replicas. All give its Event the same name, so the
@@ -76,16 +81,19 @@ client::Request event_of_refusal(const Refusal& refusal) {
   const std::string group =
       request.kind.group.empty() ? "" : bounded_name(request.kind.group) + '/';
   return event_request(
-      {.component = "tempo-admission",
+      {.component = refusal_event::component,
        .type = "Warning",
-       .reason = refusal.outcome == Outcome::denied ? "Refused" : "WouldRefuse",
+       .reason = refusal.outcome == Outcome::denied ? refusal_event::refused
+                                                    : refusal_event::would_refuse,
        .message = message_of_refusal(refusal),
        .api_version = group + bounded_name(request.kind.version),
        .kind = bounded_name(request.kind.kind),
        .namespace_name = request.namespace_name,
-       .name = bounded_name(request.name.empty() ? object.generate_name() : request.name),
+       .name = name_of_refused(request),
        .uid = bounded_name(object.metadata()["uid"].string_or_empty()),
-       .name_suffix = suffix});
+       .name_suffix = suffix,
+       .annotations = {{refusal_event::user_annotation, bounded_name(request.username)},
+                       {refusal_event::violations_annotation, violations_as_json(refusal)}}});
 }
 
 }  // namespace

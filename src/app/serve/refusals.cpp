@@ -1,30 +1,66 @@
 #include "app/serve/refusals.hpp"
 
 #include <cstddef>
+#include <map>
 #include <mutex>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <utility>
 
 #include "app/serve/metric_family.hpp"
 #include "app/serve/outcome.hpp"
 #include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
+namespace {
+
+constexpr const char* other_names = "_other";
+
+void add_violations(const policy::Finding& reason, Refusal& refusal) {
+  constexpr std::size_t max_violations = 100;  // A loss can have thousands of tenants.
+  const auto add_for = [&](std::string_view name) {
+    if (refusal.violations.size() >= max_violations) return;
+    std::string tenant = refusal.request->is_core("Secret") ? "" : bounded_name(name);
+    tempo::redact(tenant);
+    refusal.violations.insert({std::move(tenant), reason.what.code});
+  };
+  if (reason.losing_tenants.empty()) add_for(policy::shown_tenant(reason.what));
+  for (const std::string& tenant : reason.losing_tenants) add_for(tenant);
+}
+
+// One code stands for all of a tenant's, so that the sum over the series is the number of writes.
+// For the same reason, the empty name is there only if no tenant is.
+std::map<std::string, std::string> code_of_each_tenant(const Refusal& refusal) {
+  std::map<std::string, std::string> codes;
+  for (const Violation& violation : refusal.violations)
+    codes.emplace(violation.tenant, violation.code);
+  if (codes.size() > 1) codes.erase("");
+  return codes;
+}
+
+std::string namespace_label(const kube::AdmissionRequest& request) {
+  return std::string(is_namespace_name(request.namespace_name) ? request.namespace_name
+                                                               : other_names);
+}
+
+}  // namespace
 
 std::optional<Refusal> refusal_in(kube::Phase phase, const admission::Admission& admission) {
   const policy::Decision& decision = admission.decision;
   if (decision.allowed && phase == kube::Phase::mutate) return std::nullopt;
   std::optional<Refusal> refusal;
   for (const policy::Finding& finding : decision.findings) {
-    // A webhook that enforces would have added a missing annotation.
-    const bool is_reason =
-        decision.allowed ? denies_if_enforced(finding) && finding.missing.empty() : denies(finding);
+    const bool is_reason = decision.allowed ? denies_if_enforced(finding) : denies(finding);
     if (!is_reason) continue;
     if (!refusal) refusal = {&admission.request, outcome_of(decision), &finding};
     refusal->codes.insert(finding.what.code);
+    add_violations(finding, *refusal);
   }
   return refusal;
 }
@@ -34,17 +70,44 @@ bool is_namespace_name(std::string_view name) {
   return name.size() <= max_bytes && has_dns_label_form(name);
 }
 
+std::string bounded_name(std::string_view name) {
+  constexpr std::size_t max_bytes = 253;
+  return kube::clean_text(name.substr(0, max_bytes + 1), max_bytes);
+}
+
+std::string name_of_refused(const kube::AdmissionRequest& request) {
+  return bounded_name(request.name.empty() ? request.object.generate_name() : request.name);
+}
+
 void RefusalCounters::count(const Refusal& refusal) {
-  constexpr std::string_view other = "_other";
-  const kube::AdmissionRequest& request = *refusal.request;
-  const std::string_view name =
-      is_namespace_name(request.namespace_name) ? request.namespace_name : other;
   const std::lock_guard lock(mutex_);
+  count_by_code(refusal);
+  if (!refusal.request->dry_run) count_by_tenant(refusal);
+}
+
+void RefusalCounters::count_by_code(const Refusal& refusal) {
   for (const std::string_view code : refusal.codes) {
-    Series series(name, code, refusal.outcome, request.dry_run);
-    if (counts_.size() >= max_named_series && !counts_.contains(series))
-      std::get<0>(series) = other;
-    ++counts_[series];
+    CodeSeries series{namespace_label(*refusal.request), std::string(code), refusal.outcome,
+                      refusal.request->dry_run};
+    if (by_code_.size() >= max_named_series && !by_code_.contains(series))
+      series.namespace_name = other_names;
+    ++by_code_[series];
+  }
+}
+
+// Rules select only a few kinds, so neither the kind nor the code can add series without bound.
+void RefusalCounters::count_by_tenant(const Refusal& refusal) {
+  const kube::AdmissionRequest& request = *refusal.request;
+  for (const auto& [tenant, code] : code_of_each_tenant(refusal)) {
+    TenantSeries series{.namespace_name = namespace_label(request),
+                        .kind = std::string(request.kind.kind),
+                        .object = name_of_refused(request),
+                        .tenant = tenant,
+                        .code = code,
+                        .outcome = refusal.outcome};
+    if (by_tenant_.size() >= max_named_series && !by_tenant_.contains(series))
+      series.namespace_name = series.object = series.tenant = other_names;
+    ++by_tenant_[series];
   }
 }
 
@@ -53,7 +116,7 @@ void RefusalCounters::add_to(MetricsPage& page) const {
   auto& refusals = page.counter("tempo_admission_refusals_total",
                                 "Writes that were refused or would be, by namespace and code");
   const std::lock_guard lock(mutex_);
-  for (const auto& [series, count] : counts_) {
+  for (const auto& [series, count] : by_code_) {
     const auto& [name, code, outcome, is_dry_run] = series;
     add(refusals,
         {{"object_namespace", name},
@@ -62,6 +125,18 @@ void RefusalCounters::add_to(MetricsPage& page) const {
          {"dry_run", is_dry_run ? "true" : "false"}},
         count);
   }
+  auto& writes =
+      page.counter("tempo_admission_refused_writes_total",
+                   "Writes that were refused or would be, by object and tenant; no dry runs");
+  for (const auto& [series, count] : by_tenant_)
+    add(writes,
+        {{"object_namespace", series.namespace_name},
+         {"kind", series.kind},
+         {"object", series.object},
+         {"tenant", series.tenant},
+         {"code", series.code},
+         {"outcome", to_string(series.outcome)}},
+        count);
 }
 
 }  // namespace tempo_admission::app

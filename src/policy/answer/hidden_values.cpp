@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
@@ -62,6 +63,19 @@ std::string_view advice_for(Detail detail) {
   return words == case_words.end() ? "" : words->advice;
 }
 
+// Whoever hides or redacts a finding does so to its path, so the path has the last word.
+std::string_view shown_tenant(const Diagnostic& what) {
+  const bool is_in_path = (what.path + '.').starts_with(what.tenant_name + '.');
+  return is_in_path ? what.tenant_name : std::string_view();
+}
+
+std::string message_with_tenant(const Diagnostic& what) {
+  const std::string_view tenant = shown_tenant(what);
+  if (tenant.empty() || what.message.find(in_quotes(tenant)) != std::string::npos)
+    return what.message;
+  return "tenant " + in_quotes(tenant) + ": " + what.message;
+}
+
 void forget_values(Diagnostic& what) {
   what.path = tempo::without_unknown_names(what.path);
   what.message = meaning_of(what);
@@ -75,6 +89,7 @@ void forget_secret(Decision& decision) {
   for (auto& finding : decision.findings) {
     forget_values(finding.what);
     finding.confirmation.clear();
+    finding.losing_tenants.clear();
   }
   for (auto& suppressed : decision.suppressed) forget_values(suppressed.finding.what);
   decision.changes.clear();

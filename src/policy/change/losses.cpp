@@ -258,6 +258,15 @@ void add_minimum_to_message(const CauseGroup& group, const std::vector<Limit>& r
     description.message += " for " + first_few(longest->tenants, max_named);
 }
 
+void list_tenants(const CauseGroup& group, Loss& loss) {
+  for (const LossCause& cause : group.causes) {
+    if (cause.kind != LossCause::Kind::retention) continue;
+    loss.tenants.emplace_back(cause.tenant.empty() ? "*" : cause.tenant);
+    if (!cause.tenant.empty() && !cause.hidden.tenant)
+      loss.finding.losing_tenants.emplace_back(cause.tenant);
+  }
+}
+
 Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
   // If one of Tempo's files is in a Kubernetes Secret, a finding about retention shows no tenant
@@ -277,9 +286,7 @@ Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& c
   locate_loss(first, loss);
   if (is_secret_retention) return loss;
   add_alternatives_to_hint(group, context, loss.finding);
-  for (const LossCause& cause : group.causes)
-    if (cause.kind == LossCause::Kind::retention)
-      loss.tenants.emplace_back(cause.tenant.empty() ? "*" : cause.tenant);
+  list_tenants(group, loss);
   return loss;
 }
 

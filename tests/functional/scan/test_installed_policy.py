@@ -4,25 +4,9 @@ import base64
 
 import pytest
 from fake_api_server import FakeApiServer, status
-from program import run
-from stored_objects import GOOD, codes, overrides, querier, report_of
-from support import fast_yaml
+from stored_objects import GOOD, codes, overrides, querier, report_of, webhook
 
-HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\n"
 CAP = "tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 5}]}]\n"
-
-
-def webhook(namespace, rules):
-    def one(kind, **rest):
-        return {"kind": kind, "metadata": {"name": "guard", "namespace": namespace, "uid": f"{kind}-{namespace}"}, **rest}
-
-    registration = fast_yaml.load_all(run("policy", "webhooks", "--service", "guard", "--namespace", namespace).stdout)
-    container = {"args": ["serve", "--policy", "/rules/policy.yaml", "--mode=warn", f"--own-namespace={namespace}"],
-                 "volumeMounts": [{"name": "rules", "mountPath": "/rules"}]}
-    pod = {"containers": [container], "volumes": [{"name": "rules", "configMap": {"name": "guard"}}]}
-    return [one("ConfigMap", data={"policy.yaml": HEAD + rules}), one("Service", spec={"selector": {"app": "guard"}}),
-            one("Deployment", spec={"template": {"metadata": {"labels": {"app": "guard"}}, "spec": pod}}),
-            *(one(configuration["kind"], webhooks=configuration["webhooks"]) for configuration in registration)]
 
 
 @pytest.fixture
