@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/report/denial_recap.hpp"
 #include "app/report/report.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
@@ -303,28 +304,32 @@ class TextWriter : public ReportWriter {
       has_objects_ = has_objects_ || result.written == Written::object;
       if (listed_ == Listed::of_cluster) std::erase_if(result.findings, is_told_by_release);
       if (listed_ == Listed::all || !result.findings.empty()) put_result(text, result);
+      recap_.add(result);
     }
     if (listed_ == Listed::of_cluster)
       for (const auto& installation : part.installations)
         text.put(heading_of(installation)).end_line();
-    return text.take();
+    return recap_.printed(text.take());
   }
 
   std::string end() override {
     TerminalText text(colour_);
     put_unselected(text, unselected_);
     put_not_judged(text, not_judged_);
+    const std::string rest = recap_.printed(text.take());
+    if (listed_ == Listed::all) recap_.put(text);
     const bool has_answers = has_objects_ || listed_ == Listed::of_cluster;
     if (listed_ != Listed::quiet)
       put_counts(text, has_answers ? answers_of(summary_) : counted(summary_.files, "file") + ": ",
                  summary_);
-    return text.take() + failures_as_text(failures());
+    return rest + text.take() + failures_as_text(failures());
   }
 
  private:
   Colour colour_;
   Listed listed_;
   Summary summary_;
+  DenialRecap recap_;
   bool has_objects_ = false;
   std::vector<NotJudgedObject> not_judged_;
   std::vector<check::UnselectedService> unselected_;
@@ -379,7 +384,7 @@ class SearchWriter : public ReportWriter {
     // A repository may have any number of objects outside of installations.
     constexpr std::size_t kept_bytes = 64 << 10;
     std::string& others = sections_[""].text;
-    return others.size() > kept_bytes ? std::exchange(others, {}) : std::string();
+    return others.size() > kept_bytes ? recap_.printed(std::exchange(others, {})) : std::string();
   }
 
   std::string end() override {
@@ -392,6 +397,8 @@ class SearchWriter : public ReportWriter {
       report += text.put("Other files:", Style::bold).end_line().take() + others + '\n';
     put_unselected(text, unselected_);
     put_not_judged(text, not_judged_);
+    report = recap_.printed(report + text.take());
+    recap_.put(text);
     put_counts(text, subject_of_counts(installations_.size(), summary_), summary_);
     return report + text.take() + failures_as_text(failures());
   }
@@ -399,6 +406,7 @@ class SearchWriter : public ReportWriter {
  private:
   // A finding that several installations share is printed once, and counts for each.
   void add_result(const CheckResult& result) {
+    recap_.add(result);
     Section& own = sections_[result.installation];
     if (!result.judged_as.empty()) own.judged_as = result.judged_as;
     TerminalText text(colour_);
@@ -444,6 +452,7 @@ class SearchWriter : public ReportWriter {
 
   Colour colour_;
   Summary summary_;
+  DenialRecap recap_;
   std::vector<check::ListedInstallation> installations_;
   std::map<std::string, Section> sections_;  // by the installation's place; "": of none
   std::vector<NotJudgedObject> not_judged_;  // of no installation
