@@ -41,6 +41,7 @@ add_room(check
     judge/tenants_twice.cpp
     judge/unfinished_fixes.cpp
     judge/upgrade_start.cpp
+    limits/bounded_limits.cpp
     limits/limit_text.cpp
     limits/possible_configs.cpp
     limits/tenant_limits.cpp

@@ -114,6 +114,7 @@ add_room(policy
     services/wanted_annotations.cpp
     shared_storage.cpp
     stored_declaration.cpp
+    tenant_bounds.cpp
     tenants/announced_removals.cpp
     tenants/bound_words.cpp
     tenants/broken_bounds.cpp

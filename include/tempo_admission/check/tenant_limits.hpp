@@ -38,6 +38,24 @@ struct Limit {
 }
 using Limits = std::map<std::string, Limit, std::less<>>;  // by path
 
+// The limits that a table of tenants always has.
+struct MainLimit {
+  std::string_view path;
+  std::string_view title;
+  bool is_number = true;
+};
+inline constexpr auto main_limits = std::to_array<MainLimit>({
+    {"ingestion.rate_limit_bytes", "rate"},
+    {"ingestion.burst_size_bytes", "burst"},
+    {"ingestion.max_traces_per_user", "live traces"},
+    {"global.max_bytes_per_trace", "trace size"},
+    {"compaction.block_retention", "retention"},
+    {.path = "metrics_generator.processors", .title = "processors", .is_number = false},
+});
+
+// The title of a main limit, or else the path itself.
+[[nodiscard]] std::string title_of_field(std::string_view path);
+
 struct TenantLimits {
   discovery::Installation installation;
   std::set<std::string> notes = {};                   // why something is unknown

@@ -129,7 +129,7 @@ class LimitChanges {
       const bool decides = path == retention_field || path == "compaction.compaction_disabled";
       const bool deletes = decides && loses_traces(before, after, name);
       const std::string message =
-          name + ": " + title_of_field(path) + ' ' + old.text + " \u2192 " + now.text +
+          name + ": " + check::title_of_field(path) + ' ' + old.text + " \u2192 " + now.text +
           (deletes && path == retention_field ? ", traces older than that are deleted" : "");
       changes_.push_back({{"tenant", name},
                           {"field", path},

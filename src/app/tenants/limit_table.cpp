@@ -1,7 +1,6 @@
 #include "app/tenants/limit_table.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -27,12 +26,6 @@ namespace {
 
 using check::Limit;
 using check::TenantLimits;
-
-// The columns of the table, and their fields.
-const Lines main_titles = {"rate", "burst", "live traces", "trace size", "retention", "processors"};
-constexpr auto main_paths = std::to_array<std::string_view>(
-    {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes", "ingestion.max_traces_per_user",
-     "global.max_bytes_per_trace", "compaction.block_retention", "metrics_generator.processors"});
 
 std::string one_line_of(const nlohmann::json& value) {
   return escape_deceptive(value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
@@ -137,13 +130,14 @@ void print_tables(const TenantLimits& one, const TenantsCommand& command) {
   for (const std::string& note : one.notes) print_item("- ", "note: " + note, command);
   note_if_unlisted(one, command);
   std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
-  rows[0].insert(rows[0].end(), main_titles.begin(), main_titles.end());
+  for (const check::MainLimit& column : check::main_limits) rows[0].emplace_back(column.title);
   if (one.of("*", "ingestion.rate_strategy").value == "local")
     *std::ranges::find(rows[0], "rate") += " for each distributor";
   if (!one.tokens.empty()) rows[0].emplace_back("tokens");
   for (const std::string& name : names_in(one, command)) {
     Lines& cells = rows.emplace_back(Lines{name});
-    for (const auto path : main_paths) cells.push_back(cell_of(one.of(name, path)));
+    for (const check::MainLimit& column : check::main_limits)
+      cells.push_back(cell_of(one.of(name, column.path)));
     if (!one.tokens.empty()) cells.push_back(tokens_cell(one, name));
   }
   print_rows(rows, command);
@@ -169,11 +163,6 @@ Lines names_in(const TenantLimits& one, const TenantsCommand& command) {
 
 void print_item(const char* mark, const std::string& text, const TenantsCommand& command) {
   print_line(command.format == ReportFormat::markdown ? mark + markdown_text(text) : text);
-}
-
-std::string title_of_field(const std::string& path) {
-  const auto column = std::ranges::find(main_paths, path) - main_paths.begin();
-  return column < std::ssize(main_titles) ? main_titles[static_cast<std::size_t>(column)] : path;
 }
 
 void print_limits(const std::vector<TenantLimits>& all, const TenantsCommand& command) {

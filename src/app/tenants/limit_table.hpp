@@ -12,9 +12,6 @@ namespace tempo_admission::app {
 [[nodiscard]] std::vector<std::string> names_in(const check::TenantLimits& one,
                                                 const TenantsCommand& command);
 
-// The heading of the field's column, or else its path.
-[[nodiscard]] std::string title_of_field(const std::string& path);
-
 // One line; in Markdown, it starts with the mark.
 void print_item(const char* mark, const std::string& text, const TenantsCommand& command);
 

@@ -165,6 +165,11 @@ void add_tokens(const ResolvedInstallation& found, std::vector<TenantLimits>& al
 
 }  // namespace
 
+std::string title_of_field(std::string_view path) {
+  const auto* const main = std::ranges::find(main_limits, path, &MainLimit::path);
+  return std::string(main == main_limits.end() ? path : main->title);
+}
+
 TenantLimits limits_of_installation(const policy::Policy& policy, const policy::Terms& terms,
                                     const ResolvedInstallation& one) {
   const policy::ChosenVersion chosen = setup_with_version(policy, terms, one).version.value();

@@ -1,0 +1,80 @@
+#include "tempo_admission/check/bounded_limits.hpp"
+
+#include <limits>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/tenant_bounds.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/retentions.hpp"
+#include "tempo_admission/tempo/secret.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+BoundedLimit with_number(std::string_view path, const Limit& limit) {
+  if (limit.from == Limit::From::unknown) return {limit.text, std::nullopt};
+  const double number =
+      limit.value.is_number() ? limit.value.get<double>() : static_cast<double>(limit.size);
+  if (limit.size == tempo::for_ever || (number <= 0 && policy::is_unlimited_at_zero(path)))
+    return {"unlimited", std::numeric_limits<double>::infinity()};
+  return {limit.text, number};
+}
+
+kube::PlannedObject holder_of_overrides(const ResolvedInstallation& tempo) {
+  const policy::Text* overrides = tempo.setup.text(policy::TextFormat::overrides);
+  if (overrides == nullptr) return {};
+  return tempo.sources[tempo.setup.number_of(*overrides)].holder.planned;
+}
+
+std::vector<std::string> fields_to_show(
+    const TenantLimits& limits, const std::map<std::string, policy::BoundsByField>& by_tenant) {
+  std::vector<std::string> fields;
+  for (const MainLimit& main : main_limits)
+    if (main.is_number) fields.emplace_back(main.path);
+  for (const auto& [tenant, by_field] : by_tenant)
+    for (const auto& [path, bounds] : by_field)
+      if (limits.omitted.contains(path) && !is_one_of(path, fields)) fields.push_back(path);
+  return fields;
+}
+
+BoundedTable bounded_table(const policy::Policy& policy, const CheckOptions& options,
+                           const ResolvedInstallation& tempo) {
+  const TenantLimits limits = limits_of_installation(policy, options.tempo, tempo);
+  std::vector<std::string> names;
+  for (const auto& [name, block] : limits.tenants) names.push_back(name);
+  auto bounds = policy::bounds_of_tenants(policy, names, holder_of_overrides(tempo),
+                                          tempo.namespace_name(), options.now);
+  BoundedTable table{tempo.installation.place, limits.notes, fields_to_show(limits, bounds)};
+  for (const std::string& name : names) {
+    BoundedTenant& tenant = table.tenants.emplace_back(BoundedTenant{name});
+    tempo::redact(tenant.name);
+    tempo::redact_urls(tenant.name);
+    for (const std::string& path : table.fields)
+      tenant.limits.emplace_back(with_number(path, limits.of(name, path))).bounds =
+          bounds[name][path];
+  }
+  return table;
+}
+
+}  // namespace
+
+std::vector<BoundedTable> bounded_limits(const policy::Policy& policy, const CheckOptions& options,
+                                         const std::vector<ResolvedInstallation>& tempos) {
+  std::vector<BoundedTable> tables;
+  for (const ResolvedInstallation& tempo : tempos)
+    tables.push_back(bounded_table(policy, options, tempo));
+  return tables;
+}
+
+}  // namespace tempo_admission::check
