@@ -1,5 +1,6 @@
 // What the webhook does at the next edit of a stored object: it does not know who reads the object.
 #include <algorithm>
+#include <cstddef>
 #include <string>
 #include <utility>
 #include <vector>
@@ -21,18 +22,52 @@
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::check {
 namespace {
 using enum policy::Mode;
 
 // A ratchet excuses what stops Tempo only while the file stays as it is.
+bool refuses_edit(const policy::Finding& finding, policy::Mode enforced) {
+  return finding.mode == enforced && !finding.evidence.has(policy::Evidence::unlabelled) &&
+         (denies_if_enforced(finding) || finding.what.stops_tempo());
+}
+
 bool denies_edit(const policy::Decision& stored, policy::Mode enforced) {
   return std::ranges::any_of(stored.findings, [&](const policy::Finding& finding) {
-    return finding.mode == enforced && !finding.evidence.has(policy::Evidence::unlabelled) &&
-           (finding.what.severity == Severity::error || finding.what.stops_tempo());
+    return refuses_edit(finding, enforced);
   });
+}
+
+// A report lists only the first findings of a file, but must name every tenant that is blocked.
+policy::Terms with_every_tenant_edited(policy::Terms terms) {
+  constexpr std::size_t max_blocked_edits = 10'000;  // docs/limits.md lists it
+  terms.edits_every_tenant = true;
+  terms.max_findings = max_blocked_edits;
+  return terms;
+}
+
+// The ratchet excuses the faults of other tenants only in an overrides file that Tempo runs with.
+std::vector<BlockedEdit> blocked_edits_in(policy::Decision of_edits, const policy::Policy& policy) {
+  const policy::Mode enforced = strictest_mode(policy);
+  const bool has_overrides = std::ranges::count(of_edits.files, policy::TextFormat::overrides,
+                                                &policy::FileVerdict::kind) > 0;
+  std::vector<BlockedEdit> edits;
+  for (policy::Finding& finding : of_edits.findings) {
+    if (!refuses_edit(finding, enforced)) continue;
+    const bool spares_others =
+        has_overrides && !finding.what.stops_tempo() && has_ratchet_for(policy, finding);
+    std::string tenant = spares_others ? finding.what.tenant_name : "";
+    tempo::redact(tenant);
+    tempo::redact_urls(tenant);
+    edits.push_back({std::move(tenant), std::move(finding.what)});
+  }
+  return edits;
 }
 
 // A scan does not know who writes.
@@ -47,11 +82,6 @@ bool depends_on_edit(const CheckResult& result) {
 bool passes_despite_errors(const CheckResult& result, const policy::Decision& of_edit) {
   return result.kind == "ConfigMap" && !result.allowed() && !of_edit.rules.empty() &&
          !denies_edit(of_edit, enforce);
-}
-
-// Of a CheckResult or a NotJudgedObject.
-std::string name_in_namespace(const auto& object) {
-  return object.kind + '/' + object.name;
 }
 
 bool has_finding(const CheckResult& result, const FindingInfo& info) {
@@ -128,7 +158,7 @@ void note_tolerated(const policy::Decision& of_creation, const policy::FindingCo
         });
   Diagnostic what = diagnostic(
       code::scan_not_restorable, {},
-      "this ConfigMap cannot be restored from a backup: only an update may keep its errors",
+      "an enforcing webhook refuses to restore this ConfigMap from a backup, because of its errors",
       "fix or suppress them, or add the user who restores to exempt.users in the policy");
   collector.add({{"scan", audit, refusal->key, std::move(what)}}, result);
 }
@@ -162,8 +192,8 @@ void StoredObjects::note_unguarded(const kube::AdmissionRequest& update, bool is
 }
 
 policy::Decision StoredObjects::decide_edit(const policy::Policy& policy,
-                                            const kube::AdmissionRequest& update) const {
-  policy::Terms terms = options_.tempo;
+                                            const kube::AdmissionRequest& update,
+                                            policy::Terms terms) const {
   terms.is_stored = false;
   return decide(
       policy,
@@ -173,20 +203,25 @@ policy::Decision StoredObjects::decide_edit(const policy::Policy& policy,
 // To enforce is to raise the policy's strictest mode, so a rule that is held below it does not
 // count.
 void StoredObjects::note_effect_of_enforcing(const kube::AdmissionRequest& update,
-                                             const CheckResult& result) {
+                                             CheckResult& result) {
   Summary summary;
   summary += result;
   if (summary.errors == 0 && result.kind != "Service") return;
   const policy::Mode strictest = strictest_mode(policy_);
-  const policy::Decision decision = decide_edit(without_namespace_modes(policy_), update);
-  const auto patches = [&](const policy::RuleHit& hit) {
+  policy::Decision decision = decide_edit(without_namespace_modes(policy_), update,
+                                          with_every_tenant_edited(options_.tempo));
+  const bool is_patched = std::ranges::any_of(decision.rules, [&](const policy::RuleHit& hit) {
     return hit.would_patch && hit.mode == strictest;
-  };
+  });
+  result.blocked_edits = blocked_edits_in(std::move(decision), policy_);
   NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
-  if (denies_edit(decision, strictest))
-    row.refused.insert(name_in_namespace(result));
-  else if (std::ranges::any_of(decision.rules, patches))
-    row.patched.insert(name_in_namespace(result));
+  if (is_patched && result.blocked_edits.empty()) row.patched.insert(name_in_namespace(result));
+  for (const BlockedEdit& edit : result.blocked_edits) {
+    if (edit.tenant.empty())
+      row.refused.insert(name_in_namespace(result));
+    else
+      row.blocked_tenants.insert(edit.tenant);
+  }
 }
 
 void StoredObjects::plan_annotations(const kube::Object& service, const policy::Decision& of_edit,
@@ -225,7 +260,7 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   else if (result.keys.empty())
     stored_.namespaces[result.namespace_name].unguarded.insert(name_in_namespace(result));
   policy::Decision decision;
-  if (is_sent && depends_on_edit(result)) decision = decide_edit(policy_, update);
+  if (is_sent && depends_on_edit(result)) decision = decide_edit(policy_, update, options_.tempo);
   if (result.kind == "Service") {
     result.is_unguarded = decision.rules.empty();
     if (is_sent && std::ranges::none_of(decision.rules, &policy::RuleHit::would_patch))
@@ -236,7 +271,7 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
     return !is_sent && found.finding.what.code == code::manifest_webhook_refuses.code;
   });
   if (passes_despite_errors(result, decision))
-    note_tolerated(decide_edit(policy_, creation),
+    note_tolerated(decide_edit(policy_, creation, options_.tempo),
                    policy::FindingCollector(policy_.model(), options_.now), result);
   show_as_at_edit(decision, webhook_.mode.value_or(audit), result);
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -20,6 +21,13 @@ std::map<std::string, std::string> annotations_in(const std::vector<kube::PatchO
       annotations.merge(std::map(std::get<1>(op.value)));
   }
   return annotations;
+}
+
+std::vector<std::string> blocked_tenants(const CheckResult& result) {
+  std::set<std::string> tenants;
+  for (const BlockedEdit& edit : result.blocked_edits)
+    if (!edit.tenant.empty()) tenants.insert(edit.tenant);
+  return {tenants.begin(), tenants.end()};
 }
 
 bool has_tempo_verdict(const CheckResult& result) {
@@ -44,6 +52,7 @@ Summary& Summary::operator+=(const CheckResult& result) {
   is_preview = is_preview || result.is_preview;
   ++(result.allowed() ? allowed : denied);
   if (!result.patch.empty()) ++patched;
+  blocked_tenants += check::blocked_tenants(result).size();
   suppressed += result.suppressed_count;
   if (has_tempo_verdict(result)) ++tempo_verdicts;
   for (const ReportedFinding& reported : result.findings) {

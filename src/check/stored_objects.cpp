@@ -104,7 +104,8 @@ Place place_of_stored(const std::string& file) {
 }
 
 std::string file_of_text(std::string name) {
-  return name.replace(name.rfind(':'), 1, "/");
+  if (const auto colon = name.rfind(':'); colon != name.npos) name[colon] = '/';
+  return name;
 }
 
 discovery::ExposedServices with_stored_files(discovery::ExposedServices exposed) {
@@ -406,12 +407,13 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
         json && !options_.tempo.upgraded_from)
       judge_next_edit(stored_request(*kept.kind, kube::Object(*json)), result);
     auto& results = stored_.report.results;
-    if (stored_.references.emplace(result.file, kept.reference).second)
+    if (stored_.references.emplace(result.file, kept.reference).second) {
       results.push_back(std::move(result));
-    else
-      std::ranges::move(result.findings,
-                        std::back_inserter(
-                            std::ranges::find(results, result.file, &CheckResult::file)->findings));
+      continue;
+    }
+    CheckResult& earlier = *std::ranges::find(results, result.file, &CheckResult::file);
+    std::ranges::move(result.findings, std::back_inserter(earlier.findings));
+    if (earlier.blocked_edits.empty()) earlier.blocked_edits = std::move(result.blocked_edits);
   }
 }
 
@@ -522,7 +524,7 @@ void StoredObjects::judge_namespace(Namespace& objects) {
     if (one->provisioning.is_used()) parts.push_back({*one});
   ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));
   if (stored_.failures.empty()) judge_provisioning(all, objects);
-  std::ranges::move(all.tempos, std::back_inserter(tempos_));
+  std::ranges::move(all.tempos, std::back_inserter(stored_.tempos));
 }
 
 void StoredObjects::judge_provisioning(const ResolvedInstallations& all, Namespace& objects) {
@@ -559,11 +561,13 @@ void StoredObjects::judge_neighbours() {
 StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
   stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
   for (auto& [name, objects] : namespaces_) judge_namespace(objects);
-  for (InstallationFinding& found : shared_storage_findings(policy_, options_, tempos_))
+  for (InstallationFinding& found : shared_storage_findings(policy_, options_, stored_.tempos))
     note_for_object(found.place, std::move(found.what), namespaces_[found.place.namespace_name]);
   judge_neighbours();
   for (auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(std::move(object));
   sum_up_namespaces();
+  for (ResolvedInstallation& tempo : stored_.tempos)
+    tempo.installation.place.file = file_of_text(tempo.installation.place.file);
   return std::move(stored_);
 }
 

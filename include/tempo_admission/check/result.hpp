@@ -91,6 +91,12 @@ struct SuppressedReport {
   std::string reason;
 };
 
+// Why the enforcing webhook refuses the next edit of a stored object, unless the edit corrects it.
+struct BlockedEdit {
+  std::string tenant;  // Only edits of this tenant are refused. Empty: every edit of the file is.
+  Diagnostic reason;
+};
+
 // What the user wrote. The last two are judged in a ConfigMap that exists nowhere, and `name` is
 // the key of a part.
 enum class Written : std::uint8_t { object, file, part_of_file };
@@ -128,6 +134,7 @@ struct CheckResult {
   std::string becomes = {};
   // An error of its own is listed once, under another result that reads the same lines.
   bool shares_denial = false;
+  std::vector<BlockedEdit> blocked_edits = {};  // of a stored object
 
   [[nodiscard]] bool allowed() const {
     return !shares_denial &&
@@ -139,6 +146,14 @@ struct CheckResult {
 // changed.
 [[nodiscard]] inline bool has_fix(const CheckResult& result, const ReportedFinding& reported) {
   return reported.is_fixable() && result.kind != "Secret";
+}
+
+// The tenants that the result's blocked edits name, sorted.
+[[nodiscard]] std::vector<std::string> blocked_tenants(const CheckResult& result);
+
+// "KIND/NAME" of a CheckResult or a NotJudgedObject.
+[[nodiscard]] std::string name_in_namespace(const auto& object) {
+  return object.kind + '/' + object.name;
 }
 
 // The annotations that a patch adds, by their keys.
@@ -249,6 +264,7 @@ struct Summary {
   std::size_t tempo_verdicts = 0;  // results with has_tempo_verdict()
   bool is_preview = false;         // as for one of its results
   std::optional<std::size_t> old = {};
+  std::size_t blocked_tenants = 0;
 
   Summary& operator+=(const CheckReport& report);
   Summary& operator+=(const CheckResult& result);

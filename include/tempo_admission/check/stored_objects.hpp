@@ -81,8 +81,9 @@ struct ObjectReference {
 
 // What enforcing would mean for one namespace. Objects are named as "KIND/NAME".
 struct NamespaceReadiness {
-  policy::Mode mode = policy::Mode::off;  // the strictest that applies now
-  std::set<std::string> refused = {};     // at their next write
+  policy::Mode mode = policy::Mode::off;       // the strictest that applies now
+  std::set<std::string> refused = {};          // at their next write
+  std::set<std::string> blocked_tenants = {};  // whose own next edit is refused
   std::set<std::string> patched = {};
   std::set<std::string> unguarded = {};
   std::set<std::string> wrongly_scraped = {};
@@ -116,7 +117,8 @@ struct StoredReport {
   UsedPolicy policy;
   std::map<std::string, ObjectReference> references;  // by the file of a result
   std::vector<std::string> failures;                  // why an object could not be judged
-  std::vector<ResolvedInstallation> parts;  // of the installations, if the options ask for them
+  std::vector<ResolvedInstallation> parts;   // of the installations, if the options ask for them
+  std::vector<ResolvedInstallation> tempos;  // whole, of the namespaces that are judged
   std::map<std::string, NamespaceReadiness> namespaces;  // those with something of Tempo's
   std::vector<UnannotatedService> to_annotate;           // empty unless the webhook annotates
   std::set<std::string> unlisted_kinds;                  // the scan is complete without them
@@ -192,8 +194,9 @@ class StoredObjects {
   void note_unguarded(const kube::AdmissionRequest& update, bool is_sent,
                       CheckResult& result) const;
   [[nodiscard]] policy::Decision decide_edit(const policy::Policy& policy,
-                                             const kube::AdmissionRequest& update) const;
-  void note_effect_of_enforcing(const kube::AdmissionRequest& update, const CheckResult& result);
+                                             const kube::AdmissionRequest& update,
+                                             policy::Terms terms) const;
+  void note_effect_of_enforcing(const kube::AdmissionRequest& update, CheckResult& result);
   void plan_annotations(const kube::Object& service, const policy::Decision& of_edit,
                         CheckResult& result);
   void judge_next_edit(kube::AdmissionRequest update, CheckResult& result);
@@ -215,7 +218,6 @@ class StoredObjects {
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
   std::vector<discovery::ExposedServices> exposed_services_;
   discovery::ExternalReferences external_references_{.is_one_cluster = true};
-  std::vector<ResolvedInstallation> tempos_;  // of the namespaces that are judged
   StoredReport stored_;
 };
 

@@ -95,6 +95,9 @@ struct Terms {
   // The object is already in the cluster, so its next write will be an update. Rules that cover
   // only updates then apply too, although the made-up request is a creation.
   bool is_stored = false;
+  // The made-up update changes nothing, but is judged as if it edited every tenant and kept all
+  // faults. `scan` learns from it whose next edit the ratchet would not excuse.
+  bool edits_every_tenant = false;
   // The request's namespace is only a default, because neither the manifest nor the user has named
   // one. The default still selects the rules, but must not decide which tenants the object may own.
   bool assumes_namespace = false;

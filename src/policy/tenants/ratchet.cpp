@@ -21,9 +21,10 @@ Ratchet::Ratchet(const RatchetView& view) : view_(view) {
 bool Ratchet::is_old(const Diagnostic& fault, const tempo::Tenant* tenant) const {
   if (!view_.is_on) return false;
   if (!view_.is_same_version && is_caused_by_version(fault, tenant)) return false;
-  if (view_.is_same_text) return true;
   if (fault.code == code::tenants_too_many.code)
     return view_.after.tenants.size() <= view_.before.tenants.size();
+  if (view_.edits_every_tenant) return tenant == nullptr && !fault.stops_tempo();
+  if (view_.is_same_text) return true;
   if (fault.stops_tempo()) return false;
   if (tenant == nullptr) return was_in_stored_file(fault);
   return sameness_of(tenant) >= (fault.from_policy ? same_fields : same_text);

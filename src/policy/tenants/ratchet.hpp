@@ -21,7 +21,8 @@ struct RatchetView {
   const tempo::OverridesJudgement& before;  // of the stored file, for its own version
   const tempo::OverridesJudgement& after;
   std::vector<std::string_view> new_fields =
-      {};  // that have a limit, and that the stored file's Tempo lacks
+      {};                           // that have a limit, and that the stored file's Tempo lacks
+  bool edits_every_tenant = false;  // see Terms
 };
 
 // A finding that makes Tempo reject the file or crash is old only if the key's value is unchanged;

@@ -81,6 +81,7 @@ class DeclaredJudge {
  private:
   // Another backend has other errors. An object that gains the annotation keeps its backend.
   [[nodiscard]] bool may_errors_be_old() const {
+    if (config_map_.review.terms.edits_every_tenant) return false;
     const auto before = config_map_.readings.before.backend();
     return config_map_.was_selected && config_map_.has_ratchet() &&
            (before.empty() || before == config_map_.readings.after.backend());

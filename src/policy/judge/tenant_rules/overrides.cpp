@@ -143,7 +143,8 @@ class OverridesJudge {
                            .is_same_version = is_same_version,
                            .before = before,
                            .after = judgement,
-                           .new_fields = config_map_.newly_limited_fields()});
+                           .new_fields = config_map_.newly_limited_fields(),
+                           .edits_every_tenant = config_map_.review.terms.edits_every_tenant});
     verdict_.add(judgement.tempo_accepts, judgement.tempo_runs);
     verdict_.note_versions(judgement);
     lost_rates_.clear();
