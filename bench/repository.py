@@ -3,8 +3,8 @@
 
 The repository is like those of Flux users: each application has a release, a source, a kustomization and some objects,
 and few of them mention Tempo. Of 1,332 files, one application is Tempo. Further tables have many releases in one file, the
-time to refuse a file that is past a limit, `tenants` beside `check`, `tenants --base` as the installations grow, and `--render`
-beside Helm alone.
+time to refuse a file that is past a limit, `tenants` beside `check`, `tenants --base` as the installations grow, the HTML
+report beside the text, and `--render` beside Helm alone.
 """
 import concurrent.futures
 import json
@@ -27,6 +27,7 @@ APPLICATIONS_PER_CLUSTER = 222
 TOOLS = pathlib.Path(__file__).resolve().parents[1] / "tests" / "e2e" / ".cache" / "bin"
 TEMPO_VALUES = "    tempo:\n      retention: 48h\n      per_tenant_overrides:\n        a:\n" \
                "          ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}\n"
+CAPPED_RATE = "policy: {tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 5MB}]}]}\n"
 COMPOSE_PROJECT = """\
 services:
   tempo: {image: "grafana/tempo:2.10.8", command: [-config.file=/conf/tempo.yaml], volumes: ["./tempo.yaml:/conf/tempo.yaml"]}
@@ -220,20 +221,42 @@ def print_renders(program: str, runs: int) -> None:
           f"{statistics.median(own / alone for own, alone in pairs):8.2f}", flush=True)
 
 
+def write_tenants(root: pathlib.Path, rates: list[int]) -> None:
+    (root / "tempo.yaml").write_text(OWN_CHART["values.yaml"] + "overrides: {per_tenant_override_config: overrides.yaml}\n")
+    (root / "overrides.yaml").write_text("overrides:\n" + "".join(
+        f"  t{number}:\n    ingestion: {{rate_limit_bytes: {rate}, burst_size_bytes: {2 * rate}}}\n"
+        "    compaction: {block_retention: 48h}\n" for number, rate in enumerate(rates)))
+
+
+def print_pairs(title: str, pairs: list[list[float]]) -> None:
+    print(f"  {title:24}{statistics.median(own for own, _ in pairs) * 1e3:9,.0f}"
+          f"{statistics.median(other for _, other in pairs) * 1e3:10,.0f}"
+          f"{statistics.median(own / other for own, other in pairs):8.2f}", flush=True)
+
+
 def print_tenants(program: str, runs: int) -> None:
     """The ratio should be at most 2."""
-    block = "    ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}\n    compaction: {block_retention: 48h}\n"
     print(f"\n{f'{TENANTS:,} tenants':26}{'ms':>9}{'check ms':>10}{'ratio':>8}")
     with tempfile.TemporaryDirectory() as temporary:
         root = pathlib.Path(temporary)
-        (root / "tempo.yaml").write_text(OWN_CHART["values.yaml"] + "overrides: {per_tenant_override_config: overrides.yaml}\n")
-        (root / "overrides.yaml").write_text("overrides:\n" + "".join(f"  t{number}:\n{block}" for number in range(TENANTS)))
+        write_tenants(root, [1_000_000] * TENANTS)
         for form in ("text", "json"):
             pairs = [[measure([program, command, ".", "--tempo-version", "2.10", "--format", form], root)[0]
                       for command in ("tenants", "check")] for _ in range(runs)]
-            print(f"  {f'tenants . as {form}':24}{statistics.median(own for own, _ in pairs) * 1e3:9,.0f}"
-                  f"{statistics.median(other for _, other in pairs) * 1e3:10,.0f}"
-                  f"{statistics.median(own / other for own, other in pairs):8.2f}", flush=True)
+            print_pairs(f"tenants . as {form}", pairs)
+
+
+def print_page(program: str, runs: int) -> None:
+    """Every twentieth tenant is above the policy's cap."""
+    print(f"\n{'check . --format html':26}{'ms':>9}{'text ms':>10}{'ratio':>8}")
+    for tenants in (TENANTS // 10, TENANTS):
+        with tempfile.TemporaryDirectory() as temporary:
+            root = pathlib.Path(temporary)
+            write_tenants(root, [9_000_000 if number % 20 == 0 else 1_000_000 for number in range(tenants)])
+            (root / ".policy.yaml").write_text(CAPPED_RATE)
+            command = [program, "check", ".", "--tempo-version", "2.10", "--policy", ".policy.yaml", "--format"]
+            pairs = [[measure([*command, form], root, exit_code=1)[0] for form in ("html", "text")] for _ in range(runs)]
+        print_pairs(f"{tenants:,} tenants", pairs)
 
 
 def write_sites(root: pathlib.Path, sites: int, retention: str) -> None:
@@ -267,6 +290,7 @@ def print_all(program: str, runs: int) -> None:
     print_monitors(program, runs)
     print_refusals(program, runs)
     print_tenants(program, runs)
+    print_page(program, runs)
     print_comparisons(program, runs)
     print_renders(program, runs)
 

@@ -1,7 +1,9 @@
 configure_file(program_version.hpp.in ${CMAKE_CURRENT_BINARY_DIR}/generated/app/program_version.hpp @ONLY)
+embed_texts(OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp NAMESPACE tempo_admission::app FILES report/html/report.css)
 
 add_room(app
   SOURCES
+    ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
     check_command.cpp
     child_process.cpp
     chosen_policy.cpp
@@ -38,6 +40,8 @@ add_room(app
     provision/provision_output.cpp
     report/code_quality_report.cpp
     report/endpoint_table.cpp
+    report/html/html_report.cpp
+    report/html/limit_bars.cpp
     report/json_report.cpp
     report/junit_report.cpp
     report/markdown_report.cpp
@@ -45,6 +49,7 @@ add_room(app
     report/readiness_report.cpp
     report/report.cpp
     report/sarif_report.cpp
+    report/scan_json.cpp
     report/scan_report.cpp
     report/table.cpp
     report/text_report.cpp
@@ -54,6 +59,7 @@ add_room(app
     scan/cluster_writer.cpp
     scan/finding_events.cpp
     scan/policy_report.cpp
+    scan/recent_writes.cpp
     scan/report_sync.cpp
     scan/scan_command.cpp
     scan/scan_gauges.cpp
@@ -90,6 +96,7 @@ add_room(app
     testing/test_files.cpp
     unsent_rules.cpp
     usage.cpp
+    webhook_state.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp
     webhooks/yaml_text.cpp

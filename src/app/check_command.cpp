@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <iterator>
 #include <memory>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -148,6 +149,10 @@ class Output {
     known_.skipped.no_object -= std::min(known_.skipped.no_object, links.client_files);
   }
 
+  void add_limits(const policy::Policy& policy, const check::State& state) {
+    writer_->add_limits(check::bounded_limits(policy, command_.options, state.installed.tempos));
+  }
+
   int end() {
     progress_.clear();
     if (needs_object_ && summary_.objects == 0 && !has_failed_)
@@ -246,7 +251,10 @@ int run_without_base(const CheckCommand& command, const policy::Policy& policy) 
   const auto print = [&](CheckRun run, const check::Group& group) {
     output.add(std::move(run), group);
   };
-  output.add_links(check_inputs(command, policy, inputs, print));
+  std::optional<StateReader> state;
+  if (command.format == ReportFormat::html) state.emplace(inputs.plan);
+  output.add_links(check_inputs(command, policy, inputs, print, state ? &*state : nullptr));
+  if (state) output.add_limits(policy, std::move(*state).finish(policy, command.options).state);
   return output.end();
 }
 
@@ -282,6 +290,7 @@ int report_changes(const CheckCommand& command, const policy::Policy& policy, co
   for (std::size_t i = 0; i < runs.size(); ++i)
     output.add(std::move(runs[i]), inputs.plan.groups[i]);
   output.add_links(std::move(links));
+  if (command.format == ReportFormat::html) output.add_limits(policy, after);
   return output.end();
 }
 

@@ -10,10 +10,9 @@
 #include "app/installed_webhook.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
-#include "app/unsent_rules.hpp"
+#include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
@@ -25,13 +24,6 @@ namespace {
 
 constexpr std::chrono::seconds time_for_installed_policy{30};
 
-Lines selectors_of(const check::InstalledWebhook& webhook) {
-  Lines names;
-  if (!webhook.namespaces.requirements.empty()) names.emplace_back("namespaceSelector");
-  if (!webhook.objects.requirements.empty()) names.emplace_back("objectSelector");
-  return names;
-}
-
 Result<ChosenPolicy> read_installed(const std::string& registration, const PolicyChoice& choice,
                                     client::ClusterAccess cluster) {
   const auto kubectl = prepare_access(cluster, CurrentContext::used, time_for_installed_policy);
@@ -41,14 +33,8 @@ Result<ChosenPolicy> read_installed(const std::string& registration, const Polic
   auto installed = require_installed_policy(
       *api, registration, choice, client::Deadline::clock::now() + time_for_installed_policy);
   if (!installed) return tl::unexpected(installed.error());
-  WebhookState state{
-      .deployment = installed->deployment,
-      .mode = under_ceiling(effective_mode(installed->ready.policy),
-                            installed->webhook.mode.value_or(policy::Mode::enforce)),
-      .selectors = selectors_of(installed->webhook),
-      .called = installed->called,
-      .unsent = unsent_rules(*api, *installed,
-                             client::Deadline::clock::now() + time_for_installed_policy)};
+  WebhookState state =
+      state_of(*installed, *api, client::Deadline::clock::now() + time_for_installed_policy);
   return ChosenPolicy{std::move(installed->text), std::move(installed->choice), std::move(state)};
 }
 
@@ -68,7 +54,7 @@ Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
   if (!chosen) return tl::unexpected(Lines{chosen.error().message});
   // The webhook's mode is no ceiling here, because an audit must not weaken `check` or `provision`.
   if (const auto& webhook = chosen->installed; webhook && webhook->mode != policy::Mode::enforce)
-    print_notes({"the webhook " + webhook->deployment + " runs in the mode " +
+    print_notes({"the webhook " + webhook->deployment + " has the mode " +
                  std::string(to_string(webhook->mode)) +
                  ", so it patches and refuses nothing yet"});
   return compile_policy(chosen->text, chosen->choice);

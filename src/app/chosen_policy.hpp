@@ -2,25 +2,14 @@
 #pragma once
 
 #include <optional>
-#include <string>
 #include "app/command.hpp"
-#include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
-#include "app/unsent_rules.hpp"
+#include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
-
-// How the installed webhook runs.
-struct WebhookState {
-  std::string deployment;
-  policy::Mode mode = policy::Mode::enforce;  // the strictest that its flag and its policy leave
-  Lines selectors;                            // as in policy::ChartSettings
-  CalledWebhooks called;
-  UnsentRules unsent;
-};
 
 struct ChosenPolicy {
   PolicyText text;

@@ -55,7 +55,7 @@ struct ReviewCommand {
 
 using check::InputKind;
 
-enum class ReportFormat : std::uint8_t { text, json, sarif, junit, code_quality, markdown };
+enum class ReportFormat : std::uint8_t { text, json, sarif, junit, code_quality, markdown, html };
 
 // diff: print the changes, write nothing.
 enum class FixMode : std::uint8_t { none, write, diff };
@@ -118,6 +118,7 @@ struct ScanCommand : ReportCommand {
   std::chrono::milliseconds every{0};  // 0: once
   std::chrono::milliseconds event_renewal{1'800'000};
   std::string health_listen = "[::]:8080";
+  std::string registration;  // the name of the webhook configurations to watch; empty: none
 };
 
 struct TenantsCommand : CheckCommand {

@@ -175,7 +175,7 @@ void add_upgrade(CLI::App& sub, ReportCommand& check, const std::string& exclude
 
 void require_format_of_page(const std::string& flag, ReportFormat format) {
   if (format == ReportFormat::sarif || format == ReportFormat::junit ||
-      format == ReportFormat::code_quality)
+      format == ReportFormat::code_quality || format == ReportFormat::html)
     throw CLI::ValidationError(flag, "supports text, json and markdown");
 }
 
@@ -271,6 +271,9 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
                    "Write a Warning Event again after this time, because Events expire");
   add_optional(sub, "--health-listen", "ADDRESS:PORT", scan.health_listen,
                "Address of /livez, /readyz and /metrics (plain HTTP)");
+  add_text(sub, "--webhook-name", scan.registration,
+           "Name of the webhook's two configurations; a gauge says whether they still exist")
+      ->type_name("NAME");
   sub.footer(
       "Example:\n  tempo-admission scan --context staging -n tracing\n\n"
       "Exit codes: 0 clean, 1 findings, 2 the scan failed or is incomplete.");

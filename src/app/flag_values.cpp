@@ -191,7 +191,8 @@ CLI::Option* add_format(CLI::App& app, ReportFormat& format) {
               {"sarif", ReportFormat::sarif},
               {"junit", ReportFormat::junit},
               {"code-quality", ReportFormat::code_quality},
-              {"markdown", ReportFormat::markdown}},
+              {"markdown", ReportFormat::markdown},
+              {"html", ReportFormat::html}},
              [&format](ReportFormat chosen) { format = chosen; },
              "Format of the report; code-quality is GitLab's")
       ->default_str("text");

@@ -109,6 +109,12 @@ class ServingContainer {
     return std::string(value);
   }
 
+  [[nodiscard]] bool has_switch(const std::string& flag, std::string_view variable) const {
+    for (const auto& [i, argument] : container_["args"])
+      if (argument.string() == flag) return true;
+    return is_one_of(setting(flag, variable), {"true", "1", "yes", "on"});
+  }
+
   // The ConfigMap and the key; empty unless a whole ConfigMap is mounted as the file's directory.
   [[nodiscard]] std::pair<std::string, std::string> source_of(const std::string& path) const {
     const auto slash = path.rfind('/');
@@ -157,6 +163,11 @@ policy::Mode mode_of_webhook(const ServingContainer& container, const ReadyPolic
   for (const policy::Mode mode : {off, audit, warn, enforce})
     if (container.setting("--mode", "TEMPO_ADMISSION_MODE") == to_string(mode)) return mode;
   return ready.chart ? ready.chart->mode.value_or(enforce) : enforce;
+}
+
+Replicas replicas_of(const kube::Object& deployment) {
+  return {.ready = deployment.json()["status"]["readyReplicas"].integer().value_or(0),
+          .desired = deployment.json()["spec"]["replicas"].integer().value_or(1)};
 }
 
 // It only lists, as the rest of a scan does. The objects live as long as this does.
@@ -293,7 +304,9 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
       std::move(choice),
       std::move(webhook),
       called_webhooks(*registration),
-      container.path_of_values_secret()};
+      container.path_of_values_secret(),
+      replicas_of(*deployment),
+      container.has_switch("--events", "TEMPO_ADMISSION_EVENTS")};
 }
 
 // A file of such a name wins.
@@ -310,6 +323,10 @@ Result<InstalledPolicy> require_installed_policy(client::ApiServer& api, std::st
                                                  client::Deadline deadline) {
   auto found = find_installed_policy(api, name, given, deadline);
   if (found && *found) return **std::move(found);
+  if (found && name.empty())
+    return failure(
+        "no such webhook is registered, so writes pass unchecked; upgrade its release to register "
+        "it again, or name your policy file or your Helm values");
   const std::string why = found ? "no such webhook is registered" : found.error().message;
   return failure(why +
                  "; --policy also takes your policy file, your Helm values, or installed:NAME of a "

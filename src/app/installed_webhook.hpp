@@ -3,6 +3,7 @@
 // counts.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -26,6 +27,11 @@ struct CalledWebhooks {
   std::map<std::string, std::vector<std::string>> failing_closed;
 };
 
+struct Replicas {
+  std::int64_t ready = 0;
+  std::int64_t desired = 0;
+};
+
 struct InstalledPolicy {
   std::string deployment;    // "NAMESPACE/NAME"
   std::string registration;  // the name of its webhook configurations
@@ -36,6 +42,8 @@ struct InstalledPolicy {
   CalledWebhooks called;
   // The path in the API of the Secret with its --values-dir; it may be empty.
   std::string values_secret;
+  Replicas replicas;
+  bool records_events = false;
 };
 
 // `name` is that of the ValidatingWebhookConfiguration; it may be empty if there is one. `given`

@@ -1,5 +1,6 @@
 #include "app/commands.hpp"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -60,16 +61,11 @@ void print_effects(const policy::Policy& policy, const ReadyPolicy& ready) {
 
 std::string origin_of_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
   const auto mode = webhook_mode(chosen, ready);
-  if (!mode)
-    return ready.chart
-               ? "These values set no mode. The chart's default is audit, which caps every row."
-               : "The webhook's --mode, which is the chart's value mode, caps every row.";
+  if (!mode) return "The webhook's --mode, which is the chart's value mode, caps every row.";
   if (const policy::Mode lowered = effective_mode(ready.policy); lowered < *mode)
     return "The policy in these values lowers their mode to " + std::string(to_string(lowered)) +
            ", so nothing is patched or refused.";
-  return (chosen.installed ? "The webhook " + chosen.installed->deployment + " runs in the mode "
-                           : "These values set the mode ") +
-         std::string(to_string(*mode)) +
+  return "These values set the mode " + std::string(to_string(*mode)) +
          (mode == policy::Mode::enforce ? "." : ", so nothing is patched or refused.");
 }
 
@@ -109,8 +105,16 @@ void print_namespace_modes(const policy::Policy& policy) {
 
 void print_what_takes_effect(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
   const policy::Policy capped = as_in_webhook(chosen, ready);
+  const bool has_default_mode = ready.chart && !webhook_mode(chosen, ready);
+  if (has_default_mode)
+    print_line(
+        "These values set no mode, so the chart will only audit. The rows show what 'mode: "
+        "enforce' would do.");
   print_effects(capped, ready);
-  print_line(origin_of_mode(chosen, ready));
+  if (chosen.installed)
+    std::ranges::for_each(status_lines(*chosen.installed), print_line);
+  else if (!has_default_mode)
+    print_line(origin_of_mode(chosen, ready));
   print_namespace_modes(capped);
   if (chosen.installed) print_outage(*chosen.installed);
   print_narrowing_selectors(chosen, ready);

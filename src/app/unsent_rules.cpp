@@ -1,7 +1,6 @@
 #include "app/unsent_rules.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -29,26 +28,31 @@ void drop_requirements(const kube::LabelSelector& dropped, kube::LabelSelector& 
   });
 }
 
-// nullopt if the resource cannot be listed.
-std::optional<std::vector<policy::Webhook>> registered_as(std::string_view resource,
-                                                          client::ApiServer& api,
-                                                          const InstalledPolicy& installed,
-                                                          client::Deadline deadline) {
+struct ListedConfiguration {
+  bool is_listed = false;  // otherwise nothing is known
+  bool exists = false;
   std::vector<policy::Webhook> webhooks;
+};
+
+ListedConfiguration registered_as(std::string_view resource, client::ApiServer& api,
+                                  const InstalledPolicy& installed, client::Deadline deadline) {
+  ListedConfiguration found;
   kube::JsonReader reader;
   const auto visit = [&](std::string_view json) -> Result<void> {
     const kube::Object one(reader.read({json}).value_or(kube::JsonValue()));
-    if (one.name() == installed.registration) webhooks = webhooks_of(one.json());
+    if (one.name() != installed.registration) return {};
+    found.exists = true;
+    found.webhooks = webhooks_of(one.json());
     return {};
   };
   const auto last = api.list(collection_path({"admissionregistration.k8s.io", {}, resource}, {}),
                              visit, deadline);
-  if (!last || !last->is_success()) return std::nullopt;
-  for (policy::Webhook& webhook : webhooks) {
+  found.is_listed = last && last->is_success();
+  for (policy::Webhook& webhook : found.webhooks) {
     drop_requirements(installed.webhook.namespaces, webhook.namespaces);
     drop_requirements(installed.webhook.objects, webhook.objects);
   }
-  return webhooks;
+  return found;
 }
 
 }  // namespace
@@ -58,15 +62,16 @@ UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installe
   const auto mutating = registered_as("mutatingwebhookconfigurations", api, installed, deadline);
   const auto validating =
       registered_as("validatingwebhookconfigurations", api, installed, deadline);
-  const std::vector<policy::Webhook> none;
   std::vector<std::string> lines;
   std::set<std::string> named;
-  for (const policy::Unsent& one : unsent_requests(
-           installed.ready.policy, {mutating.value_or(none), validating.value_or(none)})) {
-    const bool is_known = (one.phase == kube::Phase::mutate ? mutating : validating).has_value();
+  for (const policy::Unsent& one :
+       unsent_requests(installed.ready.policy, {mutating.webhooks, validating.webhooks})) {
+    const bool is_known = (one.phase == kube::Phase::mutate ? mutating : validating).is_listed;
     if (is_known && named.insert(one.rule).second) lines.push_back(describe(one));
   }
-  return {std::move(lines), mutating && validating};
+  return {.lines = std::move(lines),
+          .is_complete = mutating.is_listed && validating.is_listed,
+          .lacks_mutating = mutating.is_listed && !mutating.exists};
 }
 
 }  // namespace tempo_admission::app

@@ -13,6 +13,7 @@ namespace tempo_admission::app {
 struct UnsentRules {
   std::vector<std::string> lines;  // one for each rule whose objects the API server does not send
   bool is_complete = true;         // false: a configuration could not be listed
+  bool lacks_mutating = false;     // the cluster is known to have no mutating configuration
 };
 
 // What the selectors of all webhooks leave out is left out on purpose, and does not count.

@@ -35,6 +35,18 @@ std::optional<std::chrono::minutes> parse_zone(std::string_view text) {
 
 }  // namespace
 
+std::string rfc3339_text(std::chrono::sys_seconds time) {
+  const auto midnight = std::chrono::floor<std::chrono::days>(time);
+  const std::chrono::year_month_day date(midnight);
+  const std::chrono::hh_mm_ss of_day(time - midnight);
+  const auto two_digits = [](auto number) {
+    return (number < 10 ? "0" : "") + std::to_string(number);
+  };
+  return std::to_string(int{date.year()}) + '-' + two_digits(unsigned{date.month()}) + '-' +
+         two_digits(unsigned{date.day()}) + 'T' + two_digits(of_day.hours().count()) + ':' +
+         two_digits(of_day.minutes().count()) + ':' + two_digits(of_day.seconds().count()) + 'Z';
+}
+
 std::optional<std::chrono::sys_days> parse_date(std::string_view text) {
   if (!has_shape(text, "0000-00-00")) return std::nullopt;
   const auto date = std::chrono::year(two_digits_at(text, 0) * 100 + two_digits_at(text, 2)) /

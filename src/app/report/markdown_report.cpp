@@ -27,27 +27,19 @@ std::string hint_cell(std::string_view hint) {
   return first + (hint.empty() ? "<br>" + markdown_text(second) : " (see the text report)");
 }
 
-// The page has no excerpt that would show the tenant. A Secret's paths have no names.
-std::string with_tenant(const Diagnostic& what) {
-  const std::string tenant = in_quotes(what.tenant_name);
-  const bool is_needed = !what.tenant_name.empty() && what.path.starts_with(what.tenant_name) &&
-                         what.message.find(tenant) == std::string::npos;
-  return is_needed ? "tenant " + tenant + ": " + what.message : what.message;
-}
-
 std::string line_of(const CheckResult& result, const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
   const auto line = reported.place().value_or(Position{result.line, 0}).line;
   const std::string hint = hint_cell(hint_of(reported.finding));
   return "| " + markdown_text(file_of(result, reported) + ':' + std::to_string(line)) +
          (what.severity == Severity::error ? " | **error** | " : " | warning | ") +
-         markdown_text(with_tenant(what)) + (hint.empty() ? "" : "<br>" + hint) + " | " +
-         markdown_text(what.code) + " |\n";
+         markdown_text(policy::message_with_tenant(what)) + (hint.empty() ? "" : "<br>" + hint) +
+         " | " + markdown_text(what.code) + " |\n";
 }
 
 class MarkdownWriter : public ReportWriter {
  public:
-  explicit MarkdownWriter(FailOn fail_on) : fail_on_(fail_on) {}
+  MarkdownWriter(FailOn fail_on, Listed listed) : fail_on_(fail_on), listed_(listed) {}
 
   std::string add(CheckReport part) override {
     std::size_t listed = summary_.not_judged;
@@ -56,6 +48,9 @@ class MarkdownWriter : public ReportWriter {
         not_judged_ += "| " + markdown_text(place_of(object)) + " | " +
                        markdown_text(why_not_judged(object)) + " |\n";
     summary_ += part;
+    if (listed_ == Listed::of_cluster)
+      for (CheckResult& result : part.results)
+        unannotated_ += std::erase_if(result.findings, is_told_by_release);
     installations_ += part.installations.size();
     has_objects_ |= std::ranges::count(part.results, Written::object, &CheckResult::written) > 0;
     for (const CheckResult& result : part.results)
@@ -84,6 +79,7 @@ class MarkdownWriter : public ReportWriter {
  private:
   // Only an object can be denied or patched.
   [[nodiscard]] std::string counts() const {
+    if (listed_ == Listed::of_cluster) return counts_of_findings(summary_, unannotated_);
     if (!has_objects_)
       return subject_of_counts(installations_, summary_) + counted(summary_.errors, "error") +
              ", " + counted(summary_.warnings, "warning");
@@ -93,6 +89,8 @@ class MarkdownWriter : public ReportWriter {
   }
 
   FailOn fail_on_;
+  Listed listed_;
+  std::size_t unannotated_ = 0;  // Services that the scan lists by release
   std::size_t installations_ = 0;
   bool has_objects_ = false;
   std::string not_judged_;  // the rows of the first max_findings
@@ -114,8 +112,8 @@ std::string failures_as_markdown(const std::vector<RunFailure>& failures) {
   return text;
 }
 
-std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on) {
-  return std::make_unique<MarkdownWriter>(fail_on);
+std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on, Listed listed) {
+  return std::make_unique<MarkdownWriter>(fail_on, listed);
 }
 
 }  // namespace tempo_admission::app

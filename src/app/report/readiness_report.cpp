@@ -1,19 +1,28 @@
 #include "app/report/readiness_report.hpp"
 
+#include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstddef>
-#include <nlohmann/json.hpp>
-#include <nlohmann/json_fwd.hpp>
+#include <functional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/command.hpp"
-#include "app/report/json_parts.hpp"
+#include "app/policy_source.hpp"
+#include "app/refusal_event_fields.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/report/report.hpp"
 #include "app/report/table.hpp"
-#include "tempo_admission/base/clean_text.hpp"
+#include "app/webhook_state.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
@@ -25,59 +34,46 @@ std::string first_and_more(const std::set<std::string>& objects) {
          (objects.size() == 1 ? "" : " and " + std::to_string(objects.size() - 1) + " more");
 }
 
-std::string verdict_of_row(const check::NamespaceReadiness& row, const check::UsedPolicy& used) {
-  if (row.is_ready) return "ready";
-  if (row.has_other_policy) return "not ready: another policy is installed";
-  if (!used.unsent.empty()) return "not ready: a rule is not sent its objects";
-  return row.wrongly_scraped.empty()
-             ? "not ready"
-             : "not ready: scrapes of " + first_and_more(row.wrongly_scraped);
+bool blocks_edits(const check::NamespaceReadiness& row) {
+  return !row.refused.empty() || !row.blocked_tenants.empty();
 }
 
-Table readiness_table(const check::StoredReport& scan) {
-  Table rows{
-      {"namespace", "mode", "errors", "would refuse", "would patch", "not guarded", "to enforce"}};
-  for (const auto& [name, row] : scan.namespaces)
-    rows.push_back({name, std::string(to_string(row.mode)), std::to_string(row.errors),
-                    first_and_more(row.refused),
-                    row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
-                    first_and_more(row.unguarded), verdict_of_row(row, scan.policy)});
-  return rows;
+std::string refused_cell(const check::NamespaceReadiness& row) {
+  if (row.blocked_tenants.empty()) return first_and_more(row.refused);
+  const std::string tenants =
+      named_tenants({row.blocked_tenants.begin(), row.blocked_tenants.end()});
+  return row.refused.empty() ? tenants : first_and_more(row.refused) + "; " + tenants;
 }
 
-nlohmann::ordered_json readiness_json(const check::StoredReport& scan) {
-  auto rows = nlohmann::ordered_json::array();
-  for (const auto& [name, row] : scan.namespaces)
-    rows.push_back({{"namespace", name},
-                    {"mode", to_string(row.mode)},
-                    {"errors", row.errors},
-                    {"wouldRefuse", row.refused},
-                    {"wouldPatch", row.patched},
-                    {"notGuarded", row.unguarded},
-                    {"ready", row.is_ready},
-                    {"wronglyScraped", row.wrongly_scraped}});
-  return rows;
+std::string why_not_ready(const check::NamespaceReadiness& row, const check::UsedPolicy& used) {
+  if (row.has_other_policy) return "another policy is installed";
+  if (!used.unsent.empty()) return "a rule is not sent its objects";
+  if (!row.wrongly_scraped.empty()) return "scrapes of " + first_and_more(row.wrongly_scraped);
+  if (blocks_edits(row)) return "edits would be refused";
+  if (row.errors > 0) return counted(row.errors, "stored error") + " to fix";
+  return row.unguarded.empty() ? "the scan is incomplete" : "an object is not guarded";
 }
 
-nlohmann::ordered_json policy_json(const check::UsedPolicy& used) {
-  constexpr std::array words{"unknown", "none", "same", "differs"};
-  return {{"name", used.name},
-          {"installed", words.at(static_cast<std::size_t>(used.installed))},
-          {"effects", used.effects},
-          {"notSent", used.unsent}};
+// The further lines of a hint are to be pasted, and stay with the finding.
+std::string reason_cell(const check::BlockedEdit& edit) {
+  const Diagnostic& reason = edit.reason;
+  const std::string message =
+      edit.tenant.empty() ? policy::message_with_tenant(reason) : reason.message;
+  const bool has_short_hint = !reason.hint.empty() && reason.hint.find('\n') == std::string::npos;
+  return has_short_hint ? message + " (" + reason.hint + ')' : message;
 }
 
 }  // namespace
 
 bool has_readiness(ReportFormat format) {
   return format == ReportFormat::text || format == ReportFormat::markdown ||
-         format == ReportFormat::json;
+         format == ReportFormat::json || format == ReportFormat::html;
 }
 
 std::string policy_line(const check::UsedPolicy& used) {
   constexpr std::array endings{
-      "; it was not compared with the installed one: ", "; no webhook is installed.",
-      ", as installed.",
+      "; it was not compared with the installed one: ",
+      "; no webhook is registered, so writes pass unchecked.", ", as installed.",
       "; the installed one differs, so give --policy installed to predict the webhook."};
   std::string line = "The policy is " + used.name +
                      endings.at(static_cast<std::size_t>(used.installed)) + used.why_unknown;
@@ -99,28 +95,88 @@ std::string note_of_unlisted(const check::StoredReport& scan) {
          joined(resources) + ", or set the chart's " + joined(values, " and ");
 }
 
-void add_readiness(const check::StoredReport& scan, const ScanCommand& command,
-                   std::string& report) {
-  if (command.format == ReportFormat::json)
-    report.insert(report.rfind("\n}"),
-                  ",\n  \"namespaces\": " + json_part(readiness_json(scan), 1) +
-                      ",\n  \"notListed\": " + json_part(scan.unlisted_kinds, 1) +
-                      ",\n  \"policy\": " + json_part(policy_json(scan.policy), 1));
-  const bool is_text = command.format == ReportFormat::text;
-  if (!is_text && command.format != ReportFormat::markdown) return;
-  report += '\n' + (is_text ? one_terminal_line(policy_line(scan.policy)) + '\n'
-                            : table_as_markdown({{"policy"}, {policy_line(scan.policy)}}));
-  if (scan.namespaces.empty()) return;
-  report +=
-      "\nThe table is about stored objects. The webhook's Events and log have the writes that it "
-      "would refuse.\n";
-  if (!command.webhook.mode)
-    report +=
-        "The modes are the policy's; give --webhook-mode if the webhook runs with a lower one.\n";
+std::string time_for_people(std::chrono::sys_seconds time) {
+  std::string text = rfc3339_text(time);
+  std::ranges::replace(text, 'T', ' ');
+  return text.substr(0, text.rfind(':')) + " UTC";
+}
+
+std::string scope_line(const ClusterReport& report, const ScanCommand& command) {
+  const bool is_whole = command.namespaces.empty() || is_one_of("", command.namespaces);
+  return "Cluster " + report.cluster + ", " +
+         (is_whole ? "all namespaces" : "only " + joined(command.namespaces)) + ", scanned on " +
+         time_for_people(report.time) + '.';
+}
+
+Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
+  const check::StoredReport& scan = report.scan;
+  Lines lines = report.webhook ? status_lines(*report.webhook) : Lines();
+  lines.push_back(policy_line(scan.policy));
+  if (scan.namespaces.empty()) return lines;
+  if (!command.webhook.mode && scan.policy.installed == check::UsedPolicy::Installed::unknown)
+    lines.emplace_back(
+        "The modes are the policy's; give --webhook-mode if the webhook runs with a lower one.");
+  if (scan.policy.installed == check::UsedPolicy::Installed::none)
+    lines.emplace_back("The modes are those that a webhook would have.");
   if (!scan.unlisted_kinds.empty())
-    report += "It lacks what the scan may not list: " + joined(scan.unlisted_kinds) + ".\n";
-  report += '\n' + (is_text ? table_as_text(readiness_table(scan))
-                            : table_as_markdown(readiness_table(scan)));
+    lines.push_back("The report lacks what the scan may not list: " + joined(scan.unlisted_kinds) +
+                    '.');
+  return lines;
+}
+
+Table readiness_table(const check::StoredReport& scan) {
+  Table rows{
+      {"namespace", "mode", "errors", "would refuse", "would patch", "not guarded", "to enforce"}};
+  for (const auto& [name, row] : scan.namespaces)
+    rows.push_back({name, std::string(to_string(row.mode)), std::to_string(row.errors),
+                    refused_cell(row),
+                    row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
+                    first_and_more(row.unguarded),
+                    row.is_ready ? "ready" : "not ready: " + why_not_ready(row, scan.policy)});
+  return rows;
+}
+
+Table blocked_table(const check::CheckReport& report) {
+  Table rows{{"blocked", "object", "why", "code"}};
+  for (const CheckResult& result : report.results)
+    for (const check::BlockedEdit& edit : result.blocked_edits)
+      rows.push_back({edit.tenant.empty() ? "every edit" : "tenant " + edit.tenant,
+                      title_of(result), reason_cell(edit), edit.reason.code});
+  return rows;
+}
+
+std::string blocked_line(const check::StoredReport& scan) {
+  if (std::ranges::any_of(scan.namespaces,
+                          [](const auto& entry) { return blocks_edits(entry.second); }))
+    return "An enforcing webhook refuses any edit of a tenant named here, unless that edit fixes "
+           "the problem. Other tenants can still be edited, except in an object whose every edit "
+           "is blocked. No traces are stopped.";
+  return scan.failures.empty() ? "Nobody: nothing that is stored would get the next edit refused."
+                               : "That is not known, because the scan is incomplete.";
+}
+
+Table recent_writes_table(const RecentWrites& writes) {
+  const auto or_dash = [](const std::string& text) { return text.empty() ? "-" : text; };
+  std::vector<std::pair<RecentWrites::Group, RecentWrites::Tally>> groups(writes.groups.begin(),
+                                                                          writes.groups.end());
+  std::ranges::stable_sort(groups, std::greater(),
+                           [](const auto& entry) { return entry.second.last; });
+  Table rows{{"object", "tenant", "code", "user", "outcome", "events", "last seen"}};
+  for (const auto& [group, tally] : groups)
+    rows.push_back({group.kind + ' ' + group.namespace_name + '/' + group.name,
+                    or_dash(group.tenant), or_dash(group.code), or_dash(group.user),
+                    group.reason == refusal_event::refused ? "refused" : "would refuse",
+                    std::to_string(tally.events), time_for_people(tally.last)});
+  return rows;
+}
+
+std::string recent_writes_line(const RecentWrites& writes) {
+  if (!writes.why_unknown.empty())
+    return "Recent writes are not known: " + writes.why_unknown + '.';
+  const std::string expiry = " Events usually expire after an hour.";
+  if (!writes.oldest) return "No Event records a write that was refused, or would be." + expiry;
+  return "These writes were refused, or would be. Their Events reach back to " +
+         time_for_people(*writes.oldest) + '.' + expiry;
 }
 
 }  // namespace tempo_admission::app

@@ -1,23 +1,49 @@
-// The part of a scan's report that says where the webhook may enforce.
+// The words and tables with which a scan answers: is the webhook on, who would be blocked, and
+// where may it enforce? The formats for people share them.
 #pragma once
 
+#include <chrono>
 #include <string>
 
 #include "app/command.hpp"
+#include "app/policy_source.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/report/table.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 
 namespace tempo_admission::app {
 
+inline constexpr const char* report_title = "Tempo admission report";
+
+// Other formats list only findings.
+[[nodiscard]] bool has_readiness(ReportFormat format);
+
+// "2027-01-01 09:30 UTC"
+[[nodiscard]] std::string time_for_people(std::chrono::sys_seconds time);
+
 // What the scan had no right to list; empty if there is nothing.
 [[nodiscard]] std::string note_of_unlisted(const check::StoredReport& scan);
 
-// Adds it to the end of a whole report. Formats that list only findings stay as they are.
-void add_readiness(const check::StoredReport& scan, const ScanCommand& command,
-                   std::string& report);
-
-// Other formats have no place for the table or the policy.
-[[nodiscard]] bool has_readiness(ReportFormat format);
-
 [[nodiscard]] std::string policy_line(const check::UsedPolicy& used);
+
+// Which cluster was scanned, and when.
+[[nodiscard]] std::string scope_line(const ClusterReport& report, const ScanCommand& command);
+
+// The state of the webhook, the policy of the scan, and what the scan could not know.
+[[nodiscard]] Lines status_lines(const ClusterReport& report, const ScanCommand& command);
+
+// A row for each namespace.
+[[nodiscard]] Table readiness_table(const check::StoredReport& scan);
+
+// A row for each reason to refuse the next edit of a tenant or an object.
+[[nodiscard]] Table blocked_table(const check::CheckReport& report);
+// The sentence that introduces that table, or stands for an empty one.
+[[nodiscard]] std::string blocked_line(const check::StoredReport& scan);
+
+// The latest come first.
+[[nodiscard]] Table recent_writes_table(const RecentWrites& writes);
+// How far back that table reaches, or why it is empty.
+[[nodiscard]] std::string recent_writes_line(const RecentWrites& writes);
 
 }  // namespace tempo_admission::app

@@ -21,12 +21,15 @@ namespace tempo_admission::app {
 namespace {
 
 // The hints' own URLs are examples, so a hint is redacted only with its message or path.
-void redact_urls(ReportedFinding& found) {
-  Diagnostic& what = found.finding.what;
+bool redact_urls(Diagnostic& what) {
   const bool is_in_message = tempo::redact_urls(what.message);
-  if (!tempo::redact_urls(what.path) && !is_in_message) return;
+  if (!tempo::redact_urls(what.path) && !is_in_message) return false;
   tempo::redact_urls(what.hint);
-  found.excerpt = {};
+  return true;
+}
+
+void redact_urls(ReportedFinding& found) {
+  if (redact_urls(found.finding.what)) found.excerpt = {};
 }
 
 }  // namespace
@@ -62,7 +65,17 @@ void redact_urls(CheckReport& report) {
     tempo::redact_urls(result.name);
     for (ReportedFinding& found : result.findings) redact_urls(found);
     for (SuppressedReport& suppressed : result.suppressed) redact_urls(suppressed.reported);
+    for (check::BlockedEdit& edit : result.blocked_edits) redact_urls(edit.reason);
   }
+}
+
+std::string counts_of_findings(const Summary& summary, std::size_t unannotated) {
+  std::string text = (summary.is_cut ? "At least " : "") + counted(summary.errors, "error") +
+                     " and " + counted(summary.warnings, "warning") + " in all";
+  if (unannotated > 0)
+    text += ", including " + counted(unannotated, "warning") + " for the missing annotations above";
+  if (summary.suppressed > 0) text += "; " + std::to_string(summary.suppressed) + " suppressed";
+  return text;
 }
 
 int exit_code(const Summary& summary, FailOn fail_on) {
@@ -109,7 +122,9 @@ std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed lis
     case ReportFormat::code_quality:
       return code_quality_writer(command.fail_on);
     case ReportFormat::markdown:
-      return markdown_writer(command.fail_on);
+      return markdown_writer(command.fail_on, listed);
+    case ReportFormat::html:
+      return html_writer(command);
     case ReportFormat::text:
       break;
   }

@@ -12,6 +12,7 @@
 #include "app/command.hpp"
 #include "app/terminal_text.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/bounded_limits.hpp"
 #include "tempo_admission/check/endpoints.hpp"
 #include "tempo_admission/check/result.hpp"
 
@@ -58,6 +59,12 @@ template <class Object>
 // Stands in for the code of a finding where a format needs one.
 inline constexpr std::string_view not_judged_code = "not-judged";
 
+// "tenant shop", or "tenants a, b and 3 more".
+[[nodiscard]] inline std::string named_tenants(const std::vector<std::string>& names) {
+  constexpr std::size_t max_named = 10;
+  return (names.size() == 1 ? "tenant " : "tenants ") + first_few(names, max_named);
+}
+
 // For --base.
 [[nodiscard]] inline std::string left_out(std::size_t old) {
   return counted(old, "old finding") + " left out";
@@ -84,6 +91,10 @@ enum class Listed : std::uint8_t { all, by_installation, of_cluster, quiet };
 // True for the findings that the text of a scan gathers in one line for each release.
 [[nodiscard]] bool is_told_by_release(const ReportedFinding& found);
 
+// "3 errors and 14 warnings in all, of which 12 ...", for a page that has listed `unannotated`
+// Services in place of their warnings.
+[[nodiscard]] std::string counts_of_findings(const Summary& summary, std::size_t unannotated);
+
 // Why a run ends with exit code 2.
 struct RunFailure {
   std::string file;     // empty: it is not about one known file
@@ -97,7 +108,7 @@ inline constexpr std::string_view run_failed_code = "run-failed";
 [[nodiscard]] std::string failures_as_markdown(const std::vector<RunFailure>& failures);
 
 // A report that is printed while files are judged. More results take no more memory, except in
-// JUnit, the plan of an upgrade, and the text of the installations of a search.
+// JUnit, HTML, the plan of an upgrade, and the text of the installations of a search.
 class ReportWriter {
  public:
   ReportWriter() = default;
@@ -108,6 +119,9 @@ class ReportWriter {
   // Both return what to print next; together it ends with a newline.
   [[nodiscard]] virtual std::string add(CheckReport part) = 0;
   [[nodiscard]] virtual std::string end() = 0;
+
+  // Only HTML shows the tenants' limits.
+  virtual void add_limits(std::vector<check::BoundedTable> /*tables*/) {}
 
   // Every format shows these at its end, whatever --fail-on says.
   void add_failure(RunFailure failure) { failures_.push_back(std::move(failure)); }
@@ -137,7 +151,10 @@ class ReportWriter {
 // GitLab's report of code quality: a JSON list of findings.
 [[nodiscard]] std::unique_ptr<ReportWriter> code_quality_writer(FailOn fail_on);
 // For the summary of a CI job: a table of findings.
-[[nodiscard]] std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on);
+[[nodiscard]] std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on,
+                                                            Listed listed = Listed::all);
+// One page that loads nothing and has no script. Borrows the command.
+[[nodiscard]] std::unique_ptr<ReportWriter> html_writer(const ReportCommand& command);
 
 // What an upgrade of Tempo breaks and changes, object by object, as text, Markdown or JSON. The
 // report is that for the new version.
@@ -154,9 +171,6 @@ struct Upgrade {
 
 // The same for the flags of a command, which must outlive it.
 [[nodiscard]] std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command);
-
-// The whole output of one scan.
-[[nodiscard]] std::string write_scan(check::StoredReport scan, const ScanCommand& command);
 
 // The table of endpoints as Markdown, JSON or text; other formats are written as text.
 [[nodiscard]] std::string write_endpoints(const std::vector<Endpoint>& endpoints,

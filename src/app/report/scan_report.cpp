@@ -1,5 +1,9 @@
 // What the report of a scan has beyond that of `check`.
 #include "app/command.hpp"
+#include "app/policy_source.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/report/html/html_report.hpp"
+#include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
 
 #include <algorithm>
@@ -10,6 +14,8 @@
 #include "app/cluster_access.hpp"
 #include "app/report/newer_notices.hpp"
 #include "app/report/readiness_report.hpp"
+#include "app/report/scan_json.hpp"
+#include "app/report/table.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/shell.hpp"
@@ -33,22 +39,17 @@ namespace {
 struct Unannotated {
   ShellCommand patch;  // It ends with their names.
   std::map<std::string, std::vector<std::string>> by_annotations = {};
+
+  [[nodiscard]] std::string command() const {
+    return patch.with({"--type=json"}).add_assignment("--patch", "[]").text();
+  }
 };
 
-std::string text_of_release(const std::string& start, const Unannotated& services) {
-  const ShellCommand patch = services.patch.with({"--type=json"}).add_assignment("--patch", "[]");
-  std::string text = one_terminal_line(start + ' ' + patch.text()) + '\n';
-  for (const auto& [annotations, names] : services.by_annotations)
-    text += one_terminal_line("  + " + annotations + " on " + joined(names)) + '\n';
-  return text + '\n';
-}
-
-}  // namespace
-
-std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
-  std::map<std::string, Unannotated> services;  // by the start of their line
-  for (CheckResult& result : scan.report.results) {
-    if (command.format != ReportFormat::json) result.patch.clear();  // what the webhook would add
+// The key is the sentence that introduces the release's command.
+std::map<std::string, Unannotated> unannotated_releases(const check::StoredReport& scan,
+                                                        const ScanCommand& command) {
+  std::map<std::string, Unannotated> releases;
+  for (const CheckResult& result : scan.report.results) {
     const auto found = std::ranges::find_if(result.findings, is_told_by_release);
     if (found == result.findings.end()) continue;
     const Diagnostic& what = found->finding.what;
@@ -58,22 +59,109 @@ std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
                               what.hint.substr(0, what.hint.find('\n'));
     const ShellCommand patch =
         kubectl_for(command.cluster).add({"-n", result.namespace_name, "patch", "service"});
-    Unannotated& of_release = services.try_emplace(start, Unannotated{patch}).first->second;
+    Unannotated& of_release = releases.try_emplace(start, Unannotated{patch}).first->second;
     of_release.patch.add({result.name});
     of_release.by_annotations[found->finding.missing].push_back(result.name);
   }
-  NewerNotices().drop_repeats(scan.report);
-  const auto writer = writer_of(command, Listed::of_cluster);
-  for (std::string& message : scan.failures) {
-    tempo::redact_urls(message);
-    writer->add_failure({.file = {}, .message = std::move(message)});
+  return releases;
+}
+
+std::string unannotated_as_text(const check::StoredReport& scan, const ScanCommand& command) {
+  std::string text;
+  for (const auto& [start, services] : unannotated_releases(scan, command)) {
+    text += one_terminal_line(start + ' ' + services.command()) + '\n';
+    for (const auto& [annotations, names] : services.by_annotations)
+      text += one_terminal_line("  + " + annotations + " on " + joined(names)) + '\n';
+    text += '\n';
   }
-  std::string text = writer->add(std::move(scan.report));
-  if (command.format == ReportFormat::text && !command.plans_upgrade)
-    for (const auto& [start, of_release] : services) text += text_of_release(start, of_release);
-  text += writer->end();
-  if (!command.plans_upgrade) add_readiness(scan, command, text);
   return text;
+}
+
+// The command is an indented block, which no text in it can end.
+std::string unannotated_as_markdown(const check::StoredReport& scan, const ScanCommand& command) {
+  std::string text;
+  for (const auto& [start, services] : unannotated_releases(scan, command)) {
+    Table rows{{"Services", "would get"}};
+    for (const auto& [annotations, names] : services.by_annotations)
+      rows.push_back({joined(names), annotations});
+    text += markdown_text(start) + "\n\n    " + one_terminal_line(services.command()) + "\n\n" +
+            table_as_markdown(rows) + '\n';
+  }
+  return text;
+}
+
+// A terminal shows the end of a report, so the table of namespaces comes last.
+std::string summary_as_text(const ClusterReport& report, const ScanCommand& command) {
+  std::string text = "\n";
+  if (report.recent_writes) {
+    text += one_terminal_line(recent_writes_line(*report.recent_writes)) + "\n\n";
+    if (const Table rows = recent_writes_table(*report.recent_writes); has_rows(rows))
+      text += table_as_text(rows) + '\n';
+  }
+  for (const std::string& line : status_lines(report, command))
+    text += one_terminal_line(line) + '\n';
+  const Table namespaces = readiness_table(report.scan);
+  return has_rows(namespaces) ? text + '\n' + table_as_text(namespaces) : text;
+}
+
+std::string markdown_section(const std::string& title, const std::string& body) {
+  return body.empty() ? "" : "## " + title + "\n\n" + body;
+}
+
+std::string introduced_table(const std::string& introduction, const Table& rows) {
+  return markdown_text(introduction) + "\n\n" +
+         (has_rows(rows) ? table_as_markdown(rows) + '\n' : "");
+}
+
+std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& command) {
+  const check::StoredReport& scan = report.scan;
+  Lines status = status_lines(report, command);
+  if (!scan.failures.empty()) status.emplace_back("The scan is incomplete.");
+  std::string text = std::string("# ") + report_title + "\n\n" +
+                     markdown_text(scope_line(report, command)) + "\n\n";
+  text += introduced_table(joined(status, " "), readiness_table(scan));
+  text += markdown_section("Who would be blocked",
+                           introduced_table(blocked_line(scan), blocked_table(scan.report)));
+  if (const auto& writes = report.recent_writes)
+    text += markdown_section("Recent writes", introduced_table(recent_writes_line(*writes),
+                                                               recent_writes_table(*writes)));
+  return text +
+         markdown_section("Services that lack annotations", unannotated_as_markdown(scan, command));
+}
+
+// What `check` would print of these objects, with `before_counts` in front of its last part.
+std::string findings_report(check::StoredReport scan, const ScanCommand& command,
+                            const std::string& before_counts = {}) {
+  const auto writer = writer_of(command, Listed::of_cluster);
+  for (std::string& message : scan.failures)
+    writer->add_failure({.file = {}, .message = std::move(message)});
+  const std::string findings = writer->add(std::move(scan.report));
+  return findings + before_counts + writer->end();
+}
+
+}  // namespace
+
+std::string write_scan(ClusterReport report, const ScanCommand& command) {
+  check::StoredReport& scan = report.scan;
+  if (command.format != ReportFormat::json)  // Their findings say what Services would get.
+    for (CheckResult& result : scan.report.results) result.patch.clear();
+  for (std::string& message : scan.failures) tempo::redact_urls(message);
+  NewerNotices().drop_repeats(scan.report);
+  if (command.plans_upgrade || !has_readiness(command.format))
+    return findings_report(std::move(scan), command);
+  if (command.format == ReportFormat::html) return scan_as_html(report, command);
+  if (command.format == ReportFormat::json) {
+    const std::string members = scan_members_as_json(report);
+    std::string json = findings_report(std::move(scan), command);
+    return json.insert(json.rfind("\n}"), members);
+  }
+  if (command.format == ReportFormat::markdown) {
+    const std::string summary = summary_as_markdown(report, command);
+    return summary + markdown_section("Findings", findings_report(std::move(scan), command));
+  }
+  const std::string services = unannotated_as_text(scan, command);
+  const std::string summary = summary_as_text(report, command);
+  return findings_report(std::move(scan), command, services) + summary;
 }
 
 }  // namespace tempo_admission::app

@@ -8,6 +8,10 @@ namespace tempo_admission::app {
 
 using Table = std::vector<std::vector<std::string>>;
 
+[[nodiscard]] inline bool has_rows(const Table& table) {
+  return table.size() > 1;
+}
+
 [[nodiscard]] std::string table_as_text(Table rows);
 [[nodiscard]] std::string table_as_markdown(const Table& rows);
 

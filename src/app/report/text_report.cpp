@@ -236,7 +236,14 @@ std::string tempo_verdict(const CheckResult& result) {
   return tempo + (starts ? " loads it and crashes later" : " loads it but does not start");
 }
 
-// What a webhook would answer. "allowed" alone would say that every key was judged.
+// "allowed" alone would say that every key was judged, and that every edit passes.
+void put_what_is_allowed(TerminalText& text, const CheckResult& result) {
+  if (!result.keys.empty()) text.put(" (" + joined(result.keys) + ')');
+  if (const auto blocked = blocked_tenants(result); !blocked.empty())
+    text.put(" except for edits of " + named_tenants(blocked), Style::red);
+}
+
+// What a webhook would answer.
 void put_answer(TerminalText& text, const CheckResult& result) {
   if (!result.allowed())
     text.put("denied", Style::red);
@@ -244,7 +251,7 @@ void put_answer(TerminalText& text, const CheckResult& result) {
     text.put("unguarded", Style::yellow);
   else
     text.put(result.patch.empty() ? "allowed" : "patched", Style::green);
-  if (result.allowed() && !result.keys.empty()) text.put(" (" + joined(result.keys) + ')');
+  if (result.allowed()) put_what_is_allowed(text, result);
   if (result.tempo_version.empty()) return;
   const bool is_denied_by_policy = !result.allowed() && result.tempo_accepts == true &&
                                    result.tempo_runs != false && !only_some_load(result);
@@ -286,7 +293,10 @@ std::string answers_of(const Summary& summary) {
          counted(summary.objects, "object") + ", " + std::to_string(summary.selected) +
          " selected by a rule: " + std::to_string(summary.allowed) + " allowed" +
          (is_of_cluster ? ", " : " (" + std::to_string(summary.patched) + " patched), ") +
-         std::to_string(summary.denied) + " denied; ";
+         std::to_string(summary.denied) + " denied" +
+         (summary.blocked_tenants > 0
+              ? ", edits of " + counted(summary.blocked_tenants, "tenant") + " denied; "
+              : "; ");
 }
 
 // Lists each object with its verdict.

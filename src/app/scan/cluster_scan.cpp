@@ -100,15 +100,19 @@ std::optional<bool> serves(client::ApiServer& api, const check::StoredKind& kind
   return group->body.find(in_quotes(kind.resource, '"')) != std::string::npos;
 }
 
-check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
-                                 const ReadyPolicy& policy) {
+check::CheckOptions options_of_scan(const ScanCommand& command, const ReadyPolicy& policy) {
   check::CheckOptions options = command.options;
   options.ceiling = command.policy.ceiling;
   options.now = now_in_seconds();
   options.tempo.version = command.policy.tempo_version;
   options.file_of_value = policy.file_of_value;
   options.tempo.kubectl = kubectl_for(command.cluster);
-  check::StoredObjects objects(policy.policy, std::move(options), command.webhook,
+  return options;
+}
+
+check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
+                                 const ReadyPolicy& policy) {
+  check::StoredObjects objects(policy.policy, options_of_scan(command, policy), command.webhook,
                                admission::decide_any_kind);
   Progress progress(0);
   Lines failures = list_all(api, command, objects, progress);

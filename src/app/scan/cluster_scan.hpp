@@ -6,6 +6,7 @@
 #include <string>
 #include "app/command.hpp"
 #include "app/policy_source.hpp"
+#include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
@@ -18,6 +19,10 @@ namespace tempo_admission::app {
 // Whether the cluster has this custom resource; nullopt if its discovery does not answer.
 [[nodiscard]] std::optional<bool> serves(client::ApiServer& api, const check::StoredKind& kind,
                                          client::Deadline deadline);
+
+// The command's options, with what the policy and the clock say.
+[[nodiscard]] check::CheckOptions options_of_scan(const ScanCommand& command,
+                                                  const ReadyPolicy& policy);
 
 // The failures of the report also say what could not be listed. With any, it is incomplete.
 [[nodiscard]] check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,

@@ -12,13 +12,16 @@
 
 #include "app/cluster_access.hpp"
 #include "app/flag_values.hpp"
+#include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
+#include "app/report/cluster_report.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/report.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/scan/cluster_writer.hpp"
 #include "app/scan/finding_events.hpp"
+#include "app/scan/recent_writes.hpp"
 #include "app/scan/report_sync.hpp"
 #include "app/scan/scan_gauges.hpp"
 #include "app/scan/scan_setup.hpp"
@@ -30,8 +33,10 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/bounded_limits.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/server/health_port.hpp"
 
@@ -62,35 +67,73 @@ ScanPass scan_and_write(ScanSetup& setup, ServiceAnnotator& annotator, WriteCoun
   return pass;
 }
 
+std::string name_of_cluster(const client::ClusterAccess& access) {
+  if (!access.context.empty()) return access.context;
+  return access.url.empty() ? "of the scanning pod" : access.url;
+}
+
+// Adds what only the reader of a report needs. The scanner in a cluster asks for none of it.
+ClusterReport report_for_reader(check::StoredReport scan, ScanSetup& setup) {
+  const ScanCommand& command = setup.command;
+  ClusterReport report{std::move(scan), name_of_cluster(command.cluster), now_in_seconds()};
+  if (command.plans_upgrade) return report;
+  name_policy(setup, report);
+  if (report.webhook && has_readiness(command.format))
+    report.recent_writes = list_recent_writes(setup.api, command, *report.webhook);
+  if (command.format == ReportFormat::html)
+    report.limits = check::bounded_limits(
+        setup.policy.policy, options_of_scan(command, setup.policy), report.scan.tempos);
+  return report;
+}
+
 int scan_once(ScanSetup& setup) {
   const ScanCommand& command = setup.command;
   ServiceAnnotator annotator;
   WriteCounters unexposed;
   auto [scan, notes, write_failures] = scan_and_write(setup, annotator, unexposed);
-  if (!command.plans_upgrade) {
-    name_policy(setup, scan);
-    if (!has_readiness(command.format)) notes.push_back(policy_line(scan.policy));
-  }
+  ClusterReport report = report_for_reader(std::move(scan), setup);
+  if (!has_readiness(command.format)) notes.push_back(policy_line(report.scan.policy));
   print_notes(notes);
-  const Summary summary = summarize(scan.report);
-  if (!scan.failures.empty()) {
-    scan.failures.emplace_back("the scan is incomplete");
+  const Summary summary = summarize(report.scan.report);
+  if (Lines& failures = report.scan.failures; !failures.empty()) {
+    failures.emplace_back("the scan is incomplete");
     // Counts of "0 errors" on a terminal would read as success.
     const bool has_report = summary.errors > 0 || command.format != ReportFormat::text;
-    if (has_report) print_document(write_scan(scan, command));
-    return report_failure(scan.failures);
+    if (has_report) print_document(write_scan(report, command));
+    return report_failure(failures);
   }
-  print_document(write_scan(std::move(scan), command));
+  print_document(write_scan(std::move(report), command));
   if (!write_failures.empty()) return report_failure(write_failures);
   const bool is_empty_plan = command.plans_upgrade && summary.tempo_verdicts == 0;
   if (is_empty_plan && !command.fail_on.is_never()) return exit_findings;
   return exit_code(summary, command.fail_on);
 }
 
+// A configuration is left out unless the API server says whether it exists.
+Registrations read_registrations(const ScanCommand& command, client::ApiServer& api, Log& log) {
+  Registrations registrations;
+  if (command.registration.empty()) return registrations;
+  for (const std::string kind : {"mutating", "validating"}) {
+    const std::string path =
+        collection_path({"admissionregistration.k8s.io", {}, kind + "webhookconfigurations"}, {}) +
+        '/' + client::percent_encoded(command.registration);
+    const auto answer =
+        api.send({.target = path}, client::Deadline::clock::now() + command.timeout);
+    if (answer && (answer->is_success() || answer->status == 404))
+      registrations[kind] = answer->is_success();
+    else
+      log.say(LogLevel::info, "note",
+              "cannot get the " + kind + " webhook configuration: " +
+                  (answer ? client::refusal_text(*answer) : answer.error().message));
+  }
+  return registrations;
+}
+
 Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gauges,
                                      FindingEvents& events, ServiceAnnotator& annotator, Log& log) {
   auto setup = set_up_scan(command);
   if (!setup) return tl::unexpected(setup.error());
+  gauges.show_registrations(read_registrations(command, setup->api, log));
   const auto [scan, notes, write_failures] = scan_and_write(*setup, annotator, gauges.writes());
   for (const std::string& note : notes) log.say(LogLevel::info, "note", note);
   for (const std::string& why : write_failures) log.say(LogLevel::warn, "write failed", why);

@@ -77,6 +77,11 @@ void ScanGauges::show_failure() {
   is_complete_ = false;
 }
 
+void ScanGauges::show_registrations(Registrations registrations) {
+  const std::lock_guard lock(mutex_);
+  registrations_ = std::move(registrations);
+}
+
 std::string ScanGauges::why_not_ready() const {
   const std::lock_guard lock(mutex_);
   return is_complete_.has_value() ? "" : "the first scan has not ended";
@@ -88,6 +93,10 @@ std::string ScanGauges::metrics() {
   add(page.gauge("tempo_admission_scan_complete",
                  "1 if the latest scan listed and judged everything"),
       {}, is_complete_.value_or(false));
+  auto& registered = page.gauge("tempo_admission_scan_webhook_registered",
+                                "1 if the webhook's configuration exists");
+  for (const auto& [configuration, exists] : registrations_)
+    add(registered, {{"configuration", configuration}}, exists);
   writes_.add_to(page);
   return of_last_complete_ + page.text();
 }

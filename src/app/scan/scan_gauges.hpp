@@ -1,6 +1,7 @@
 // What the health port of `scan --every` answers.
 #pragma once
 
+#include <map>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -11,12 +12,16 @@
 
 namespace tempo_admission::app {
 
+// Whether the "mutating" and the "validating" webhook configuration exist, as far as that is known.
+using Registrations = std::map<std::string, bool>;
+
 // Any thread may call the members.
 class ScanGauges final : public server::Probes {
  public:
   void show(const check::CheckReport& complete);
   // The findings of the last complete scan stay, so that a failure does not resolve an alert.
   void show_failure();
+  void show_registrations(Registrations registrations);
   [[nodiscard]] WriteCounters& writes() { return writes_; }
 
   // Ready after the first scan, even one that failed: the gauge that says so must be scraped.
@@ -28,6 +33,7 @@ class ScanGauges final : public server::Probes {
   mutable std::mutex mutex_;
   std::optional<bool> is_complete_;  // nullopt until the first scan has ended
   std::string of_last_complete_;
+  Registrations registrations_;
 };
 
 }  // namespace tempo_admission::app

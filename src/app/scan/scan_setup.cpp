@@ -9,7 +9,8 @@
 #include "app/input_file.hpp"
 #include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
-#include "app/unsent_rules.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -17,6 +18,7 @@
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/policy/effects.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -28,14 +30,14 @@ Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& na
   if (!found) return tl::unexpected(Lines{found.error().message});
   InstalledPolicy& installed = *found;
   fetch_exact_values(api, installed, client::Deadline::clock::now() + command.timeout);
-  auto unsent = unsent_rules(api, installed, client::Deadline::clock::now() + command.timeout);
+  WebhookState state = state_of(installed, api, client::Deadline::clock::now() + command.timeout);
   installed.webhook.annotates = command.webhook.annotates;
   if (command.webhook.mode) installed.webhook.mode = command.webhook.mode;
   command.webhook = std::move(installed.webhook);
   command.policy = std::move(installed.choice);
   command.policy.source = installed.deployment;
-  return ScanSetup{std::move(command), std::move(installed.ready), std::move(api), true,
-                   std::move(unsent.lines)};
+  return ScanSetup{std::move(command), std::move(installed.ready), std::move(api),
+                   std::move(state)};
 }
 
 bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed) {
@@ -48,7 +50,8 @@ bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed)
                                      installed.webhook.objects.requirements);
 }
 
-void compare_with_installed(ScanSetup& setup, check::StoredReport& scan) {
+void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
+  check::StoredReport& scan = report.scan;
   using enum check::UsedPolicy::Installed;
   const auto found = find_installed_policy(setup.api, {}, {},
                                            client::Deadline::clock::now() + setup.command.timeout);
@@ -61,10 +64,10 @@ void compare_with_installed(ScanSetup& setup, check::StoredReport& scan) {
   scan.policy.installed = none;
   if (!*found) return;
   scan.policy.installed = is_like_installed(setup, **found) ? same : differs;
-  scan.policy.unsent =
-      unsent_rules(setup.api, **found, client::Deadline::clock::now() + setup.command.timeout)
-          .lines;
+  report.webhook =
+      state_of(**found, setup.api, client::Deadline::clock::now() + setup.command.timeout);
   for (auto& [name, row] : scan.namespaces) {
+    if (!setup.command.webhook.mode) row.mode = under_ceiling(row.mode, report.webhook->mode);
     row.has_other_policy =
         scan.policy.installed == differs || (name == (*found)->choice.own_namespace &&
                                              !is_one_of(name, setup.policy.exempt_namespaces));
@@ -84,17 +87,19 @@ Result<ScanSetup, Lines> set_up_scan(ScanCommand command) {
   return ScanSetup{std::move(command), *std::move(policy), *std::move(api)};
 }
 
-void name_policy(ScanSetup& setup, check::StoredReport& scan) {
+void name_policy(ScanSetup& setup, ClusterReport& report) {
+  check::StoredReport& scan = report.scan;
   scan.policy.name = setup.command.policy.source;
   for (const policy::PolicyEffect& row : effects_of(setup.policy.policy, now_in_seconds()))
     scan.policy.effects.push_back(row.line());
-  scan.policy.unsent = setup.unsent;
-  if (setup.is_installed)
+  report.webhook = setup.installed;
+  if (setup.installed)
     scan.policy.installed = check::UsedPolicy::Installed::same;
   else if (scan.failures.empty())
-    compare_with_installed(setup, scan);
+    compare_with_installed(setup, report);
   else
     scan.policy.why_unknown = "the scan is incomplete";
+  if (report.webhook) scan.policy.unsent = report.webhook->unsent.lines;
   for (auto& [name, row] : scan.namespaces)
     row.is_ready = row.is_ready && scan.policy.unsent.empty();
 }

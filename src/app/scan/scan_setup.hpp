@@ -2,13 +2,13 @@
 // no restart.
 #pragma once
 
-#include <string>
-#include <vector>
+#include <optional>
 
 #include "app/command.hpp"
 #include "app/policy_source.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
-#include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 
 namespace tempo_admission::app {
@@ -17,14 +17,13 @@ struct ScanSetup {
   ScanCommand command;  // with `--policy installed`, completed by the webhook's settings
   ReadyPolicy policy;
   client::ApiServer api;
-  bool is_installed = false;
-  std::vector<std::string> unsent = {};  // as in check::UsedPolicy
+  std::optional<WebhookState> installed = {};  // with `--policy installed`
 };
 
 [[nodiscard]] Result<ScanSetup, Lines> set_up_scan(ScanCommand command);
 
-// Says in the report which policy it is of. No namespace stays ready if the installed webhook
-// judges it otherwise.
-void name_policy(ScanSetup& setup, check::StoredReport& scan);
+// Says in the report which policy it is of, and how the webhook runs. No namespace stays ready if
+// the installed webhook judges it otherwise.
+void name_policy(ScanSetup& setup, ClusterReport& report);
 
 }  // namespace tempo_admission::app

@@ -9,6 +9,7 @@
 #include "app/command.hpp"
 #include "app/fail_on.hpp"
 #include "app/output.hpp"
+#include "app/report/html/html_report.hpp"
 #include "app/report/json_parts.hpp"
 #include "app/report/markdown_text.hpp"
 #include "tempo_admission/base/clean_text.hpp"
@@ -60,6 +61,8 @@ std::string with_settings(std::string start, const CheckCommand& command) {
       return with_first_member(std::move(start), "properties", {{"settings", facts}});
     case ReportFormat::junit:
       return with_last_suite(std::move(start), lines);
+    case ReportFormat::html:
+      return with_notes_in_header(std::move(start), notes_on_settings(command));
     case ReportFormat::code_quality:
       return start;
     case ReportFormat::text:

@@ -12,7 +12,7 @@ namespace tempo_admission::app {
 [[nodiscard]] nlohmann::ordered_json settings_as_json(const SettingsUse& use);
 
 // The start of a report in the command's format, with the settings in it; unchanged without any.
-// Code Quality has no place for them. JUnit's report must be whole.
+// Code Quality has no place for them. A report in JUnit or HTML must be whole.
 [[nodiscard]] std::string with_settings(std::string start, const CheckCommand& command);
 
 // The same on standard error, where standard output has no place for them.

@@ -25,15 +25,14 @@ def api(certs, tmp_path):
 @pytest.mark.parametrize(("flags", "mode"), [([], "enforce"), (["--webhook-mode=warn"], "warn"), (["--mode=audit"], "audit")])
 def test_a_row_says_what_enforcing_would_do_whatever_the_mode_is_now(api, policy, flags, mode):
     assert [tuple(row.values()) for row in report_of(api, "--policy", policy(MODES), *flags)["namespaces"]] == [
-        ("bad", "audit", 1, ["ConfigMap/runtime"], ["Service/querier"], [], False, []),
-        ("good", mode, 0, [], ["Service/querier"], [], True, []),
-        ("loose", "audit", 0, [], [], ["ConfigMap/tempo-limits"], False, [])]
+        ("bad", "audit", 1, ["ConfigMap/runtime"], ["Service/querier"], [], False, [], []),
+        ("good", mode, 0, [], ["Service/querier"], [], True, [], []),
+        ("loose", "audit", 0, [], [], ["ConfigMap/tempo-limits"], False, [], [])]
 
 
-@pytest.mark.parametrize("form", ["text", "markdown"])
-def test_the_report_ends_with_the_table(api, form):
-    last = api.scan("--format", form).stdout.decode().splitlines()[-1]
-    assert " ".join(last.replace("|", "").split()) == "loose enforce 0 none none ConfigMap/tempo-limits not ready"
+def test_the_text_ends_with_the_table(api):
+    last = api.scan().stdout.decode().splitlines()[-1]
+    assert " ".join(last.split()) == "loose enforce 0 none none ConfigMap/tempo-limits not ready: an object is not guarded"
 
 
 def test_nothing_is_ready_after_an_incomplete_scan(api):

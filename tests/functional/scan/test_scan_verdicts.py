@@ -224,7 +224,7 @@ def test_missing_annotations_take_one_line_for_each_release(api):
     lines = re.findall(r"(?m)^(\S+): warning: missing annotations.* patch service (.*) --type", text)
     assert lines == [("tempo/t", "a b"), ("tempo/u", "c")]
     assert "3 warnings" in text and "Service tempo" not in text
-    assert "patched" not in text and b" 0 patched.\n" in api.scan("--format", "markdown").stdout
+    assert "patched" not in text and b"patched" not in api.scan("--format", "markdown").stdout
 
 
 def test_the_rest_of_a_credential_after_a_comma_is_not_repeated(api):

@@ -1,0 +1,49 @@
+// All that the report of a scan says, before it has a format.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/command.hpp"
+#include "app/webhook_state.hpp"
+#include "tempo_admission/check/bounded_limits.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+
+namespace tempo_admission::app {
+
+// The writes that the webhook's Events record as refused, or as ones that it would refuse.
+struct RecentWrites {
+  // An Event from before 0.3.0 has no tenant, code or user.
+  struct Group {
+    std::string namespace_name, kind, name, tenant, code, user;
+    std::string reason;  // of the Event
+
+    friend auto operator<=>(const Group&, const Group&) = default;
+  };
+  struct Tally {
+    std::size_t events = 0;
+    std::chrono::sys_seconds last;
+  };
+
+  std::map<Group, Tally> groups;
+  std::optional<std::chrono::sys_seconds> oldest;
+  std::string why_unknown;  // empty if all Events were listed
+};
+
+struct ClusterReport {
+  check::StoredReport scan;
+  std::string cluster = {};  // kubectl's context, or the API server's address
+  std::chrono::sys_seconds time = {};
+  std::optional<WebhookState> webhook = {};        // nullopt: `scan.policy` says why
+  std::optional<RecentWrites> recent_writes = {};  // nullopt: they were not asked for
+  std::vector<check::BoundedTable> limits = {};    // only for HTML
+};
+
+// The whole output of one scan.
+[[nodiscard]] std::string write_scan(ClusterReport report, const ScanCommand& command);
+
+}  // namespace tempo_admission::app

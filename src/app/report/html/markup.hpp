@@ -1,0 +1,61 @@
+// Builds HTML in which users' text stays text: a string becomes Html only by being escaped, and
+// names of elements and classes must be literals.
+#pragma once
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "tempo_admission/base/clean_text.hpp"
+
+namespace tempo_admission::app {
+
+// The name of an element, with its attributes: "td class=error".
+struct Tag {
+  consteval Tag(const char* literal) : start(literal) {}
+
+  std::string_view start;
+};
+
+class Html {
+ public:
+  Html() = default;
+  Html(const std::string& text) : markup_(xml_text(one_terminal_line(text))) {}
+  Html(const char* text) : Html(std::string(text)) {}
+  Html(Tag tag, const Html& content)
+      : markup_('<' + std::string(tag.start) + '>' + content.markup_ + "</" +
+                std::string(tag.start.substr(0, tag.start.find(' '))) + '>') {}
+
+  // An empty element that fills this share of its parent's width.
+  [[nodiscard]] static Html filling(double share) {
+    Html bar;
+    const auto percent = std::lround(100 * std::clamp(share, 0.0, 1.0));
+    bar.markup_ = "<i style=\"width:" + std::to_string(percent) + "%\"></i>";
+    return bar;
+  }
+
+  Html& operator+=(const Html& more) {
+    markup_ += more.markup_;
+    return *this;
+  }
+  [[nodiscard]] friend Html operator+(Html start, const Html& end) {
+    return std::move(start += end);
+  }
+
+  [[nodiscard]] bool empty() const { return markup_.empty(); }
+  [[nodiscard]] const std::string& markup() const { return markup_; }
+
+ private:
+  std::string markup_;
+};
+
+// A table that scrolls by itself on a narrow screen. `rows` are `tr` elements.
+[[nodiscard]] Html html_table(Tag table, const auto& headings, const Html& rows) {
+  Html head;
+  for (const auto& heading : headings) head += Html("th scope=col", heading);
+  return {"div class=scroll", Html(table, Html("thead", Html("tr", head)) + Html("tbody", rows))};
+}
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,92 @@
+#include "app/scan/recent_writes.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "app/cluster_access.hpp"
+#include "app/command.hpp"
+#include "app/refusal_event_fields.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/scan/cluster_scan.hpp"
+#include "app/webhook_state.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+bool is_about_refusal(const kube::Object& event) {
+  return event.json()["source"]["component"].string() == refusal_event::component &&
+         is_one_of(event.json()["reason"].string_or_empty(),
+                   {refusal_event::refused, refusal_event::would_refuse});
+}
+
+std::set<RecentWrites::Group> groups_of_event(const kube::Object& event) {
+  const kube::JsonValue object = event.json()["involvedObject"];
+  RecentWrites::Group group;
+  group.namespace_name = event.namespace_name();
+  group.kind = object["kind"].string_or_empty();
+  group.name = object["name"].string_or_empty();
+  group.user = event.annotations().find(refusal_event::user_annotation).value_or("");
+  group.reason = event.json()["reason"].string_or_empty();
+
+  const std::string_view violations =
+      event.annotations().find(refusal_event::violations_annotation).value_or("[]");
+  kube::JsonReader reader;
+  std::set<RecentWrites::Group> groups;
+  for (const auto& [i, violation] : reader.read({violations}).value_or(kube::JsonValue())) {
+    group.tenant = violation["tenant"].string_or_empty();
+    group.code = violation["code"].string_or_empty();
+    groups.insert(group);
+  }
+  if (groups.empty()) groups.insert(std::move(group));
+  return groups;
+}
+
+void count_event(const kube::Object& event, RecentWrites& writes) {
+  const auto time = parse_rfc3339(event.json()["lastTimestamp"].string_or_empty());
+  if (!time || !is_about_refusal(event)) return;
+  writes.oldest = std::min(writes.oldest.value_or(*time), *time);
+  for (const RecentWrites::Group& group : groups_of_event(event)) {
+    RecentWrites::Tally& tally = writes.groups[group];
+    ++tally.events;
+    tally.last = std::max(tally.last, *time);
+  }
+}
+
+}  // namespace
+
+RecentWrites list_recent_writes(client::ApiServer& api, const ScanCommand& command,
+                                const WebhookState& webhook) {
+  constexpr check::StoredKind events{"", "Event", "events"};
+  const std::string query =
+      "?fieldSelector=" +
+      client::percent_encoded("source=" + std::string(refusal_event::component));
+  const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
+  RecentWrites writes;
+  kube::JsonReader reader;
+  std::set<std::string> uids;  // A list that starts again repeats Events.
+  const auto visit = [&](std::string_view json) -> Result<void> {
+    const kube::Object event(reader.read({json}).value_or(kube::JsonValue()));
+    if (uids.emplace(event.metadata()["uid"].string_or_empty()).second) count_event(event, writes);
+    return {};
+  };
+  for (const std::string& name : scanned_namespaces(command)) {
+    const auto last = api.list(collection_path(events, name) + query, visit, deadline);
+    if (!last || !last->is_success()) writes.why_unknown = list_failure(events, last, deadline);
+  }
+  if (writes.groups.empty() && writes.why_unknown.empty() && !webhook.records_events)
+    writes.why_unknown = "the webhook records no Events; set the chart's events.enabled";
+  return writes;
+}
+
+}  // namespace tempo_admission::app

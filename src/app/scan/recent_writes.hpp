@@ -1,0 +1,15 @@
+// Reads the webhook's Events about writes that it has refused, or would have.
+#pragma once
+
+#include "app/command.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/webhook_state.hpp"
+#include "tempo_admission/client/api_server.hpp"
+
+namespace tempo_admission::app {
+
+// A failure is no error of the scan; the result says why the writes are not known.
+[[nodiscard]] RecentWrites list_recent_writes(client::ApiServer& api, const ScanCommand& command,
+                                              const WebhookState& webhook);
+
+}  // namespace tempo_admission::app
