@@ -217,7 +217,7 @@ networkPolicy:
 
 scan:
   # -- Run a [scanner](../../docs/scan.md) of the objects that are stored already. It may list ConfigMaps, Services, workloads
-  # and ServiceMonitors in all namespaces, and create Events; with `namespaceSelector`, it may list Namespaces too
+  # and ServiceMonitors in all namespaces, create Events, and get the release's webhook configurations; with `namespaceSelector`, it may list Namespaces too
   enabled: false
   # -- Also check that nothing [bypasses declared tokens](../../docs/provisioning.md#ways-around-the-tokens). Grants `list` on Ingresses and NetworkPolicies
   network: false

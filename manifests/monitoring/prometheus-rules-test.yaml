@@ -300,6 +300,23 @@ tests:
         summary: A review could not read a stored ConfigMap, so a write may have passed unchecked.
         runbook: docs/alerts.md#tempoadmissionreadsfail
   - {eval_time: 75m, alertname: TempoAdmissionReadsFail, exp_alerts: []}
+- name: a webhook that is turned off for five minutes, and later for an hour
+  interval: 1m
+  input_series:
+  - {series: 'tempo_admission_scan_webhook_registered{namespace="tempo-admission", configuration="mutating"}', values: 1x100}
+  - series: tempo_admission_scan_webhook_registered{namespace="tempo-admission", configuration="validating"}
+    values: 0x4 1x24 0x59 1x10
+  alert_rule_test:
+  - {eval_time: 4m, alertname: TempoAdmissionNotRegistered, exp_alerts: []}
+  - {eval_time: 44m, alertname: TempoAdmissionNotRegistered, exp_alerts: []}
+  - eval_time: 45m
+    alertname: TempoAdmissionNotRegistered
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: tempo-admission}
+      exp_annotations:
+        summary: A webhook configuration of tempo-admission is missing, so writes pass unchecked.
+        runbook: docs/alerts.md#tempoadmissionnotregistered
+  - {eval_time: 91m, alertname: TempoAdmissionNotRegistered, exp_alerts: []}
 - name: an Event that may not be written, and reports that are
   interval: 1m
   input_series:

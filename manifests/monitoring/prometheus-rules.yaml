@@ -84,6 +84,13 @@ groups:
     annotations:
       summary: '{{ $value }} rules of the policy judge objects that no registered webhook sends.'
       runbook: docs/alerts.md#tempoadmissionrulesnotsent
+  - alert: TempoAdmissionNotRegistered
+    expr: min by (namespace) (tempo_admission_scan_webhook_registered) == 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: A webhook configuration of tempo-admission is missing, so writes pass unchecked.
+      runbook: docs/alerts.md#tempoadmissionnotregistered
   - alert: TempoAdmissionOverloaded
     expr: sum(rate(tempo_admission_http_errors_total{status=~"413|503"}[10m])) > 0
     for: 10m

@@ -17,7 +17,7 @@
 {{- $_ := set $volumes "values" (dict "secret" (dict "secretName" . "defaultMode" 0440)) }}
 {{- end }}
 {{- /* What the webhook is sent and how it judges. A flag in scan.extraArgs takes the place of the webhook's. */}}
-{{- $asWebhook := dict "--webhook-mode" .Values.mode }}
+{{- $asWebhook := dict "--webhook-mode" .Values.mode "--webhook-name" (include "tempo-admission.fullname" .) }}
 {{- range $flag, $selector := dict "--namespace-selector" .Values.namespaceSelector "--object-selector" .Values.objectSelector }}
 {{- if or ($selector).matchLabels ($selector).matchExpressions }}
 {{- $_ := set $asWebhook $flag (toJson $selector) }}
@@ -48,6 +48,10 @@ rules:
   - {apiGroups: [apps], resources: [daemonsets, deployments, statefulsets], verbs: [list]}
   - {apiGroups: [monitoring.coreos.com], resources: [servicemonitors], verbs: [list]}
   - {apiGroups: [""], resources: [events], verbs: [create]}
+  - apiGroups: [admissionregistration.k8s.io]
+    resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
+    resourceNames: [{{ include "tempo-admission.fullname" . | quote }}]
+    verbs: [get]
   {{- if .Values.scan.network }}
   - {apiGroups: [networking.k8s.io], resources: [ingresses, networkpolicies], verbs: [list]}
   {{- end }}

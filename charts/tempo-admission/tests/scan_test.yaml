@@ -12,7 +12,8 @@ tests:
   - equal: {path: 'spec.template.metadata.labels["app.kubernetes.io/component"]', value: scan}
   - equal:
       path: spec.template.spec.containers[0].args
-      value: [scan, --every=10m, "--policy=preset:default", --own-namespace=guards, "--health-listen=[::]:8080", --webhook-mode=audit]
+      value: [scan, --every=10m, "--policy=preset:default", --own-namespace=guards, "--health-listen=[::]:8080", --webhook-mode=audit,
+              --webhook-name=guard-tempo-admission]
 - it: mounts the webhook's policy and values, and not its key
   set: {scan.enabled: true, policy.existingConfigMap: ours, policy.valuesSecret: injected}
   documentSelector: {path: kind, value: Deployment}
@@ -45,6 +46,7 @@ tests:
       - --object-selector={"matchExpressions":[{"key":"unguarded","operator":"DoesNotExist"}]}
       - --tempo-version=2.10
       - --webhook-mode=enforce
+      - --webhook-name=guard-tempo-admission
 - it: keeps a version of its own, and is told that the webhook is off
   set: {scan.enabled: true, mode: "off", extraArgs: [--tempo-version=2.10], scan.extraArgs: [--tempo-version=3.0]}
   documentSelector: {path: kind, value: Deployment}
@@ -69,3 +71,14 @@ tests:
   documentSelector: {path: kind, value: ClusterRole}
   asserts:
   - notContains: {path: rules, content: {apiGroups: [""], resources: [namespaces], verbs: [list]}}
+- it: may get the release's own webhook configurations, and no others
+  set: {scan.enabled: true}
+  documentSelector: {path: kind, value: ClusterRole}
+  asserts:
+  - contains:
+      path: rules
+      content:
+        apiGroups: [admissionregistration.k8s.io]
+        resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
+        resourceNames: [guard-tempo-admission]
+        verbs: [get]

@@ -10,6 +10,10 @@ rules:
 - {apiGroups: [apps], resources: [daemonsets, deployments, statefulsets], verbs: [list]}
 - {apiGroups: [monitoring.coreos.com], resources: [servicemonitors], verbs: [list]}
 - {apiGroups: [""], resources: [events], verbs: [create]}
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
+  resourceNames: [tempo-admission]
+  verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -42,7 +42,7 @@ spec:
       - name: scan
         image: tempo-admission:0.2.0
         # In these manifests the policy has the mode, and no flag lowers it.
-        args: [scan, --every=5m, --policy=/etc/tempo-admission/policy/policy.yaml, --webhook-mode=enforce]
+        args: [scan, --every=5m, --policy=/etc/tempo-admission/policy/policy.yaml, --webhook-mode=enforce, --webhook-name=tempo-admission]
         env:
         - name: TEMPO_ADMISSION_OWN_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
