@@ -49,19 +49,19 @@ def stat(panel, width, height):
 def table(panel, width, height):
     """A line for each combination of labels and a column for each query, in the panel's order, as far as they fit."""
     names = panel["transformations"][-1]["options"]["renameByName"]
-    keys, lines = list(names)[:2], {}
+    keys, lines = [name for name in names if not name.startswith("Value #")], {}
     for series in panel["results"]:
-        cells = lines.setdefault(tuple(series["labels"][label] for label in keys), {})
+        cells = lines.setdefault(tuple(series["labels"].get(label, "") for label in keys), {})
         cells[f"Value #{series['refId']}"] = f"{series['points'][0][1]:.0f}"
     values = [f"Value #{target['refId']}" for target in panel["targets"]]
-    places = [12, 160, width - 200, width - 100, width - 12]
+    places = [*[12, 160, 400, 560][:len(keys)], width - 200, width - 100, width - 12]
     rows = [[names[column] for column in (*keys, *values)]]
     body = [[*labels, *(cells.get(value, "0") for value in values)] for labels, cells in sorted(lines.items())]
     for order in reversed(panel.get("options", {}).get("sortBy", [])):
         column = rows[0].index(order["displayName"])
         body.sort(key=lambda row, column=column: int(row[column]), reverse=order["desc"])
     rows += body[:(height - 48) // 19]
-    return [text(x, 42 + 19 * line, cell, ("e" if column > 1 else "") + (" t" if line == 0 else ""))
+    return [text(x, 42 + 19 * line, cell, ("e" if column >= len(keys) else "") + (" t" if line == 0 else ""))
             for line, row in enumerate(rows) for column, (x, cell) in enumerate(zip(places, row))]
 
 

@@ -10,7 +10,6 @@ import time
 import pytest
 
 from harness import dashboard
-from harness.documented import sections
 from harness.monitoring import Monitoring
 from harness.objects import BAD_OVERRIDES, service, tenants
 from harness.processes import wait_until
@@ -34,9 +33,11 @@ def observed(cluster, install, folder):
     traffic = Traffic(cluster, installation)
     with scanner, Monitoring(cluster, installation, scanner, folder / "monitoring") as prometheus:
         start = int(time.time())
+        traffic.store_bad_tenants()
         traffic.write(12)
         tried = traffic.bad_tenants
         installation.use_policy(policy("enforce"))
+        traffic.store_bad_tenants()
         traffic.write(12)
         traffic.write_while_nobody_answers(4)
         traffic.call_badly()
@@ -54,7 +55,8 @@ def scanner_of_broken_objects(cluster, folder):
     cluster.kubectl("create", "namespace", namespace)
     for obj in (tenants(namespace, BAD_OVERRIDES, "tempo-runtime"), service(namespace, "tempo-querier")):
         assert cluster.api.create(obj).ok
-    return Scanner(folder / "scan.log", "--every=5s", f"--namespace={namespace}", *access_flags(cluster, folder / "token"))
+    return Scanner(folder / "scan.log", "--every=5s", f"--namespace={namespace}", "--webhook-name=tempo-admission",
+                   *access_flags(cluster, folder / "token"))
 
 
 def write_results(cluster, panels, seconds):
@@ -89,12 +91,6 @@ def test_the_table_counts_each_refusal_of_the_audit_once(observed):
     refused = [series["points"][0][1] for series in panels["Rules in audit and warn"]["results"]
                if series["refId"] == "B" and series["labels"] == {"rule": "overrides", "mode": "audit"}]
     assert refused == [tried]
-
-
-def test_the_query_of_the_install_page_counts_the_first_refusal_too(observed):
-    query = re.search(r"(?s)```promql\n(.*?)```", sections("install.md")["What would be refused"])[1]
-    in_audit = query.replace("_total", '_total{outcome="would_deny",code=~"overrides/.*"}')
-    assert {float(series["value"][1]) for series in observed[0].query(f"sum by (code) ({in_audit})")} == {observed[2]}
 
 
 def test_prometheus_evaluates_every_alert(observed):

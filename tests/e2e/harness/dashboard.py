@@ -9,6 +9,7 @@ DASHBOARD = json.loads((MANIFESTS / "monitoring" / "dashboard.json").read_text()
 PANELS = [panel for panel in DASHBOARD["panels"] if panel["type"] != "row"]
 VARIABLES = {  # as Grafana writes them: "All" becomes a choice of every value
     "$namespace": "(tempo-admission)",
+    "$tempo_namespace": ".*",
     "$phase": "(mutate|validate)",
     "$__rate_interval": "8s",
     "$__range": "10m",

@@ -31,7 +31,7 @@ def tempo_config(namespace, text):
 
 
 class Traffic:
-    """Writes are dry runs, so that nothing piles up; `bad_tenants` counts the files that Tempo would refuse."""
+    """Most writes are dry runs, so that nothing piles up; `bad_tenants` counts the files that Tempo would refuse."""
 
     def __init__(self, cluster, installation):
         self._cluster = cluster
@@ -49,6 +49,13 @@ class Traffic:
                 time.sleep(PAUSE)
             if time.monotonic() > until:
                 return
+
+    def store_bad_tenants(self):
+        """Real writes, for the counter that leaves out dry runs."""
+        for namespace in NAMESPACES:
+            self.bad_tenants += 1
+            if self._cluster.api.create(tenants(namespace, BAD_OVERRIDES, "tempo-overrides")).ok:
+                self._cluster.api.delete("ConfigMap", namespace, "tempo-overrides")
 
     def write_while_nobody_answers(self, seconds):
         self._installation.route_to()
