@@ -1,4 +1,4 @@
-"""docs/install.md from audit to enforce, beside two Tempos, with nothing but Helm values."""
+"""docs/install.md and audit-mode.md from audit to enforce, beside two Tempos, with nothing but Helm values."""
 
 import json
 import re
@@ -15,7 +15,7 @@ from harness.reports import DEFINITIONS, report_api
 from harness.scanner import scan_as_installed
 from support.sequences.releases import START, objects_of, runtime_of
 
-INSTALL = sections("install.md")
+INSTALL, AUDIT = sections("install.md"), sections("audit-mode.md")
 PROD, STAGING = "tempo-prod", "tempo-staging"
 ONLY_OURS = (f"--namespace={PROD}", f"--namespace={STAGING}")  # Other tests leave their objects.
 
@@ -25,7 +25,7 @@ def within(namespace, one):
 
 
 def shown_output(heading):
-    return re.search(r"(?s)```text\n(.*?)```", INSTALL[heading])[1]
+    return re.search(r"(?s)```text\n(.*?)```", AUDIT[heading])[1]
 
 
 @pytest.fixture(params=DEFINITIONS)
@@ -56,6 +56,9 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
         assert done.returncode == 1, done.stderr
         return [name for name in (PROD, STAGING) if cluster.api.get("Service", name, "querier").annotations == SERVES_METRICS]
 
+    def report():
+        return reader.type(" ".join([shell_blocks(AUDIT["Get the report"])[0].strip(), *ONLY_OURS]), exit_codes=(1,))
+
     def stored_reports():
         return json.loads(reader.type(f"kubectl get {reports} -A -o json"))["items"]
 
@@ -63,16 +66,18 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
     reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
     installation.run_pods()
 
-    once, in_the_background = shell_blocks(INSTALL["What is stored"])
-    assert reader.type(" ".join([once.strip(), *ONLY_OURS]), exit_codes=(1,)).endswith(shown_output("What is stored"))
-    add_values(INSTALL["What is stored"], reader)
-    reader.type(in_the_background)
+    assert report().endswith(shown_output("Get the report"))
+    reader.type(shell_blocks(AUDIT["Hand it over"])[0].replace(">", " ".join([*ONLY_OURS, ">"])))
+    assert "Yes, in audit mode" in (reader.folder / "report.html").read_text()
+    add_values(AUDIT["Scan from inside the cluster"], reader)
+    reader.type(*shell_blocks(AUDIT["Scan from inside the cluster"]))
     add_values(INSTALL["Existing Services"], reader)
     reader.type(*shell_blocks(INSTALL["Existing Services"]))
     assert annotated_after_a_scan() == []
     assert [report["scope"]["name"] for report in stored_reports() if report["summary"]["fail"]] == ["old-tenants"]
     assert shorten(PROD, 60).ok
-    wait_until(lambda: shown_output("What would be refused") in reader.type(*shell_blocks(INSTALL["What would be refused"])), "an Event")
+    without_time = re.sub(r"\S+ \S+ UTC\n", "", shown_output("Recent writes"))
+    wait_until(lambda: without_time in report(), "an Event")
 
     follow(INSTALL["In some namespaces only"], reader, installation)
     assert (shorten(PROD, 50).ok, shorten(STAGING, 50).ok) == (True, False)

@@ -1,5 +1,7 @@
 """With the same policy, the guides for Helm and for kustomize give the same answers at every step."""
 
+import re
+
 import pytest
 from harness.documented import Reader, shell_blocks
 from harness.documented_steps import INSTALL, apply_folder, edit_values, install_with_kustomize, uninstall, upgrade
@@ -69,7 +71,11 @@ def test_audit_enforce_a_deleted_key_and_the_way_back(cluster, installation, gui
 
     step("audit", RULES | {"exempt": {"namespaces": [vendor]}}, set())
     assert cluster.api.create(tenants(home, BAD_OVERRIDES, "typo")).ok
-    wait_until(lambda: f"{home}/typo" in reader.type(*shell_blocks(INSTALL["What would be refused"])), "an Event")
+    scan = f"{shell_blocks(INSTALL['3. Read the findings'])[0].strip()} -n {home}"
+    wait_until(lambda: re.search(rf"{home}/typo .* would refuse", reader.type(scan, exit_codes=(1,))), "an Event")
     step("enforce", {}, {home, "deletion", "annotation"})
     step("enforce", {"exempt": None}, {home, vendor, "deletion", "annotation"})
     step("audit", {}, set())
+    installation.report_ready(0)
+    status = reader.type("tempo-admission policy validate installed")
+    assert "NO READY POD" in status and "0 of 2 replicas" in status and " runs " not in status

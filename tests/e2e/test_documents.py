@@ -22,7 +22,7 @@ TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall", "Remove w
 TYPED_IN_TUTORIAL = {"Try it"}
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
 TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}
-TYPED_IN_AUDIT_TO_ENFORCE = {"What is stored", "What would be refused", "Existing Services", "In some namespaces only",
+TYPED_IN_AUDIT_TO_ENFORCE = {"3. Read the findings", "Existing Services", "In some namespaces only",
                              "Annotate now, and only audit the rest"}
 AGAIN = f"kubectl apply -k {FOLDER}"
 

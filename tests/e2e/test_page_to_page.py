@@ -44,7 +44,7 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
         return [name for name in (PROD, STAGING) if not cluster.api.create(tenants(name, text, "probe"), dry_run=True).ok]
 
     def scan(exit_code):
-        return type_(f"{shell_blocks(INSTALL['What is stored'])[0].strip()} -n {STAGING}", (exit_code,))
+        return type_(f"{shell_blocks(INSTALL['3. Read the findings'])[0].strip()} -n {STAGING}", (exit_code,))
 
     reader = Reader(cluster, installation.folder / "reader", installation.port)
     type_(shell_blocks(INSTALL["2. Install in audit mode"])[0])

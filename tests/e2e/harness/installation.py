@@ -74,7 +74,13 @@ class Installation:
         replica.wait_ready()
         self.replicas.append(replica)
         self.route()
+        self.report_ready(len(self.replicas))
         return replica
+
+    def report_ready(self, replicas):
+        """Writes the Deployment's status, as its controller does."""
+        status = {"replicas": replicas, "readyReplicas": replicas}
+        assert self.cluster.api.merge("Deployment", self.namespace, self.name, {"status": status}, "status").ok
 
     def roll_out(self):
         """What the Deployment's controller does when its pods have changed: new ones take the place of the old."""

@@ -26,13 +26,19 @@ def scan(*arguments):
 
 def scan_as_installed(installation, *more):
     """One pass of the installed scanner, with its account, arguments and policy."""
+    return scan(*installed_arguments(installation), *more)
+
+
+def installed_arguments(installation):
+    """The flags of the installed scanner and of its account, without its pause and its port."""
     cluster, namespace, folder = installation.cluster, installation.namespace, installation.folder / "scanner"
     pod = cluster.api.get("Deployment", namespace, f"{installation.name}-scan").body["spec"]["template"]["spec"]
     for volume in pod.get("volumes", []):
         volumes.mount(folder / volume["name"], cluster.api.get("ConfigMap", namespace, volume["configMap"]["name"]).body)
     token = cluster.kubectl("create", "token", pod["serviceAccountName"], "--namespace", namespace).stdout
     arguments = [one.replace("/etc/tempo-admission", str(folder)) for one in pod["containers"][0]["args"][1:]]
-    return scan(*(one for one in arguments if "--every" not in one), *access_flags(cluster, folder / "token", token), *more)
+    return [*(one for one in arguments if not one.startswith(("--every", "--health-listen"))),
+            *access_flags(cluster, folder / "token", token)]
 
 
 class Scanner:
