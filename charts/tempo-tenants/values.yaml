@@ -31,7 +31,7 @@ strict: false
 otherNamespaces:
   # -- Leave out the Role for a `secretNamespace` that does not exist. Helm needs `get` on a namespace that has no Role yet
   skipMissing: true
-  # -- The `removalAnnotation` of the webhook's rule, if it has `deleteProtection`. Before Helm adds rights in another namespace, it stores and deletes a copy of the declaration
+  # -- Needed only with a webhook of 0.2.0 or earlier whose rule has `deleteProtection`: that rule's `removalAnnotation`, with which Helm may delete its preflight declaration
   removalAnnotation: ""
 
 gateway:

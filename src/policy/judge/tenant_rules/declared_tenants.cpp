@@ -55,11 +55,6 @@ std::vector<std::string> missing_from(std::vector<std::string> names,
   return names;
 }
 
-// Its tokens were not on record so far.
-bool becomes_real(const kube::AdmissionRequest& request) {
-  return is_preflight_declaration(request.old_object) && !is_preflight_declaration(request.object);
-}
-
 class DeclaredJudge {
  public:
   explicit DeclaredJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
@@ -74,7 +69,7 @@ class DeclaredJudge {
     static const tempo::DeclaredTenantsJudgement none;
     const auto& after = config_map_.judges_new() ? readings.after.declared(rule, now) : none;
     if (!new_texts_.empty() && !config_map_.checks_only_changes()) judge_content(after);
-    if (is_same_ && !config_map_.is_removed() && !becomes_real(config_map_.request)) return;
+    if (is_same_ && !config_map_.is_removed() && was_preflight_ == is_preflight_) return;
     judge_change(config_map_.was_selected ? readings.before.declared(rule, now) : none, after);
   }
 
@@ -88,6 +83,13 @@ class DeclaredJudge {
   }
 
   [[nodiscard]] bool are_errors_old() const { return is_same_ && may_errors_be_old(); }
+
+  // Outside of the rule, or as a preflight declaration, the object has lost all its tenants.
+  [[nodiscard]] bool stays_real() const { return !config_map_.is_removed() && !is_preflight_; }
+
+  [[nodiscard]] bool leaves_no_tenant(const tempo::DeclaredTenantsJudgement& after) const {
+    return !stays_real() || (after.is_complete && after.tenants.empty());
+  }
 
   // Null unless the update only takes access away. Both texts are read again for that, so only an
   // error asks for it.
@@ -193,25 +195,22 @@ class DeclaredJudge {
     diff.lacks_changes = config_map_.judges_new() && !after.is_complete;
     if (is_known)
       compare(before, after, diff);
-    else if (config_map_.is_removed() || (after.is_complete && after.tenants.empty()))
-      diff.unread = FileDiff::Unread::removed;
-    else
-      diff.unread = FileDiff::Unread::replaced;
+    else if (!was_preflight_)
+      diff.unread =
+          leaves_no_tenant(after) ? FileDiff::Unread::removed : FileDiff::Unread::replaced;
     config_map_.check_diff(diff);
     note_leaving(is_known ? diff.removed : before.tenants, is_known);
   }
 
   void compare(const tempo::DeclaredTenantsJudgement& before,
                const tempo::DeclaredTenantsJudgement& after, FileDiff& diff) {
-    // Outside of the rule all of them are lost.
-    const auto* remaining = config_map_.is_removed() ? nullptr : &after;
-    diff.removed = remaining ? missing_from(before.tenants, after.tenants) : before.tenants;
-    diff.removes_all = diff.removed.size() == before.tenants.size();
-    if (!config_map_.readings.recorded.emplace(&before, remaining).second) return;
     static const tempo::DeclaredTenantsJudgement none;
-    const auto& request = config_map_.request;
-    record(is_preflight_declaration(request.old_object) ? none : before,
-           is_preflight_declaration(request.object) ? none : after, diff);
+    const auto& real_before = was_preflight_ ? none : before;
+    const auto& remaining = stays_real() ? after : none;
+    diff.removed = missing_from(real_before.tenants, remaining.tenants);
+    diff.removes_all = diff.removed.size() == before.tenants.size();
+    if (config_map_.readings.recorded.emplace(&before, &remaining).second)
+      record(real_before, is_preflight_ ? none : after, diff);
   }
 
   static void record(const tempo::DeclaredTenantsJudgement& before,
@@ -219,8 +218,7 @@ class DeclaredJudge {
     for (const auto& tenant : missing_from(after.tenants, before.tenants))
       diff.changes.push_back(whole_change(TenantChange::What::added, tenant));
     for (const auto& tenant : diff.removed)
-      if (!before.tenants.empty())  // those of a preflight copy were never added
-        diff.changes.push_back(whole_change(TenantChange::What::removed, tenant));
+      diff.changes.push_back(whole_change(TenantChange::What::removed, tenant));
     constexpr std::size_t max_recorded = 100;
     for (std::string& line : tempo::access_changes(before.written, after.written, max_recorded))
       diff.changes.emplace_back(whole_change(TenantChange::What::access, {})).after =
@@ -259,6 +257,11 @@ class DeclaredJudge {
 
   ConfigMapUnderRule& config_map_;
   TenantFindings& findings_ = config_map_.findings;
+  // No tenants are made from a preflight declaration, so it has none to protect or to record. A
+  // copy of a declaration looks the same, but stands for its original.
+  const bool was_preflight_ = is_preflight_declaration(config_map_.request.old_object);
+  const bool is_preflight_ =
+      !config_map_.review.is_of_copy && is_preflight_declaration(config_map_.request.object);
   Texts new_texts_;
   Texts old_texts_;
   bool is_same_ = false;
