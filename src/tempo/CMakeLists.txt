@@ -48,6 +48,7 @@ add_room(tempo
     config/unknown_key.cpp
     declared/access_changes.cpp
     declared/declared_tenants.cpp
+    declared/declared_tokens.cpp
     declared/gateway.cpp
     declared/label_matchers.cpp
     declared/name.cpp

@@ -98,4 +98,4 @@ def test_a_tightened_policy_blocks_a_new_tenant_but_no_revocation(cluster, tenan
         assert answers(*logins) == ["401", "401"]
     for by_name in ({"billing": billing, "new": {}}, {"billing": {}}):
         helm, runs = tenants.upgrade(tenantsByName=by_name)
-        assert (helm.returncode, runs) == (1, []) and "the token never expires" in helm.stderr
+        assert (helm.returncode, runs) == (1, []) and "' never expires" in helm.stderr

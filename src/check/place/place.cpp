@@ -1,8 +1,9 @@
 #include "check/place/place.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <iterator>
-#include <set>
+#include <map>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -24,6 +25,7 @@
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -133,12 +135,21 @@ void move_to_files(const SourceText& source, CheckResult& result) {
 // One line of `tenantsByName` makes two tokens and two access policies, which share its problems.
 // So do the tenants that inherit a common limit.
 void merge_equal_findings(CheckResult& result) {
-  std::set<std::tuple<Position, std::string, std::string, Severity>> known;
-  std::erase_if(result.findings, [&](const ReportedFinding& found) {
+  std::map<std::tuple<Position, std::string, std::string, Severity>, std::size_t> indexes;
+  std::vector<ReportedFinding> kept;
+  for (ReportedFinding& found : result.findings) {
     const Diagnostic& what = found.finding.what;
-    return found.in_file &&
-           !known.emplace(*found.in_file, what.code, what.message, what.severity).second;
-  });
+    const bool is_of_team = !found.written_path.empty() && tempo::names_its_token(what);
+    const auto [known, is_new] =
+        indexes.try_emplace({found.in_file.value_or(Position()), what.code,
+                             is_of_team ? what.tenant_name : what.message, what.severity},
+                            kept.size());
+    if (is_new || !found.in_file)
+      kept.push_back(std::move(found));
+    else if (is_of_team)
+      tempo::name_token_too(kept[known->second].finding.what, what);
+  }
+  result.findings = std::move(kept);
 }
 
 // A file that any installation makes a Secret of is a secret for all.

@@ -21,6 +21,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
@@ -177,9 +178,10 @@ bool Revocation::is_credential_already_stored(const Diagnostic& finding) const {
 bool Revocation::inherits(const Diagnostic& finding) const {
   if (finding.code == code::declared_secret_in_clear.code)
     return is_credential_already_stored(finding);
-  // If some stored findings have no message to compare, the count for the code decides alone.
+  // If some stored findings have no message to compare, the count for the code decides alone. It
+  // also does for a message with a token's tenants, because a revocation may take some away.
   return may_inherit_code(finding.code) &&
-         (!before_.judgement.unlisted.empty() ||
+         (!before_.judgement.unlisted.empty() || tempo::names_its_token(finding) ||
           stored_findings_.contains({finding.code, finding.message}));
 }
 

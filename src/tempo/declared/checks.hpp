@@ -89,8 +89,8 @@ struct NameFault {
 [[nodiscard]] std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view name);
 
 // Reports every broken rule. References are resolved across all parts.
-void check_declared(const Declaration& declaration, const DeclaredTenantsSettings& settings,
-                    DeclaredReport& report);
+void check_declared(const Declaration& declaration, const DeclaredObjects& objects,
+                    const DeclaredTenantsSettings& settings, DeclaredReport& report);
 
 [[nodiscard]] DeclaredObjects objects_in(const Declaration& declaration);
 
@@ -98,7 +98,8 @@ void check_declared(const Declaration& declaration, const DeclaredTenantsSetting
 [[nodiscard]] ItemOwners owners_in(const Declaration& declaration);
 
 // Reports what the gateway cannot enforce.
-void check_for_gateway(const Declaration& declaration, DeclaredReport& report);
+void check_for_gateway(const Declaration& declaration, const DeclaredObjects& objects,
+                       DeclaredReport& report);
 
 inline constexpr const char* secret_hint =
     "keep it in a Secret: the admin API creates the token and shows it only once";

@@ -56,10 +56,10 @@ std::vector<std::pair<std::size_t, yaml::Document>> read_parts(
   return documents;
 }
 
-void check_backend(const Declaration& declaration, std::string_view backend,
-                   DeclaredReport& report) {
+void check_backend(const Declaration& declaration, const DeclaredObjects& objects,
+                   std::string_view backend, DeclaredReport& report) {
   if (backend == gateway_backend) {
-    check_for_gateway(declaration, report);
+    check_for_gateway(declaration, objects, report);
   } else if (!backend.empty() && backend != admin_api_backend) {
     report.add(code::declared_unknown_backend, {}, "unknown backend " + quoted_or_redacted(backend),
                "write gateway or admin-api");
@@ -80,14 +80,14 @@ DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenant
     check_values_for_secrets(document, part, settings.backend, report);
     check_lines_for_secrets(parts[part].text, part, report, "#");
   }
-  check_declared(declaration, settings, report);
+  judgement.written = objects_in(declaration);
+  check_declared(declaration, judgement.written, settings, report);
   // A declaration that could not be read is not known to be empty.
   if (!parts.empty() && documents.size() == parts.size())
-    check_backend(declaration, settings.backend, report);
+    check_backend(declaration, judgement.written, settings.backend, report);
 
   for (const auto& tenant : declaration.tenants)
     if (tenant.name) judgement.tenants.emplace_back(tenant.name->text);
-  judgement.written = objects_in(declaration);
   report.finish(judgement, owners_in(declaration));
   judgement.declares_nothing = declaration.tenants.empty() && declaration.access_policies.empty() &&
                                declaration.tokens.empty() && judgement.diagnostics.empty();

@@ -1,21 +1,23 @@
 // The one list of what the gateway refuses or warns of, for `check`, the webhook and `provision`.
 #include <cstddef>
 #include <map>
-#include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 
 #include "tempo/declared/checks.hpp"
 #include "tempo/declared/report.hpp"
+#include "tempo/declared/token_words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
 
 // In base64 and with the password, such a user name fits nginx's default of 8 KiB for a header.
 constexpr std::size_t max_user_tenants_bytes = 4096;
-// The width of the column basic_auth_user in Grafana's table of data sources.
+// The width of the column basic_auth_user in Grafana's table of data sources. Source:
+// pkg/services/sqlstore/migrations/datasource_mig.go.
 constexpr std::size_t max_grafana_user_bytes = 255;
 
 void check_enforceable(const DeclaredAccessPolicy& policy, DeclaredReport& report) {
@@ -43,55 +45,49 @@ void check_enforceable(const DeclaredAccessPolicy& policy, DeclaredReport& repor
            "split it into access policies with fewer tenants");
 }
 
-bool is_set_inactive(const std::optional<LocatedText>& status) {
-  return status && status->text == "inactive";
-}
-
 // Returns the length of "TENANT|TENANT.SCOPE.", as src/provision/password_file.cpp writes it.
-std::size_t user_prefix_bytes(const DeclaredAccessPolicy& policy,
-                              const std::set<std::string_view>& inactive_tenants) {
-  std::set<std::string_view> words;
-  for (const auto& realm : policy.realms)
-    if (realm.tenant && !inactive_tenants.contains(realm.tenant->text))
-      words.insert(realm.tenant->text);
-  for (const auto& scope : policy.scopes) words.insert(scope.text);
+std::size_t user_prefix_bytes(const DeclaredObjects& objects, const std::string& access_policy) {
   std::size_t bytes = 0;
-  for (const std::string_view word : words) bytes += word.substr(word.find(':') + 1).size() + 1;
+  for (const std::string& tenant : active_tenants(objects, access_policy))
+    bytes += tenant.size() + 1;
+  for (const std::string_view scope : objects.access_policies.at(access_policy).scopes)
+    bytes += scope.substr(scope.find(':') + 1).size() + 1;
   return bytes;
 }
 
 void check_user_name(const DeclaredToken& token,
-                     const std::map<std::string_view, std::size_t>& prefix_bytes,
+                     const std::map<std::string_view, std::size_t>& prefix_bytes, TokenWords& words,
                      DeclaredReport& report) {
-  if (!token.name || !token.access_policy || is_set_inactive(token.status)) return;
+  if (!token.name || !token.access_policy) return;
   const auto prefix = prefix_bytes.find(token.access_policy->text);
   if (prefix == prefix_bytes.end()) return;
   const std::string rotation =
       token.generation > 1 ? "-v" + std::to_string(token.generation) + '-' : "";
   const std::size_t bytes = prefix->second + token.name->text.size() + rotation.size();
-  if (bytes <= max_grafana_user_bytes) return;
+  if (bytes <= max_grafana_user_bytes || words.is_revoked(token)) return;
   report.add(code::declared_long_name, token.name->location,
-             "the token's user name has " + std::to_string(bytes) +
-                 " characters, but a Grafana data source stores at most 255",
+             words.sentence(token, "is too long for a Grafana data source: its user name has " +
+                                       std::to_string(bytes) + " characters, and 255 fit"),
              "split its access policy into several with fewer tenants, each with its own token");
 }
 
-void check_user_names(const Declaration& declaration, DeclaredReport& report) {
-  std::set<std::string_view> inactive_tenants;
-  for (const auto& tenant : declaration.tenants)
-    if (tenant.name && is_set_inactive(tenant.status)) inactive_tenants.insert(tenant.name->text);
+// No data source uses a token that cannot read.
+void check_user_names(const Declaration& declaration, const DeclaredObjects& objects,
+                      DeclaredReport& report) {
   std::map<std::string_view, std::size_t> prefix_bytes;
-  for (const auto& policy : declaration.access_policies)
-    if (policy.name && !is_set_inactive(policy.status))
-      prefix_bytes[policy.name->text] = user_prefix_bytes(policy, inactive_tenants);
-  for (const auto& token : declaration.tokens) check_user_name(token, prefix_bytes, report);
+  for (const auto& [name, policy] : objects.access_policies)
+    if (policy.scopes.contains("traces:read"))
+      prefix_bytes[name] = user_prefix_bytes(objects, name);
+  TokenWords words(objects);
+  for (const auto& token : declaration.tokens) check_user_name(token, prefix_bytes, words, report);
 }
 
 }  // namespace
 
-void check_for_gateway(const Declaration& declaration, DeclaredReport& report) {
+void check_for_gateway(const Declaration& declaration, const DeclaredObjects& objects,
+                       DeclaredReport& report) {
   for (const auto& policy : declaration.access_policies) check_enforceable(policy, report);
-  check_user_names(declaration, report);
+  check_user_names(declaration, objects, report);
   if (declaration.tenants.empty() && declaration.access_policies.empty())
     report.add(code::declared_unenforceable, {},
                "the declaration is empty, which would revoke every token",

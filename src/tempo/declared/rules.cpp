@@ -6,12 +6,14 @@
 #include <set>
 #include <string>
 
+#include "tempo/declared/token_words.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -30,7 +32,6 @@ constexpr std::array<std::string_view, 2> statuses = {"active", "inactive"};
 // An unknown reference is compared with at most this many names, to keep the work linear.
 constexpr std::size_t max_candidates = 100;
 constexpr std::size_t max_namespace_bytes = 63;
-constexpr std::chrono::days expiry_notice{14};
 // A hint has no date of its own, because any date passes.
 constexpr const char* timestamp_form = "in the form \"YYYY-MM-DDT00:00:00Z\"";
 
@@ -57,11 +58,13 @@ std::optional<yaml::ScalarFix> meant_timestamp(std::string_view written) {
 
 class DeclaredRules {
  public:
-  DeclaredRules(const Declaration& declaration, const DeclaredTenantsSettings& settings,
-                DeclaredReport& report)
-      : declaration_(declaration), settings_(settings), report_(report) {}
+  DeclaredRules(const Declaration& declaration, const DeclaredObjects& objects,
+                const DeclaredTenantsSettings& settings, DeclaredReport& report)
+      : declaration_(declaration), settings_(settings), report_(report), words_(objects) {}
 
   void check() {
+    // An alert rests on these warnings, so no others may take their place under the cap.
+    for (const auto& token : declaration_.tokens) announce_expiry(token);
     const bool is_at_gateway = settings_.backend == gateway_backend;
     const DeclaredNames tenants = check_names(
         is_at_gateway ? NamedThing::gateway_tenant : NamedThing::tenant, declaration_.tenants);
@@ -105,21 +108,25 @@ class DeclaredRules {
                 nearest_declared_fix(status->text, NameList(statuses.begin(), statuses.end())));
   }
 
-  void check_secret_namespace(const LocatedText& written) {
+  // `token` is null for the namespace of a tenant.
+  void check_secret_namespace(const LocatedText& written, const DeclaredToken* token = nullptr) {
+    const auto user = [&] {
+      return token == nullptr ? "" : "; " + words_.sentence(*token, "asks for it");
+    };
     const auto& allowed = settings_.secret_namespaces;
     if (!has_dns_label_form(written.text) || written.text.size() > max_namespace_bytes) {
       report_.add(code::declared_secret_namespace, written.location,
-                  quoted_or_redacted(written.text) + " is not a valid namespace name",
+                  quoted_or_redacted(written.text) + " is not a valid namespace name" + user(),
                   "use at most 63 of a-z 0-9 -, with a letter or digit at both ends");
     } else if (!allowed.empty() && !is_one_of(written.text, allowed)) {
-      report_.add(
-          code::declared_secret_namespace, written.location,
-          "token Secrets may not be written to namespace " + quoted_or_redacted(written.text),
-          nearest_declared(written.text, NameList(allowed.begin(), allowed.end())));
+      report_.add(code::declared_secret_namespace, written.location,
+                  "token Secrets may not be written to namespace " +
+                      quoted_or_redacted(written.text) + user(),
+                  nearest_declared(written.text, NameList(allowed.begin(), allowed.end())));
     } else if (allowed.empty() && written.text.starts_with("kube-")) {
       report_.add(code::declared_system_namespace, written.location,
                   "the Job may create Secrets in " + quoted_or_redacted(written.text) +
-                      ", a namespace of Kubernetes itself",
+                      ", a namespace of Kubernetes itself" + user(),
                   "use the namespace of the token's clients");
     }
   }
@@ -155,11 +162,13 @@ class DeclaredRules {
   void check_reference(const LocatedText& name, const DeclaredNames& declared,
                        const FindingInfo& code, NamedThing kind) {
     if (declared.first.contains(name.text) || !report_.admits(code)) return;
+    std::string hint = nearest_declared(name.text, declared.candidates);
+    if (hint.empty() && kind == NamedThing::tenant)
+      hint = "remove this realm if the tenant has left, or else declare the tenant";
     report_.add(
         code, name.location,
         std::string(to_string(kind)) + ' ' + quoted_or_redacted(name.text) + " is not declared",
-        nearest_declared(name.text, declared.candidates),
-        nearest_declared_fix(name.text, declared.candidates));
+        hint, nearest_declared_fix(name.text, declared.candidates));
   }
 
   void check_scope(const LocatedText& scope, std::string_view policy) {
@@ -182,13 +191,13 @@ class DeclaredRules {
 
   void check_token(const DeclaredToken& token, const DeclaredNames& policies) {
     check_status(token.status);
-    if (token.secret_namespace) check_secret_namespace(*token.secret_namespace);
+    if (token.secret_namespace) check_secret_namespace(*token.secret_namespace, &token);
     if (token.access_policy)
       check_reference(*token.access_policy, policies, code::declared_unknown_policy,
                       NamedThing::access_policy);
     if (token.old_value_until) check_rotation(*token.old_value_until);
     if (token.expiration)
-      check_expiration(*token.expiration, token.status);
+      check_lifetime(token, *token.expiration);
     else if (!token.has_expiration)
       report_missing_expiration(token);
   }
@@ -199,7 +208,7 @@ class DeclaredRules {
     if (settings_.require_expiration) code.effect = Effect::error;
     const Location location{token.location.part, token.location.path + ".expiration",
                             token.location.position};
-    report_.add(code, location, "the token never expires",
+    report_.add(code, location, words_.sentence(token, "never expires"),
                 std::string("add an expiration ") + timestamp_form);
   }
 
@@ -220,38 +229,45 @@ class DeclaredRules {
     return std::nullopt;
   }
 
-  void check_expiration(const LocatedText& expiration, const std::optional<LocatedText>& status) {
+  void check_lifetime(const DeclaredToken& token, const LocatedText& expiration) {
     const auto time = checked_time(expiration);
-    if (!time || !settings_.now) return;
-    const auto left = *time - *settings_.now;
-    if (left.count() <= 0) {
-      report_.add(code::declared_expired, expiration.location,
-                  "the token expired at " + quoted_or_redacted(expiration.text),
-                  "renew it or remove it");
-    } else if (settings_.max_lifetime && left > *settings_.max_lifetime) {
-      const auto days = std::chrono::floor<std::chrono::days>(*settings_.max_lifetime).count();
-      report_.add(
-          code::declared_expiration_too_far, expiration.location,
-          "the token expires at " + quoted_or_redacted(expiration.text) + ", later than allowed",
-          "write a time at most " + std::to_string(days) + " days from now");
-    } else if (left <= expiry_notice && !(status && status->text == "inactive")) {
-      report_.add(code::declared_expires_soon, expiration.location,
-                  "the token expires soon, at " + quoted_or_redacted(expiration.text),
-                  "extend it before then, or its clients will need a new value");
-    }
+    if (!time || !settings_.now || !settings_.max_lifetime) return;
+    if (*time - *settings_.now <= *settings_.max_lifetime) return;
+    const auto days = std::chrono::floor<std::chrono::days>(*settings_.max_lifetime).count();
+    report_.add(code::declared_expiration_too_far, expiration.location,
+                words_.sentence(token, "expires at " + quoted_or_redacted(expiration.text) +
+                                           ", later than allowed"),
+                "write a time at most " + std::to_string(days) + " days from now");
+  }
+
+  void announce_expiry(const DeclaredToken& token) {
+    if (!token.expiration || !settings_.now) return;
+    const auto& [time, location] = *token.expiration;
+    const Expiry expiry = expiry_at(*settings_.now, time);
+    if (expiry == Expiry::distant || words_.is_revoked(token)) return;
+    if (expiry == Expiry::passed)
+      report_.add(code::declared_expired, location,
+                  words_.sentence(token, "expired at " + quoted_or_redacted(time)),
+                  "extend it and restart its clients, or set its status to inactive");
+    else if (!settings_.max_lifetime ||
+             parse_rfc3339(time) <= *settings_.now + *settings_.max_lifetime)
+      report_.add(code::declared_expires_soon, location,
+                  words_.sentence(token, "expires soon, at " + quoted_or_redacted(time)),
+                  "extend it before then, which keeps its password");
   }
 
   const Declaration& declaration_;
   const DeclaredTenantsSettings& settings_;
   DeclaredReport& report_;
+  TokenWords words_;
   TenantRegexes regexes_;
 };
 
 }  // namespace
 
-void check_declared(const Declaration& declaration, const DeclaredTenantsSettings& settings,
-                    DeclaredReport& report) {
-  DeclaredRules(declaration, settings, report).check();
+void check_declared(const Declaration& declaration, const DeclaredObjects& objects,
+                    const DeclaredTenantsSettings& settings, DeclaredReport& report) {
+  DeclaredRules(declaration, objects, settings, report).check();
 }
 
 }  // namespace tempo_admission::tempo

@@ -145,6 +145,8 @@ def test_a_release_without_a_namespace_is_rendered_into_that_of_the_flag(tmp_pat
 def test_the_two_tokens_of_a_tenant_share_a_finding(tmp_path):
     report = Report(tmp_path, {"tenants.yaml": "tenantsByName:\n  shop: {}\n  search: {}\n"})
     assert sorted((one["fileLine"], one["code"]) for one in report.findings) == [(line, "declared/missing-expiration") for line in (2, 3)]
+    messages = [one["message"] for one in report.findings]
+    assert "token 'write-shop' never expires (tenant 'shop'); the same holds for token 'read-shop'" in messages
 
 
 @pytest.mark.parametrize(

@@ -14,8 +14,10 @@
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/revocation.hpp"
 #include "policy/tenants/tenant_names.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -123,11 +125,24 @@ class DeclaredJudge {
     findings_.note(key, what, evidence_if(are_errors_old(), Evidence::old));
   }
 
+  // The chart generates the declaration, so a line or an index in it leads nowhere. Only `check`
+  // has it in a file that the user can open.
+  [[nodiscard]] Diagnostic without_generated_place(Diagnostic finding) const {
+    const Review& review = config_map_.review;
+    if ((review.has_writer() || review.terms.is_stored) && tempo::names_its_token(finding) &&
+        config_map_.request.object.labels().find("app.kubernetes.io/name") == "tempo-tenants") {
+      finding.position = {};
+      finding.path.clear();
+    }
+    return finding;
+  }
+
   void judge_content(const tempo::DeclaredTenantsJudgement& judgement) {
     for (const auto* text : new_texts_)
       if (text->fault) note_content(text->key, *text->fault);
     for (const auto& what : judgement.diagnostics)
-      findings_.note(judgement.keys[what.part], what, evidence_if(is_old(what), Evidence::old));
+      findings_.note(judgement.keys[what.part], without_generated_place(what),
+                     evidence_if(is_old(what), Evidence::old));
     findings_.note_unlisted(
         new_texts_.front()->key, judgement, config_map_.readings.after.effort(),
         [&](const auto& finding) { return is_old(finding); },

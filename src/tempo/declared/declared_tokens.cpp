@@ -1,0 +1,72 @@
+#include "tempo_admission/tempo/declared_tokens.hpp"
+
+#include <chrono>
+#include <cstddef>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "tempo/findings/quoting.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
+
+namespace tempo_admission::tempo {
+
+std::set<std::string> active_tenants(const DeclaredObjects& declared,
+                                     const std::string& access_policy) {
+  const auto policy = declared.access_policies.find(access_policy);
+  if (policy == declared.access_policies.end() || !policy->second.is_active) return {};
+  std::set<std::string> names;
+  for (const auto& realm : policy->second.realms) {
+    const auto tenant = declared.tenants.find(realm.tenant);
+    if (tenant == declared.tenants.end() || tenant->second.is_active) names.insert(realm.tenant);
+  }
+  return names;
+}
+
+Expiry expiry_at(std::chrono::sys_seconds now, std::string_view expiration) {
+  constexpr std::chrono::days notice{14};
+  const auto time = parse_rfc3339(expiration);
+  if (!time || *time - now > notice) return Expiry::distant;
+  return *time > now ? Expiry::soon : Expiry::passed;
+}
+
+std::string token_in_words(std::string_view name) {
+  return name.empty() ? "the token" : "token " + quoted_or_redacted(name);
+}
+
+std::string tenants_remark(const std::set<std::string>& tenants) {
+  constexpr std::size_t max_bytes = 200;
+  if (tenants.empty()) return {};
+  std::string names;
+  std::size_t unnamed = tenants.size();
+  for (const std::string& tenant : tenants) {
+    if (names.size() > max_bytes) break;
+    names += (names.empty() ? "" : ", ") + quoted_or_redacted(tenant);
+    --unnamed;
+  }
+  if (unnamed > 0) names += " and " + std::to_string(unnamed) + " more";
+  return (tenants.size() == 1 ? " (tenant " : " (tenants ") + names + ')';
+}
+
+bool names_its_token(const Diagnostic& finding) {
+  return finding.path.starts_with("tokens[") &&
+         is_one_of(finding.code,
+                   {code::declared_expired.code, code::declared_expires_soon.code,
+                    code::declared_expiration_too_far.code, code::declared_missing_expiration.code,
+                    code::declared_long_name.code, code::declared_secret_namespace.code,
+                    code::declared_system_namespace.code});
+}
+
+void name_token_too(Diagnostic& finding, const Diagnostic& twin) {
+  constexpr std::string_view start = "token '";
+  const std::size_t begin = twin.message.find(start);
+  if (begin == std::string::npos || finding.message == twin.message) return;
+  const std::size_t end = twin.message.find('\'', begin + start.size()) + 1;
+  finding.message += "; the same holds for " + twin.message.substr(begin, end - begin);
+}
+
+}  // namespace tempo_admission::tempo
