@@ -25,7 +25,7 @@ limits:
 
 # -- `gateway` for the nginx gateway of open-source Tempo, or `admin-api` for Grafana Enterprise Traces
 backend: gateway
-# -- Fail the upgrade for every problem. Otherwise one that only keeps a tenant or token from getting access is logged and becomes an Event
+# -- Fail the upgrade for every problem, and write no Events. Otherwise one that only keeps a tenant or token from getting access is logged and becomes an Event
 strict: false
 
 otherNamespaces:

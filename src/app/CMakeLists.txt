@@ -34,7 +34,7 @@ add_room(app
     policy_command.cpp
     policy_flags.cpp
     policy_source.cpp
-    provision/problem_events.cpp
+    provision/outcome_events.cpp
     provision/provision_command.cpp
     provision/provision_flags.cpp
     provision/provision_output.cpp

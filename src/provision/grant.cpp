@@ -1,9 +1,14 @@
 #include "provision/grant.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <string>
+#include <utility>
+#include <vector>
 #include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 
 namespace tempo_admission::provision {
 namespace {
@@ -32,16 +37,29 @@ Grants grants_of(const DeclaredObjects& declared, const std::string& own_namespa
     grant.secret_namespace = namespace_of(token, declared);
     if (grant.secret_namespace.empty()) grant.secret_namespace = own_namespace;
     grant.scopes = policy.scopes;
-    for (const auto& realm : policy.realms)
-      if (policy.is_active && declared_or_default(declared.tenants, realm.tenant).is_active)
-        grant.tenants.insert(realm.tenant);
+    grant.tenants = tempo::active_tenants(declared, token.access_policy);
     grant.generation = grant.declared_generation = token.generation;
     if (parse_rfc3339(token.old_value_until)) grant.old_value_until = token.old_value_until;
     grant.has_overlap_ended = parse_rfc3339(token.old_value_until).value_or(never) <= now;
-    if (parse_rfc3339(token.expiration).value_or(never) <= now) grant.ended = "expired";
+    if (tempo::expiry_at(now, token.expiration) == tempo::Expiry::passed) grant.ended = "expired";
     if (!token.is_active) grant.ended = "inactive";
   }
   return grants;
+}
+
+std::vector<DueToken> tokens_with(tempo::Expiry expiry, const DeclaredObjects& declared,
+                                  std::chrono::sys_seconds now) {
+  std::vector<DueToken> due;
+  for (const auto& [name, token] : declared.tokens) {
+    if (!token.is_active || tempo::expiry_at(now, token.expiration) != expiry) continue;
+    auto tenants = tempo::active_tenants(declared, token.access_policy);
+    if (!tenants.empty())
+      due.push_back({.name = name, .tenants = std::move(tenants), .expiration = token.expiration});
+  }
+  std::ranges::stable_sort(due, {}, [now](const DueToken& token) {
+    return std::chrono::abs(parse_rfc3339(token.expiration).value_or(now) - now);
+  });
+  return due;
 }
 
 }  // namespace tempo_admission::provision

@@ -5,8 +5,11 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
+#include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 
 namespace tempo_admission::provision {
 
@@ -38,5 +41,10 @@ template <class Object>
 // The chart's roles name the same Secrets: templates/_secrets.tpl must agree with this function.
 [[nodiscard]] Grants grants_of(const tempo::DeclaredObjects& declared,
                                const std::string& own_namespace, std::chrono::sys_seconds now);
+
+// Leaves out the tokens that are revoked anyway. The expiration nearest to `now` comes first.
+[[nodiscard]] std::vector<DueToken> tokens_with(tempo::Expiry expiry,
+                                                const tempo::DeclaredObjects& declared,
+                                                std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::provision

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "provision/cluster.hpp"
+#include "provision/grant.hpp"
 #include "provision/plan.hpp"
 #include "provision/survey.hpp"
 #include "provision/valueless_keys.hpp"
@@ -23,6 +24,7 @@
 #include "tempo_admission/policy/stored_declaration.hpp"
 #include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 
 namespace tempo_admission::provision {
 namespace {
@@ -71,6 +73,9 @@ class Run {
     if (unread_) unread_->is_tolerable = !outcome_.problems.empty();
     if (unread_) outcome_.problems.push_back(*unread_);
     outcome_.could_read = !unread_;
+    const auto now = dependencies_.now();
+    outcome_.expiring = tokens_with(tempo::Expiry::soon, declared_, now);
+    outcome_.expired = tokens_with(tempo::Expiry::passed, declared_, now);
     return std::move(outcome_);
   }
 

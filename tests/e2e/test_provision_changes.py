@@ -78,7 +78,7 @@ def test_a_stored_declaration_that_the_gateway_cannot_enforce_still_revokes(clus
     cluster.api.merge("ConfigMap", teams.namespace, NAME, {"data": {"tenants.yaml": json.dumps(stored)}})
     run = teams.run()
     assert (run.code, run.actions()) == (1, ["revoke token read-team-a", "revoke token write-team-a"])
-    assert has_login(teams, "read-team-b") and "the declaration has errors" in events(teams)[0]
+    assert has_login(teams, "read-team-b") and any("the declaration has errors" in event for event in events(teams))
 
 
 def test_a_policy_that_cannot_be_read_stops_no_revocation(teams):

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -35,6 +36,13 @@ struct Problem {
   bool is_tolerable = false;
 };
 
+// A token that needs a later expiration. That is not a problem of the run, which would fail it.
+struct DueToken {
+  std::string name;
+  std::set<std::string> tenants;
+  std::string expiration;  // RFC 3339
+};
+
 // What the last reading showed.
 struct Outcome {
   std::string hash;                            // SHA-256 of the declaration; empty if never read
@@ -42,6 +50,8 @@ struct Outcome {
   std::vector<Action> actions = {};            // that are still to do
   std::vector<Resource> undeclared = {};       // active in the admin API, and left alone
   std::vector<Problem> problems = {};          // none after apply(): all reads back as declared
+  std::vector<DueToken> expiring = {};
+  std::vector<DueToken> expired = {};
   bool could_read = false;  // if not, the last problem says which server or object was missing
 };
 

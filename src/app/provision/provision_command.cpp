@@ -15,7 +15,7 @@
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
-#include "app/provision/problem_events.hpp"
+#include "app/provision/outcome_events.hpp"
 #include "app/provision/provision_output.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -145,7 +145,7 @@ int run_with(const ProvisionCommand& command, const policy::Policy& policy,
   const auto outcome = command.applies
                            ? provision::apply(command.settings, policy, dependencies)
                            : provision::plan(command.settings, policy, dependencies, proposal);
-  if (is_lenient_run(command)) write_problem_events(outcome.problems, command.settings, *cluster);
+  if (is_lenient_run(command)) write_outcome_events(outcome, command.settings, *cluster);
   if (command.applies)
     log_outcome(outcome);
   else if (command.format == ReportFormat::json)

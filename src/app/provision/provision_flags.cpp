@@ -63,8 +63,8 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
                "needs --context or --kube-url")
       ->envname(environment_twin("--apply"));
   sub.add_flag("--lenient", command->is_lenient,
-               "With --apply: write an Event for each problem, and exit 0 if they only keep "
-               "single tenants or tokens from getting access")
+               "With --apply: write Events about problems and expiring tokens, and exit 0 if the "
+               "problems only keep single tenants or tokens from getting access")
       ->envname(environment_twin("--lenient"));
   sub.add_flag("--rollback", command->settings.is_rollback,
                "With --lenient: also exit 0 if the policy keeps tokens from being issued, because "

@@ -1,6 +1,7 @@
 #include "app/provision/provision_output.hpp"
 
 #include <cstddef>
+#include <string>
 #include <string_view>
 
 #include "app/output.hpp"
@@ -10,6 +11,7 @@
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -19,6 +21,26 @@ using provision::Problem;
 using provision::Resource;
 
 constexpr std::size_t explanation_limit_bytes = 1024;
+
+// The declaration is usually generated, so a token is found by its name and not by its line.
+std::string finding_text(const policy::Finding& finding) {
+  const Diagnostic& problem = finding.what;
+  if (!tempo::names_its_token(problem)) return describe(finding.key, problem);
+  return problem.message + (problem.hint.empty() ? "" : "; " + problem.hint);
+}
+
+struct LastLine {
+  LogLevel level;
+  std::string_view message;
+};
+
+LastLine last_line_of(const provision::Outcome& outcome) {
+  if (!outcome.problems.empty())
+    return {.level = LogLevel::error, .message = "not everything is as declared"};
+  if (!outcome.expired.empty()) return {.level = LogLevel::warn, .message = "tokens have expired"};
+  if (!outcome.expiring.empty()) return {.level = LogLevel::warn, .message = "tokens expire soon"};
+  return {.level = LogLevel::info, .message = "everything is as declared"};
+}
 
 void write_members(JsonWriter& json, const Resource& subject) {
   json.text("kind", subject.kind).text("name", subject.name, explanation_limit_bytes);
@@ -39,7 +61,7 @@ void write_members(JsonWriter& json, const Problem& problem) {
 void write_members(JsonWriter& json, const policy::Finding& finding) {
   json.text("severity", finding.what.severity == Severity::error ? "error" : "warning");
   json.text("code", finding.what.code);
-  json.text("detail", describe(finding.key, finding.what), explanation_limit_bytes);
+  json.text("detail", finding_text(finding), explanation_limit_bytes);
 }
 
 template <class Items>
@@ -78,7 +100,7 @@ std::string problem_text(const Problem& problem) {
 void print_plan_text(const provision::Outcome& outcome, const std::string& next_step) {
   for (const auto& finding : outcome.findings)
     print_line((finding.what.severity == Severity::error ? "error: " : "warning: ") +
-               describe(finding.key, finding.what));
+               finding_text(finding));
   for (const Resource& subject : outcome.undeclared)
     print_line("warning: " + subject.text() + " is active, but not declared");
   for (const Action& action : outcome.actions)
@@ -88,7 +110,7 @@ void print_plan_text(const provision::Outcome& outcome, const std::string& next_
   if (!outcome.actions.empty())
     print_line("nothing was written; " + next_step + " to carry this out");
   else if (outcome.problems.empty())
-    print_line("everything is as declared");
+    print_line(last_line_of(outcome).message);
 }
 
 void print_plan_json(const provision::Outcome& outcome) {
@@ -132,9 +154,8 @@ void log_outcome(const provision::Outcome& outcome) {
     log_item(LogLevel::warn, "active, but not declared", outcome.hash, subject);
   for (const Problem& problem : outcome.problems)
     log_item(LogLevel::error, "problem", outcome.hash, problem);
-  const bool is_done = outcome.problems.empty();
-  log_line(is_done ? LogLevel::info : LogLevel::error,
-           is_done ? "everything is as declared" : "not everything is as declared", outcome.hash,
+  const auto [level, message] = last_line_of(outcome);
+  log_line(level, message, outcome.hash,
            [&](JsonWriter& json) { json.number("problems", outcome.problems.size()); });
 }
 

@@ -1,0 +1,103 @@
+#include "app/provision/outcome_events.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/provision/provision_output.hpp"
+#include "app/serve/event_request.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/tempo/declared_tokens.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+client::Request warning_event(std::string_view reason, std::string_view message,
+                              const provision::Settings& settings,
+                              std::string_view name_suffix = {}) {
+  return event_request({.component = "tempo-admission-provision",
+                        .type = "Warning",
+                        .reason = reason,
+                        .message = message,
+                        .api_version = "v1",
+                        .kind = "ConfigMap",
+                        .namespace_name = settings.namespace_name,
+                        .name = settings.config_map,
+                        .name_suffix = name_suffix});
+}
+
+struct ExpiryWords {
+  const char* reason;
+  const char* verb;
+  const char* hint;
+};
+
+constexpr ExpiryWords before_expiry{.reason = "TokenExpiresSoon",
+                                    .verb = " expires at ",
+                                    .hint = "extend each before then, which keeps its password"};
+constexpr ExpiryWords after_expiry{
+    .reason = "TokenExpired",
+    .verb = " expired at ",
+    .hint = "extend each and restart its clients, or set its status to inactive"};
+
+// The Event is named after its tokens. So the API server refuses a repetition for as long as it
+// keeps the Event, and the runs need no memory.
+client::Request expiry_event(const std::vector<provision::DueToken>& tokens,
+                             const ExpiryWords& words, const provision::Settings& settings) {
+  constexpr std::size_t max_list_bytes = event_message_limit_bytes - 128;  // the hint follows
+  constexpr std::size_t name_digits = 16;
+  std::string list;
+  std::string message;
+  std::size_t unnamed = 0;
+  for (const auto& [name, tenants, expiration] : tokens) {
+    list.append(tempo::token_in_words(name)).append(words.verb).append(expiration);
+    list.append(tempo::tenants_remark(tenants)).append("; ");
+    if (list.size() <= max_list_bytes)
+      message = list;
+    else
+      ++unnamed;
+  }
+  if (unnamed > 0) message += "and " + std::to_string(unnamed) + " more; ";
+  return warning_event(words.reason, message + words.hint, settings,
+                       crypto::sha256_hex(settings.config_map + ' ' + list).substr(0, name_digits));
+}
+
+std::vector<client::Request> events_of(const provision::Outcome& outcome,
+                                       const provision::Settings& settings) {
+  constexpr std::size_t max_problems = 20;
+  std::vector<client::Request> events;
+  if (!outcome.expired.empty())
+    events.push_back(expiry_event(outcome.expired, after_expiry, settings));
+  if (!outcome.expiring.empty())
+    events.push_back(expiry_event(outcome.expiring, before_expiry, settings));
+  const std::span problems(outcome.problems);
+  for (const auto& problem : problems.last(std::min(problems.size(), max_problems)))
+    events.push_back(warning_event("NotAsDeclared", problem_text(problem), settings));
+  return events;
+}
+
+}  // namespace
+
+void write_outcome_events(const provision::Outcome& outcome, const provision::Settings& settings,
+                          client::ApiServer& api) {
+  constexpr unsigned already_exists = 409;
+  // The run's own deadline may have passed.
+  const client::Deadline deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
+  for (client::Request& event : events_of(outcome, settings)) {
+    const auto answer = api.send(std::move(event), deadline);
+    if (!answer) return log_unwritten_event(answer.error().message);
+    if (!answer->is_success() && answer->status != already_exists)
+      return log_unwritten_event(client::status_text(answer->status));
+  }
+}
+
+}  // namespace tempo_admission::app
