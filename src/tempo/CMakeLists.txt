@@ -47,6 +47,7 @@ add_room(tempo
     config/start/start_scene.cpp
     config/unknown_key.cpp
     declared/access_changes.cpp
+    declared/client_restarts.cpp
     declared/declared_tenants.cpp
     declared/declared_tokens.cpp
     declared/gateway.cpp

@@ -13,6 +13,7 @@
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/access_changes.hpp"
 
 namespace tempo_admission::check {
 
@@ -48,7 +49,8 @@ struct Comparison {
   CheckReport report;
   WebhookRefusals refusals;
   std::vector<std::string> notes = {};
-  std::vector<std::pair<std::string, std::string>> access_changes = {};  // each after its place
+  std::vector<std::pair<std::string, std::string>> access_changes = {};     // each after its place
+  std::vector<std::pair<std::string, tempo::ClientRestart>> restarts = {};  // likewise
 };
 
 // Reports lost traces, and what the policy's rules about changes refuse. There is one result for

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <functional>
 #include <optional>
 #include <set>
@@ -56,6 +57,9 @@ struct Change {
            std::ranges::any_of(after.texts, &Text::is_secret);
   }
 };
+
+// The message of a loss names this many tenants, and counts the others.
+inline constexpr std::size_t max_tenants_in_loss = 3;
 
 // A Loss is the finding about one certain or possible loss, with what a caller needs to report it.
 struct Loss {

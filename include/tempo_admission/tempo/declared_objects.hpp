@@ -2,8 +2,6 @@
 // written or of how it is provisioned.
 #pragma once
 
-#include <cstddef>
-#include <limits>
 #include <map>
 #include <set>
 #include <string>
@@ -54,12 +52,5 @@ struct DeclaredObjects {
   std::map<std::string, AccessPolicy> access_policies;
   std::map<std::string, Token> tokens;
 };
-
-// What changes in who may do what, as one line for each object: "changed token ci: -status=active
-// +status=inactive". Also takes objects with errors, and repeats nothing that looks like a secret.
-// Beyond `most` objects, a last line counts the rest.
-[[nodiscard]] std::vector<std::string> access_changes(
-    const DeclaredObjects& before, const DeclaredObjects& after,
-    std::size_t most = std::numeric_limits<std::size_t>::max());
 
 }  // namespace tempo_admission::tempo

@@ -160,13 +160,32 @@ std::vector<Facts> facts_of_losses(const CheckReport& report) {
   return losses;
 }
 
+Facts facts_of_access(const check::Comparison& comparison) {
+  Facts lists{{"accessChanges", Facts::array()}, {"restarts", Facts::array()}};
+  for (const auto& [place, message] : comparison.access_changes)
+    lists["accessChanges"].push_back({{"declaration", place}, {"message", message}});
+  for (const auto& [place, restart] : comparison.restarts)
+    lists["restarts"].push_back(
+        {{"declaration", place}, {"token", restart.token}, {"message", restart.message}});
+  return lists;
+}
+
+// The installations that have losses, each of which names all its tenants.
+std::set<std::string> places_with_named_losses(const std::vector<Facts>& losses) {
+  std::set<std::string> places;
+  for (const Facts& loss : losses) places.insert(loss.value("installation", ""));
+  for (const Facts& loss : losses)
+    if (loss["tenants"].size() > policy::max_tenants_in_loss)
+      places.erase(loss.value("installation", ""));
+  return places;
+}
+
 // A row that a loss has said already is not repeated.
 void print_as_list(const std::vector<Facts>& losses, const std::vector<Facts>& changes,
                    bool names_places, const TenantsCommand& command) {
-  std::set<std::string> with_loss;
+  const std::set<std::string> with_loss = places_with_named_losses(losses);
   for (const Facts& one : losses) {
     const std::string place = one.value("installation", "");
-    with_loss.insert(place);
     const bool names_place = names_places || one["tenants"].empty();
     print_item("- ",
                one.value("message", "") + (names_place ? " (" + place + ')' : "") + " [" +
@@ -208,16 +227,18 @@ int print_changes(const policy::Policy& policy, const check::State& before,
 
   const std::vector<Facts> losses = facts_of_losses(report);
   const std::vector<Facts> changes = std::move(changed).take();
-  Facts access = Facts::array();
-  for (const auto& [place, message] : comparison.access_changes)
-    access.push_back({{"declaration", place}, {"message", message}});
+  const Facts access = facts_of_access(comparison);
   if (command.format == ReportFormat::json) {
-    const Facts all{{"losses", losses}, {"changes", changes}, {"accessChanges", access}};
+    Facts all{{"losses", losses}, {"changes", changes}};
+    all.update(access);
     print_document(with_settings(json_part(all, 0) + '\n', command));
   } else {
     print_as_list(losses, changes, now.size() > 1, command);
-    for (const auto& [place, message] : comparison.access_changes)
-      print_item("- ", now.size() > 1 ? message + " (" + place + ')' : message, command);
+    for (const Facts& list : access)
+      for (const Facts& item : list) {
+        const std::string place = now.size() > 1 ? " (" + item.value("declaration", "") + ')' : "";
+        print_item("- ", item.value("message", "") + place, command);
+      }
   }
   return exit_code(summarize(report), command.fail_on);
 }

@@ -1,7 +1,9 @@
 #include "tempo_admission/check/comparison.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <functional>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <string>
@@ -29,7 +31,9 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/shared_storage.hpp"
+#include "tempo_admission/tempo/access_changes.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/live_stores.hpp"
 #include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -301,12 +305,29 @@ class InstallationComparer {
   std::vector<std::string> notes_;
 };
 
-std::vector<std::string> access_changes_in(const InstallationPair& pair) {
-  auto changes = tempo::access_changes(declared_objects(pair.before), declared_objects(pair.after));
-  for (const ResolvedInstallation* one : {pair.before, pair.after})
-    if (one != nullptr && has_secret(*one) && !changes.empty())
-      return {"access changes in values from a Secret"};
-  return changes;
+bool is_for_gateway(const ResolvedInstallation& declaration) {
+  const auto object = nlohmann::json::parse(declaration.sources.front().object, nullptr, false);
+  const auto backend = nlohmann::json::json_pointer("/metadata/annotations") /
+                       std::string(tempo::backend_annotation);
+  return object.contains(backend) && object.at(backend) == std::string(tempo::gateway_backend);
+}
+
+void add_access_changes(const InstallationPair& pair, const std::string& place,
+                        std::chrono::sys_seconds now, Comparison& comparison) {
+  const tempo::DeclaredObjects before = declared_objects(pair.before);
+  const tempo::DeclaredObjects after = declared_objects(pair.after);
+  auto changes = tempo::access_changes(before, after);
+  if (changes.empty()) return;
+  for (const ResolvedInstallation* side : {pair.before, pair.after}) {
+    if (side == nullptr || !has_secret(*side)) continue;
+    comparison.access_changes.emplace_back(place, "access changes in values from a Secret");
+    return;
+  }
+  for (tempo::AccessChange& change : changes)
+    comparison.access_changes.emplace_back(place, std::move(change.line));
+  if (pair.after == nullptr || !is_for_gateway(*pair.after)) return;
+  for (tempo::ClientRestart& restart : tempo::client_restarts(before, after, now))
+    comparison.restarts.emplace_back(place, std::move(restart));
 }
 
 // Those that are declared only now, and could not write before. "single-tenant" has all traces from
@@ -326,7 +347,8 @@ std::set<std::string, std::less<>> onboarded_tenants(const InstallationPair& pai
 Comparison compare(const policy::Policy& policy, const CheckOptions& options, const State& before,
                    const State& after, const std::vector<InstallationPair>& pairs, Errors errors) {
   InstallationComparer comparer(policy, options, errors);
-  CheckReport report;
+  Comparison comparison;
+  CheckReport& report = comparison.report;
   std::set<std::string> reported;  // files
   for (const InstallationPair& pair : pairs)
     if (pair.before != nullptr &&
@@ -337,21 +359,20 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
   for (const std::string& file : unjudged_changes(before, after))
     if (!reported.contains(file)) keep_if_found(comparer.of_unjudged(file), report);
 
-  std::vector<std::pair<std::string, std::string>> access_changes;
   const State old{.installed = {.tempos = before.installed.declarations, .declarations = {}},
                   .name_of = before.name_of};
   const State now{.installed = {.tempos = after.installed.declarations, .declarations = {}},
                   .name_of = after.name_of};
   for (const InstallationPair& pair : pair_installations(old, now)) {
     CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options);
-    for (std::string& line : access_changes_in(pair))
-      access_changes.emplace_back(result.installation, std::move(line));
+    add_access_changes(pair, result.installation, options.now, comparison);
     if (pair.before == nullptr) continue;
     comparer.add_refused_changes(pair, TextFormat::declared_tenants, result);
     keep_if_found(std::move(result), report);
   }
-  return {std::move(report), comparer.take_refusals(), comparer.take_notes(),
-          std::move(access_changes)};
+  comparison.refusals = comparer.take_refusals();
+  comparison.notes = comparer.take_notes();
+  return comparison;
 }
 
 CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& options,

@@ -28,6 +28,7 @@
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -78,16 +79,16 @@ std::string short_digest(std::string_view text) {
 
 // Returns a text such as "a, b, c and 2 more". The causes that name a tenant must come first.
 std::string affected_tenants_text(std::span<const LossCause> causes) {
-  constexpr std::size_t max_named = 3;
   if (causes.front().affects == LossCause::Affects::overrides_without_retention)
     return "tenants whose overrides set no retention";
   const auto named_count = static_cast<std::size_t>(
       std::ranges::count(causes, LossCause::Affects::tenant, &LossCause::affects));
   std::vector<std::string_view> names;
-  for (const LossCause& cause : causes.first(std::min(named_count, max_named)))
+  for (const LossCause& cause : causes.first(std::min(named_count, max_tenants_in_loss)))
     names.push_back(cause.tenant);
   std::string text = joined(names);
-  if (named_count > max_named) text += " and " + std::to_string(named_count - max_named) + " more";
+  if (named_count > max_tenants_in_loss)
+    text += " and " + std::to_string(named_count - max_tenants_in_loss) + " more";
   if (named_count == causes.size()) return text;
   return text.empty() ? "tenants without overrides" : text + ", and tenants without overrides";
 }

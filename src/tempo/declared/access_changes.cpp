@@ -1,4 +1,8 @@
 // Compares two declarations for the record of who may do what.
+#include "tempo_admission/tempo/access_changes.hpp"
+
+#include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <map>
 #include <set>
@@ -7,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -14,11 +19,10 @@
 namespace tempo_admission::tempo {
 namespace {
 
-constexpr std::size_t max_changed_terms = 10;  // of one object
-constexpr std::size_t max_term_bytes = 100;
-
 // What an object says about access, as fields with their values. A field may have several.
-using Terms = std::set<std::pair<std::string_view, std::string>>;
+// A field that is not written has the empty value.
+using Term = std::pair<std::string_view, std::string>;
+using Terms = std::set<Term>;
 
 std::string status_of(const auto& object) {
   return object.is_active ? "active" : "inactive";
@@ -48,72 +52,110 @@ Terms terms_of(const DeclaredObjects::Token& token) {
           {"oldValueUntil", token.old_value_until}};
 }
 
-std::string unless_secret(const std::string& text) {
-  return text.size() <= max_term_bytes && may_repeat(text) ? text : "<redacted>";
+// Every other field has one value, and its new value has the rank.
+AccessRank rank_of_lost(const Term& term) {
+  return is_one_of(term.first, {"tenant", "scope"}) ? AccessRank::restriction : AccessRank::renewal;
 }
 
-// The terms that `others` lacks, each after a blank and the sign.
-std::string terms_beyond(const Terms& terms, const Terms& others, const std::string& sign) {
-  std::string text;
-  std::size_t count = 0;
-  for (const auto& term : terms)
-    if (!term.second.empty() && !others.contains(term) && ++count <= max_changed_terms)
-      text += ' ' + sign + std::string(term.first) + '=' + unless_secret(term.second);
-  return count <= max_changed_terms
-             ? text
-             : text + " and " + std::to_string(count - max_changed_terms) + " more";
+AccessRank rank_of_gained(const Term& term, const Terms& before) {
+  const auto& [field, value] = term;
+  if (field == "status" && value == "inactive") return AccessRank::restriction;
+  if (is_one_of(field, {"generation", "oldValueUntil"})) return AccessRank::rotation;
+  if (field != "expiration") return AccessRank::widening;
+  constexpr auto never = std::chrono::sys_seconds::max();
+  const auto end = parse_rfc3339(value).value_or(never);
+  const auto former_end = parse_rfc3339(before.lower_bound({field, ""})->second).value_or(never);
+  if (end == never) return AccessRank::widening;
+  return end < former_end ? AccessRank::restriction : AccessRank::renewal;
 }
 
 class AccessRecord {
  public:
-  explicit AccessRecord(std::size_t most) : most_(most) {}
+  explicit AccessRecord(std::size_t line_bytes) : line_bytes_(line_bytes) {}
 
   template <class Object>
   void compare(const std::string& kind, const std::map<std::string, Object>& before,
                const std::map<std::string, Object>& after) {
     for (const auto& [name, object] : after) {
       const auto old = before.find(name);
-      if ((old != before.end() && old->second == object) || count_if_full()) continue;
-      const Terms now = terms_of(object);
       if (old == before.end())
-        add("added " + kind, name, ':' + terms_beyond(now, {}, ""));
-      else if (const Terms then = terms_of(old->second); then != now)
-        add("changed " + kind, name,
-            ':' + terms_beyond(then, now, "-") + terms_beyond(now, then, "+"));
+        note_added(subject(kind, name), terms_of(object));
+      else if (old->second != object)
+        note_changed(subject(kind, name), terms_of(old->second), terms_of(object));
     }
     for (const auto& [name, object] : before)
-      if (!after.contains(name) && !count_if_full()) add("removed " + kind, name, "");
+      if (!after.contains(name))
+        changes_.push_back(
+            {.rank = AccessRank::restriction, .line = "removed " + subject(kind, name)});
   }
 
-  std::vector<std::string> lines() && {
-    if (left_out_ > 0) lines_.push_back("and " + counted(left_out_, "more change") + " of access");
-    return std::move(lines_);
+  std::vector<AccessChange> take() && {
+    std::ranges::stable_sort(changes_, {}, &AccessChange::rank);
+    return std::move(changes_);
   }
 
  private:
-  bool count_if_full() {
-    if (lines_.size() == most_) ++left_out_;
-    return left_out_ > 0;
+  [[nodiscard]] bool may_show(const std::string& text) const {
+    return text.size() <= line_bytes_ / 2 && may_repeat(text);
   }
 
-  void add(const std::string& what, const std::string& name, const std::string& terms) {
-    lines_.push_back(what + ' ' + unless_secret(name) + terms);
+  // A realm keeps its tenant, even if its cluster or its selectors cannot be shown. With a colon,
+  // the part before "@" may be the login of a URL.
+  [[nodiscard]] std::string shown(const Term& term) const {
+    const auto& [field, value] = term;
+    if (may_show(value)) return value;
+    const std::string tenant = value.substr(0, value.find_first_of("@{"));
+    const bool is_name = field == "tenant" && tenant.find(':') == std::string::npos;
+    return (is_name && may_show(tenant) ? tenant : "") + "<redacted>";
   }
 
-  std::size_t most_;
-  std::vector<std::string> lines_;
-  std::size_t left_out_ = 0;
+  [[nodiscard]] std::string subject(const std::string& kind, const std::string& name) const {
+    return kind + ' ' + (may_show(name) ? name : "<redacted>");
+  }
+
+  void note_added(const std::string& object, const Terms& terms) {
+    beginning_ = "added " + object + ':';
+    begin_line();
+    for (const Term& term : terms) append(" ", term, AccessRank::addition);
+  }
+
+  void note_changed(const std::string& object, const Terms& before, const Terms& after) {
+    if (before == after) return;
+    beginning_ = "changed " + object + ':';
+    begin_line();
+    for (const Term& term : before)
+      if (!after.contains(term)) append(" -", term, rank_of_lost(term));
+    for (const Term& term : after)
+      if (!before.contains(term)) append(" +", term, rank_of_gained(term, before));
+  }
+
+  void begin_line() { changes_.push_back({.rank = AccessRank::renewal, .line = beginning_}); }
+
+  // A line has the lowest rank of its terms.
+  void append(const char* sign, const Term& term, AccessRank rank) {
+    if (!term.second.empty()) {
+      const std::string text = sign + std::string(term.first) + '=' + shown(term);
+      const std::size_t used = changes_.back().line.size();
+      if (used > beginning_.size() && used + text.size() > line_bytes_) begin_line();
+      changes_.back().line += text;
+    }
+    changes_.back().rank = std::min(changes_.back().rank, rank);
+  }
+
+  std::size_t line_bytes_;
+  std::string beginning_;  // of the current object's lines
+  std::vector<AccessChange> changes_;
 };
 
 }  // namespace
 
-std::vector<std::string> access_changes(const DeclaredObjects& before, const DeclaredObjects& after,
-                                        std::size_t most) {
-  AccessRecord record(most);
+std::vector<AccessChange> access_changes(const DeclaredObjects& before,
+                                         const DeclaredObjects& after, std::size_t line_bytes) {
+  AccessRecord record(line_bytes);
   record.compare("token", before.tokens, after.tokens);
   record.compare("access policy", before.access_policies, after.access_policies);
   record.compare("tenant", before.tenants, after.tenants);
-  return std::move(record).lines();
+  return std::move(record).take();
 }
 
 }  // namespace tempo_admission::tempo

@@ -232,7 +232,7 @@ def test_a_change_lists_a_shorter_retention_first(tmp_path):
 def test_moved_lines_and_other_units_change_nothing(tmp_path):
     write(tmp_path / "main", {**COMPOSED, "tempo.yaml": "\n" + CONFIG.replace("30d", "720h")})
     printed = output(tmp_path / "new", COMPOSED, "--base", "../main", "--format", "json")
-    assert json.loads(printed) == {"losses": [], "changes": [], "accessChanges": []}
+    assert json.loads(printed) == {"losses": [], "changes": [], "accessChanges": [], "restarts": []}
 
 
 def test_an_installation_that_comes_or_goes_is_a_change(tmp_path):

@@ -88,7 +88,7 @@ def findings(*arguments):
 def tenants(*arguments):
     done = run("tenants", "--format", "json", *arguments)
     assert done.returncode == 0, done.stderr
-    return {key: value for key, value in json.loads(done.stdout).items() if key != "accessChanges"}
+    return {key: value for key, value in json.loads(done.stdout).items() if key not in ("accessChanges", "restarts")}
 
 
 def retentions(folder):

@@ -16,6 +16,7 @@
 #include "policy/tenants/tenant_names.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/tempo/access_changes.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/declared_tokens.hpp"
 
@@ -55,6 +56,20 @@ std::vector<std::string> missing_from(std::vector<std::string> names,
     return std::binary_search(sorted.begin(), sorted.end(), name);
   });
   return names;
+}
+
+// The log cuts a string at 256 bytes, and drops a decision's whole line if that exceeds 4 MiB.
+std::vector<tempo::AccessChange> access_changes_for_log(const tempo::DeclaredObjects& before,
+                                                        const tempo::DeclaredObjects& after) {
+  constexpr std::size_t line_bytes = 200;
+  constexpr std::size_t max_lines = 15'000;
+  auto changes = tempo::access_changes(before, after, line_bytes);
+  if (changes.size() > max_lines) {
+    changes[max_lines].line =
+        "and " + counted(changes.size() - max_lines, "more change") + " of access";
+    changes.resize(max_lines + 1);
+  }
+  return changes;
 }
 
 class DeclaredJudge {
@@ -230,14 +245,20 @@ class DeclaredJudge {
 
   static void record(const tempo::DeclaredTenantsJudgement& before,
                      const tempo::DeclaredTenantsJudgement& after, FileDiff& diff) {
+    using What = TenantChange::What;
+    auto access = access_changes_for_log(before.written, after.written);
+    auto next = access.begin();
+    const auto record_access_up_to = [&](tempo::AccessRank last) {
+      for (; next != access.end() && next->rank <= last; ++next)
+        diff.changes.emplace_back(whole_change(What::access, {})).after = std::move(next->line);
+    };
+    record_access_up_to(tempo::AccessRank::widening);
     for (const auto& tenant : missing_from(after.tenants, before.tenants))
-      diff.changes.push_back(whole_change(TenantChange::What::added, tenant));
+      diff.changes.push_back(whole_change(What::added, tenant));
+    record_access_up_to(tempo::AccessRank::addition);
     for (const auto& tenant : diff.removed)
-      diff.changes.push_back(whole_change(TenantChange::What::removed, tenant));
-    constexpr std::size_t max_recorded = 100;
-    for (std::string& line : tempo::access_changes(before.written, after.written, max_recorded))
-      diff.changes.emplace_back(whole_change(TenantChange::What::access, {})).after =
-          std::move(line);
+      diff.changes.push_back(whole_change(What::removed, tenant));
+    record_access_up_to(tempo::AccessRank::renewal);
   }
 
   void note_leaving(const std::vector<std::string>& removed, bool is_known) {
