@@ -98,6 +98,7 @@ def test_check_and_the_webhook_warn_of_a_user_name_that_grafana_cannot_store(clu
                       tokens=[{"name": token, "access_policy": "all", "expiration": FUTURE, "rotation": rotation}])
     helm, _ = tenants.upgrade()
     assert (len(tenants.login(token)[0]), "user name has 256" in helm.stderr) == (length, length > 255)
+    assert re.findall(r"user name has (\d+)", helm.stdout) == ["256"] * (length > 255)
     assert findings("--values", tenants.folder / "values.yaml") == [("declared/long-name", "tokens[0].name")] * (length > 255)
 
 

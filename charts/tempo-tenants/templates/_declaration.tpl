@@ -149,7 +149,7 @@ its empty value. The other two lists need no such check: a token that loses its 
 {{- define "tempo-tenants.checkNames" -}}
 {{- $atGateway := eq .Values.backend "gateway" }}
 {{- if and $atGateway (not .Values.tenants) }}
-{{- fail "no tenant is declared, which would revoke every token; pass the declaration with --values" }}
+{{- fail "no tenant is declared, which would revoke every token; pass the declaration with --values, and set status: inactive to revoke" }}
 {{- end }}
 {{- range $list := list "tenants" "access_policies" "tokens" }}
 {{- $rule := list "^[a-z0-9][a-z0-9-]{1,62}[a-z0-9]$" "3 to 64 of a-z 0-9 -, with a letter or digit at both ends" }}
@@ -180,7 +180,7 @@ its empty value. The other two lists need no such check: a token that loses its 
 {{- $bytes := 0 }}
 {{- range $at, $_ := .realms }}
 {{- if not (hasKey $tenants .tenant) }}
-{{- fail (printf "access policy %s: the tenant of realms[%d] is not declared; add it to tenants" $policy.name $at) }}
+{{- fail (printf "access policy %s: the tenant of realms[%d] is not declared; remove that realm if the tenant has left, or else declare the tenant" $policy.name $at) }}
 {{- else if and .label_policies (eq $.Values.backend "gateway") }}
 {{- $special = "label policies" }}
 {{- else if eq .tenant "*" }}

@@ -2,6 +2,7 @@
 
 import base64
 import contextlib
+import datetime
 import json
 import os
 import re
@@ -94,6 +95,7 @@ class Tenants:
         self.namespace = namespace or cluster.create_namespace("tenants")
         self.folder = folder / self.namespace
         self.folder.mkdir()
+        self.helm_flags = []
 
     def use_admin_api(self, server, ca_file=None):
         metadata = {"name": "admin-token", "namespace": self.namespace}
@@ -148,7 +150,7 @@ class Tenants:
         return applied, self.run()
 
     def helm(self, verb, *arguments, check=True):
-        return self.cluster.helm(verb, "tenants", *arguments, "--namespace", self.namespace, check=check)
+        return self.cluster.helm(verb, "tenants", *arguments, *self.helm_flags, "--namespace", self.namespace, check=check)
 
     def run(self, timeout="60s"):
         return Run([f"--timeout={timeout}" if word.startswith("--timeout=") else word for word in self.command]).finish()
@@ -176,6 +178,15 @@ class Tenants:
         """Returns the resourceVersion of each Secret that the Job has written in the release's namespace."""
         return {secret["metadata"]["name"]: secret["metadata"]["resourceVersion"]
                 for secret in self.cluster.api.list("Secret", self.namespace, "tempo-admission.io/owner")}
+
+
+def revoking_editor(token):
+    """Returns a line for the shell, after which `kubectl edit` sets a token to inactive in the stored declaration."""
+    return rf"""export KUBE_EDITOR="sed -i '/^    tokens:/,\$s/^      name: {token}\$/&\n      status: inactive/'" """ + "\n"
+
+
+def in_days(days):
+    return f"{datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=days):%FT%TZ}"
 
 
 def declaration(*tenants):
