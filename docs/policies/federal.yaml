@@ -1,5 +1,6 @@
 # For clusters under audit. Only the provisioner changes tenants, a tenant is never removed by accident,
-# no access policy has the scope admin, and every token expires within 90 days.
+# no access policy has the scope admin, and every token expires within 90 days unless it is extended.
+# An extended token keeps its password, so rotate the tokens to limit the age of their passwords.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
 extends: recommended

@@ -317,6 +317,32 @@ tests:
         summary: A webhook configuration of tempo-admission is missing, so writes pass unchecked.
         runbook: docs/alerts.md#tempoadmissionnotregistered
   - {eval_time: 91m, alertname: TempoAdmissionNotRegistered, exp_alerts: []}
+- name: a token nears its expiration, expires and is extended, beside one that never expires
+  interval: 1m
+  input_series:
+  - series: tempo_admission_scan_finding_codes{object_namespace="tracing", kind="ConfigMap", object="teams", severity="warning", code="declared/missing-expiration"}
+    values: 1x40
+  - series: tempo_admission_scan_finding_codes{object_namespace="tracing", kind="ConfigMap", object="teams", severity="warning", code="declared/expires-soon"}
+    values: _x10 1x9 stale
+  - series: tempo_admission_scan_finding_codes{object_namespace="tracing", kind="ConfigMap", object="teams", severity="warning", code="declared/expired"}
+    values: _x20 1x9 stale
+  alert_rule_test:
+  - {eval_time: 9m, alertname: TempoAdmissionTokenExpiry, exp_alerts: []}
+  - eval_time: 10m
+    alertname: TempoAdmissionTokenExpiry
+    exp_alerts:
+    - exp_labels: {severity: warning, object_namespace: tracing, object: teams, code: declared/expires-soon}
+      exp_annotations:
+        summary: Tokens of tracing/teams expire within 14 days.
+        runbook: docs/alerts.md#tempoadmissiontokenexpiry
+  - eval_time: 20m
+    alertname: TempoAdmissionTokenExpiry
+    exp_alerts:
+    - exp_labels: {severity: warning, object_namespace: tracing, object: teams, code: declared/expired}
+      exp_annotations:
+        summary: Tokens of tracing/teams have expired, so their clients get 401.
+        runbook: docs/alerts.md#tempoadmissiontokenexpiry
+  - {eval_time: 30m, alertname: TempoAdmissionTokenExpiry, exp_alerts: []}
 - name: an Event that may not be written, and reports that are
   interval: 1m
   input_series:

@@ -249,7 +249,7 @@ class AdminPlanner {
     if (valid.contains(secret->stored_token)) return keep(name, grant, *secret);
     accounted_tokens_.insert(valid.begin(), valid.end());
     valid.erase(secret->pending_token);
-    if (!valid.empty()) return plan_.problems.push_back(token_without_secret(name, *secret));
+    if (!valid.empty()) return plan_.problems.push_back(value_unknown(name, *secret, valid));
     if (report_namesake(name)) return;
     // The Secret has room for one abandoned name, so the last one is deactivated first.
     if (grant.is_usable())
@@ -273,6 +273,17 @@ class AdminPlanner {
     const std::string_view suffix = token.substr(token.size() - suffix_digits);
     return suffix.starts_with(place_mark) ? suffix.starts_with(place_digits(namespace_name))
                                           : namespace_name == state_.own_namespace;
+  }
+
+  // The names that this program issues have a suffix. Those of Grafana's provisioner have none.
+  static Problem value_unknown(const std::string& name, const Secret& secret,
+                               const std::set<std::string>& valid) {
+    Problem problem = token_without_secret(name, secret);
+    if (valid.contains(name))
+      problem.hint =
+          "another tool made it; declare a token of another name, move the clients to that one, "
+          "and only then set this one to inactive";
+    return problem;
   }
 
   bool report_namesake(const std::string& name) {

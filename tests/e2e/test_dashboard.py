@@ -13,6 +13,7 @@ from harness import dashboard
 from harness.monitoring import Monitoring
 from harness.objects import BAD_OVERRIDES, service, tenants
 from harness.processes import wait_until
+from harness.provisioning import declaration
 from harness.scanner import Scanner, access_flags
 from harness.tools import REPOSITORY
 from harness.traffic import Traffic, policy
@@ -53,7 +54,11 @@ def observed(cluster, install, folder):
 def scanner_of_broken_objects(cluster, folder):
     namespace = "tempo-dev"  # The manual's picture shows this name.
     cluster.kubectl("create", "namespace", namespace)
-    for obj in (tenants(namespace, BAD_OVERRIDES, "tempo-runtime"), service(namespace, "tempo-querier")):
+    declared = declaration("shop")
+    declared["tokens"][0]["expiration"] = "2020-01-01T00:00:00Z"
+    expired = tenants(namespace, "", "teams", labels={"tempo-admission.io/tenants": "true"})
+    expired["data"] = {"tenants.yaml": json.dumps(declared)}
+    for obj in (tenants(namespace, BAD_OVERRIDES, "tempo-runtime"), service(namespace, "tempo-querier"), expired):
         assert cluster.api.create(obj).ok
     return Scanner(folder / "scan.log", "--every=5s", f"--namespace={namespace}", "--webhook-name=tempo-admission",
                    *access_flags(cluster, folder / "token"))
@@ -113,4 +118,4 @@ def test_the_alerts_are_about_what_has_happened(observed):
     raised = {name for name, rule in observed[0].alerts().items() if rule["state"] != "inactive"}
     raised.discard("TempoAdmissionSlow")  # true of a busy machine
     assert raised == {"TempoAdmissionFailedOpen", "TempoAdmissionFailedClosed", "TempoAdmissionOverloaded",
-                      "TempoAdmissionReloadFailed", "TempoAdmissionStoredErrors"}
+                      "TempoAdmissionReloadFailed", "TempoAdmissionStoredErrors", "TempoAdmissionTokenExpiry"}

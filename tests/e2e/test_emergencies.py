@@ -167,6 +167,16 @@ def test_a_leaked_password_ends_and_the_team_gets_another(cluster, reader, tempo
         assert answer(teams.login("write-shop")) == "200 shop"
 
 
+def test_a_token_is_revoked_without_helm(cluster, tempo, folder):
+    teams = provisioning.Tenants(cluster, folder, tempo.namespace, tenantsByName={"shop": {}, "mail": {}})
+    assert teams.upgrade()[0].returncode == 0
+    engineer = Engineer(tempo, "Revoke without Helm")
+    with provisioning.running_jobs(cluster, tempo.namespace, teams.folder / "hook") as runs:
+        engineer.type(provisioning.revoking_editor("write-shop") + engineer.commands[0])
+        wait_until(lambda: runs, "the Job to end")
+    assert set(teams.writers()) == {"mail"}
+
+
 def test_a_confirmed_rollback_reaches_the_pods(tempo):
     for days in (60, 90):  # After two changes, going back to the first revision is not an undo.
         tempo.deploy(retention(days))

@@ -1,9 +1,12 @@
 """`provision --backend admin-api` under the chart's own role, against a stand-in for the admin API."""
 
 import contextlib
+import json
 
 import pytest
+import yaml
 from harness.admin_server import MARKER, AdminServer, Quirks
+from harness.documented import sections, yaml_blocks
 from harness.provisioning import Run, Tenants, declaration
 
 SERVERS = {
@@ -190,3 +193,33 @@ def test_the_last_lines_say_why_it_cannot_run(start):
     assert "is not ready" in last_problem("2s")
     plain = Run([word.replace("--admin-url=https", "--admin-url=http") for word in tenants.command]).finish()
     assert plain.code == 2 and "--allow-plain-http" in plain.output
+
+
+def test_a_team_always_has_a_token_on_the_pages_way_from_grafanas_provisioner(start):
+    server, tenants = start()
+    server.objects["tenants"]["shop"] = {"name": "shop", "status": "active", "cluster": "main"}
+    for scope in ("write", "read"):
+        name, realms = f"{scope}-shop", [{"tenant": "shop", "cluster": "main"}]
+        server.objects["accesspolicies"][name] = {"name": name, "status": "active", "realms": realms, "scopes": [f"traces:{scope}"]}
+        server.objects["tokens"][name] = {"name": name, "status": "active", "access_policy": name}
+        server.values[name] = f"theirs-to-{scope}"
+    theirs, served = server.working(), []
+    server.after = lambda *_: served.append(set(server.working().values()))
+    assert "declare a token of another name" in tenants.declare(**declaration("shop")).run().problems()[0]
+    first, ended = yaml_blocks(sections("provisioning.md")["Moving from Grafana's provisioner"])
+    succeeds(tenants.declare(**yaml.safe_load(first)).run())
+    ours = held(tenants)
+    assert server.working() == theirs | ours
+    succeeds(tenants.declare(**yaml.safe_load(first + ended)).run())
+    assert server.working() == ours
+    assert served and all(policies == {"write-shop", "read-shop"} for policies in served)
+
+
+def test_an_access_policy_for_every_tenant_is_provisioned_if_the_policy_allows_it(cluster, start):
+    server, tenants = start()
+    policy = {"apiVersion": "tempo-admission.io/v1alpha1", "kind": "Policy", "extends": "default",
+              "tenants": [{"name": "declared-tenants", "declared": {"wildcardPolicies": ["read-team-a"]}}]}
+    cluster.kubectl("create", "configmap", "policy", "--namespace", tenants.namespace, f"--from-literal=policy.yaml={json.dumps(policy)}")
+    tenants.values["access_policies"][0]["realms"] = [{"tenant": "*"}]
+    succeeds(tenants.declare(policyConfigMap="policy").run())
+    assert (server.objects["accesspolicies"]["read-team-a"]["realms"][0]["tenant"], server.working()) == ("*", held(tenants))

@@ -145,6 +145,12 @@ groups:
     annotations:
       summary: 'Errors in the stored {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object }}: {{ $value }}{{ with $labels.code }} of {{ . }}{{ end }}. Tempo may not start again.'
       runbook: docs/alerts.md#tempoadmissionstorederrors
+  - alert: TempoAdmissionTokenExpiry
+    expr: max by (object_namespace, object, code) (tempo_admission_scan_finding_codes{code=~"declared/(expires-soon|expired)"}) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: 'Tokens of {{ $labels.object_namespace }}/{{ $labels.object }} {{ if eq $labels.code "declared/expired" }}have expired, so their clients get 401{{ else }}expire within 14 days{{ end }}.'
+      runbook: docs/alerts.md#tempoadmissiontokenexpiry
   # The scanner is optional, so its absence counts only for six hours after it was last scraped.
   - alert: TempoAdmissionScanIncomplete
     expr: |

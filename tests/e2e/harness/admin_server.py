@@ -117,7 +117,7 @@ class AdminServer:
         name = body["name"]
         if name in self.objects[kind]:
             return 409, {}, None
-        known = all(realm["tenant"] in self.objects["tenants"] for realm in body.get("realms", []))
+        known = all(realm["tenant"] in {"*", *self.objects["tenants"]} for realm in body.get("realms", []))
         if not known or not re.fullmatch(r"[a-z0-9_-]{3,64}", name):
             return self.quirks.bad_body, {}, None
         stored = self.objects[kind][name] = self._normal(kind, {**body, "status": "active", "created_at": "2026-01-01T00:00:00Z"})

@@ -28,6 +28,10 @@ def shell_blocks(text):
     return SHELL_BLOCK.findall(text)
 
 
+def yaml_blocks(text):
+    return re.findall(r"(?ms)^```yaml\n(.*?)^```$", text)
+
+
 class Reader:
     """Somebody with a checkout, kubectl, Helm and the program, who types what the documents say."""
 
