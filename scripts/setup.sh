@@ -18,7 +18,7 @@ declare -rA packages_of=(
             ca-certificates python3 python3-venv python3-pip libbenchmark-dev"
     [suites]="rsync npm testssl.sh sslscan slowhttptest chromium fonts-liberation poppler-utils"
     [e2e]="prometheus ca-certificates openssl util-linux python3 python3-venv python3-pip python3-pytest python3-yaml faketime
-           nginx curl jq"
+           nginx curl jq mmdebstrap debian-archive-keyring"
     [chart]="ca-certificates python3 python3-venv python3-pip"
     [image]="mmdebstrap buildah"
     [node]="qemu-system-x86 e2fsprogs"

@@ -52,6 +52,13 @@ std::string salted_sha1(std::string_view password, std::string_view salt) {
   return text.take();
 }
 
+Result<void> check_password_hash() {
+  std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
+  if (SHA1(bytes_of(""), 0, digest.data()) == nullptr)
+    return failure("OpenSSL does not offer SHA-1, which the gateway's password file needs");
+  return {};
+}
+
 Result<std::string> random_hex(std::size_t bytes) {
   std::vector<unsigned char> random(bytes);
   if (RAND_bytes(random.data(), static_cast<int>(bytes)) != 1)

@@ -18,6 +18,9 @@ namespace tempo_admission::crypto {
 // safe for random passwords, which cannot be guessed at any speed.
 [[nodiscard]] std::string salted_sha1(std::string_view password, std::string_view salt);
 
+// Error: OpenSSL's providers lack what salted_sha1() needs. Ask this before any password is hashed.
+[[nodiscard]] Result<void> check_password_hash();
+
 // Returns two digits for each byte from the system's secure generator.
 [[nodiscard]] Result<std::string> random_hex(std::size_t bytes);
 

@@ -23,6 +23,9 @@ struct TlsPem {
 inline constexpr std::size_t pem_limit_bytes = std::size_t{256}
                                                << 10;  // per PEM string, before decoding
 
+// Error: the algorithms that the server needs, whatever its certificate, and that OpenSSL lacks.
+[[nodiscard]] Result<void> check_tls_profile();
+
 // A certificate chain and the key that matches it. Immutable and cheap to copy; threads may share
 // one.
 class TlsIdentity {

@@ -23,6 +23,7 @@
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/provision/dependencies.hpp"
@@ -162,6 +163,9 @@ int run(const ProvisionCommand& given) {
   if (command.declaration && command.applies)
     return report_failure(
         Error{"--declaration cannot be used with --apply: that would bypass the webhook"});
+  if (command.settings.backend == provision::Backend::gateway)
+    if (const auto offered = crypto::check_password_hash(); !offered)
+      return report_failure(offered.error());
   const auto proposal = command.declaration ? read_proposal(*command.declaration, command.settings)
                                             : provision::Proposal();
   if (!proposal) return report_failure(proposal.error());

@@ -71,6 +71,7 @@ Result<Prepared, Lines> prepare(const ServeCommand& command) {
   auto policy = compile_policy(policy_content->text, command.policy);
   if (!policy) return tl::unexpected(policy.error());
   apply_mode_of_values(command.policy, *policy);
+  if (const auto offered = server::check_tls_profile(); !offered) return one_line(offered.error());
   const auto certificate_content = read_certificate_content(command);
   if (!certificate_content) return one_line(certificate_content.error());
   auto identity = server::TlsIdentity::from_pem(certificate_content->pem);

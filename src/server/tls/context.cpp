@@ -3,6 +3,10 @@
 #include <openssl/err.h>
 
 #include <array>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::server {
 namespace {
@@ -26,7 +30,20 @@ int select_http11(SSL*, const unsigned char** chosen, unsigned char* chosen_leng
   return found == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_ALERT_FATAL;
 }
 
-bool set_profile(SSL_CTX* context) {
+// OpenSSL skips a cipher that its providers lack, but refuses a whole list for one such group. A
+// FIPS provider has no X25519.
+Result<void> set_offered_groups(SSL_CTX* context) {
+  constexpr std::array groups{"X25519", "P-256", "P-384"};
+  std::vector<std::string_view> offered;
+  for (const char* group : groups)
+    if (SSL_CTX_set1_groups_list(context, group) == 1) offered.emplace_back(group);
+  ERR_clear_error();
+  if (offered.empty() || SSL_CTX_set1_groups_list(context, joined(offered, ":").c_str()) != 1)
+    return failure("TLS profile: OpenSSL offers none of the groups " + joined(groups));
+  return {};
+}
+
+bool set_protocol_and_ciphers(SSL_CTX* context) {
   SSL_CTX_set_options(context, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION |
                                    SSL_OP_CIPHER_SERVER_PREFERENCE);
   SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ENABLE_PARTIAL_WRITE |
@@ -41,8 +58,16 @@ bool set_profile(SSL_CTX* context) {
          SSL_CTX_set_ciphersuites(context,
                                   "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:"
                                   "TLS_CHACHA20_POLY1305_SHA256") == 1 &&
-         SSL_CTX_set_cipher_list(context, "ECDHE+AESGCM:ECDHE+CHACHA20") == 1 &&
-         SSL_CTX_set1_groups_list(context, "X25519:P-256:P-384") == 1;
+         SSL_CTX_set_cipher_list(context, "ECDHE+AESGCM:ECDHE+CHACHA20") == 1;
+}
+
+Result<ContextHandle> context_with_profile() {
+  ContextHandle context(SSL_CTX_new(TLS_server_method()));
+  if (context == nullptr || !set_protocol_and_ciphers(context.get()))
+    return tl::unexpected(
+        context_error("TLS profile: OpenSSL offers no ECDHE with AES-GCM or ChaCha20-Poly1305"));
+  if (const auto set = set_offered_groups(context.get()); !set) return tl::unexpected(set.error());
+  return context;
 }
 
 Result<void> set_certificate(SSL_CTX* context, const TlsPem& pem) {
@@ -81,14 +106,17 @@ Result<void> set_client_ca(SSL_CTX* context, const TlsPem& pem) {
 
 }  // namespace
 
+Result<void> check_tls_profile() {
+  return context_with_profile().map([](const ContextHandle&) {});
+}
+
 Result<ContextHandle> make_tls_context(const TlsIdentity& identity) {
   const TlsPem& pem = identity.pem();
-  ContextHandle context(SSL_CTX_new(TLS_server_method()));
-  if (context == nullptr || !set_profile(context.get()))
-    return tl::unexpected(context_error("TLS profile"));
-  if (const auto set = set_certificate(context.get(), pem); !set)
+  auto context = context_with_profile();
+  if (!context) return context;
+  if (const auto set = set_certificate(context->get(), pem); !set)
     return tl::unexpected(set.error());
-  if (const auto set = set_client_ca(context.get(), pem); !set) return tl::unexpected(set.error());
+  if (const auto set = set_client_ca(context->get(), pem); !set) return tl::unexpected(set.error());
   return context;
 }
 
