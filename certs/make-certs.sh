@@ -40,12 +40,32 @@ new_ca() {  # CERT KEY DAYS
     -addext 'keyUsage=critical,keyCertSign,cRLSign'
 }
 
+lasts() {  # CERT DAYS
+  openssl x509 -in "$1" -noout -checkend $(($2 * 86400)) >/dev/null
+}
+
+# Prints DAYS, or the whole days that the CA has left if those are fewer, but at least 1. It searches for them, because
+# `date` reads OpenSSL's times differently on each system.
+days_within() {  # CA_CERT DAYS
+  lasts "$1" 0 || fail "the CA $1 has expired: 'rotate' makes a new one"
+  if lasts "$1" "$2"; then echo "$2" && return; fi
+  enough=1 too_many=$2
+  while [ $((too_many - enough)) -gt 1 ]; do
+    middle=$(((enough + too_many) / 2))
+    if lasts "$1" $middle; then enough=$middle; else too_many=$middle; fi
+  done
+  echo "make-certs.sh: the certificate lasts only $enough days, because its CA ends then" >&2
+  echo $enough
+}
+
 new_leaf() {  # CERT KEY CA_CERT CA_KEY DAYS COMMON_NAME SUBJECT_ALT_NAMES [USAGE]
+  case $5 in '' | *[!0-9]*) fail "--days takes a whole number, not '$5'" ;; esac
+  leaf_days=$(days_within "$3" "$5")
   new_key "$2.new"
   openssl req -new -sha256 -key "$2.new" -subj "/CN=$6" -out "$1.csr"
   printf '%s\n' "subjectAltName=$7" 'basicConstraints=critical,CA:FALSE' \
     'keyUsage=critical,digitalSignature' "extendedKeyUsage=${8:-serverAuth}" >"$1.ext"
-  openssl x509 -req -sha256 -in "$1.csr" -CA "$3" -CAkey "$4" -days "$5" -extfile "$1.ext" \
+  openssl x509 -req -sha256 -in "$1.csr" -CA "$3" -CAkey "$4" -days "$leaf_days" -extfile "$1.ext" \
     -set_serial "0x$(openssl rand -hex 16 | sed 's/^./1/')" -out "$1.new" 2>/dev/null
   rm -f "$1.csr" "$1.ext"
   mv -f "$2.new" "$2"

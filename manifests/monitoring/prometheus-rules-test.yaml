@@ -2,10 +2,12 @@
 rule_files: [prometheus-rules.yaml]
 evaluation_interval: 1m
 tests:
-- name: a certificate that is valid for ten more days
+- name: a certificate for a year, whose CA is valid for ten more days
   interval: 1m
   input_series:
   - series: tempo_admission_certificate_not_after_timestamp_seconds{namespace="tempo-admission", pod="a"}
+    values: 31536000x30
+  - series: tempo_admission_certificate_chain_not_after_timestamp_seconds{namespace="tempo-admission", pod="a"}
     values: 864000x30
   - series: tempo_admission_build_info{pod="a"}
     values: 1x30
@@ -16,7 +18,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: tempo-admission}
       exp_annotations:
-        summary: The serving certificate of tempo-admission expires in 9d 23h 40m 0s.
+        summary: The serving certificate of tempo-admission, or its CA, expires in 9d 23h 40m 0s.
         runbook: docs/alerts.md#tempoadmissioncertificateexpiressoon
   - {eval_time: 20m, alertname: TempoAdmissionCertificateExpired, exp_alerts: []}
 - name: a certificate that has expired
@@ -30,7 +32,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: tempo-admission}
       exp_annotations:
-        summary: The serving certificate has expired; no replica is ready, and calls fail as failurePolicy says.
+        summary: The serving certificate or its CA has expired, so calls fail as failurePolicy says.
         runbook: docs/alerts.md#tempoadmissioncertificateexpired
 - name: calls that failed open
   interval: 1m

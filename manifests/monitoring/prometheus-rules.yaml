@@ -3,18 +3,25 @@
 groups:
 - name: tempo-admission
   rules:
+  # A replica of 0.2.0 has only the gauge of the leaf.
   - alert: TempoAdmissionCertificateExpiresSoon
-    expr: min by (namespace) (tempo_admission_certificate_not_after_timestamp_seconds) - time() < 14 * 86400
+    expr: |
+      min by (namespace) (
+        tempo_admission_certificate_chain_not_after_timestamp_seconds or tempo_admission_certificate_not_after_timestamp_seconds
+      ) - time() < 14 * 86400
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The serving certificate of tempo-admission expires in {{ $value | humanizeDuration }}.
+      summary: The serving certificate of tempo-admission, or its CA, expires in {{ $value | humanizeDuration }}.
       runbook: docs/alerts.md#tempoadmissioncertificateexpiressoon
   - alert: TempoAdmissionCertificateExpired
-    expr: min by (namespace) (tempo_admission_certificate_not_after_timestamp_seconds) <= time()
+    expr: |
+      min by (namespace) (
+        tempo_admission_certificate_chain_not_after_timestamp_seconds or tempo_admission_certificate_not_after_timestamp_seconds
+      ) <= time()
     labels: {severity: critical}
     annotations:
-      summary: The serving certificate has expired; no replica is ready, and calls fail as failurePolicy says.
+      summary: The serving certificate or its CA has expired, so calls fail as failurePolicy says.
       runbook: docs/alerts.md#tempoadmissioncertificateexpired
   - alert: TempoAdmissionDown
     expr: absent(tempo_admission_build_info)

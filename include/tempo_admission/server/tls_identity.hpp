@@ -37,6 +37,10 @@ class TlsIdentity {
 
   [[nodiscard]] std::chrono::system_clock::time_point not_before() const { return not_before_; }
   [[nodiscard]] std::chrono::system_clock::time_point not_after() const { return not_after_; }
+  // When clients stop trusting the leaf, because it or a CA above it ends.
+  [[nodiscard]] std::chrono::system_clock::time_point chain_not_after() const {
+    return chain_not_after_;
+  }
   [[nodiscard]] bool is_valid_at(std::chrono::system_clock::time_point time) const {
     return not_before_ <= time && time < not_after_;
   }
@@ -50,6 +54,7 @@ class TlsIdentity {
   std::shared_ptr<const TlsPem> pem_;
   std::chrono::system_clock::time_point not_before_;
   std::chrono::system_clock::time_point not_after_;
+  std::chrono::system_clock::time_point chain_not_after_;
 };
 
 }  // namespace tempo_admission::server

@@ -179,11 +179,11 @@ void Metrics::reload_failed(Reloadable what) {
   reload.last_succeeded = false;
 }
 
-void Metrics::set_certificate(std::chrono::system_clock::time_point not_before,
-                              std::chrono::system_clock::time_point not_after) {
+void Metrics::set_certificate(const server::TlsIdentity& identity) {
   const std::lock_guard lock(mutex_);
-  not_before_ = not_before;
-  not_after_ = not_after;
+  not_before_ = identity.not_before();
+  not_after_ = identity.not_after();
+  chain_not_after_ = identity.chain_not_after();
 }
 
 void Metrics::set_sources(std::function<server::Counters()> server,
@@ -271,6 +271,9 @@ void Metrics::collect_what_is_loaded(MetricsPage& page) const {
   add(page.gauge("tempo_admission_certificate_not_after_timestamp_seconds",
                  "End of the serving certificate's validity; not ready after it"),
       {}, seconds_since_epoch(not_after_));
+  add(page.gauge("tempo_admission_certificate_chain_not_after_timestamp_seconds",
+                 "Earliest end of the serving certificate and its CAs; calls fail after it"),
+      {}, seconds_since_epoch(chain_not_after_));
 }
 
 }  // namespace tempo_admission::app

@@ -20,6 +20,7 @@
 #include "app/serve/worker_metrics.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/server/server.hpp"
+#include "tempo_admission/server/tls_identity.hpp"
 
 namespace tempo_admission::app {
 
@@ -48,8 +49,7 @@ class Metrics {
   // Call after the policy in use was compared with the registered webhooks; `rules_beyond` is the
   // number of rules that are not sent everything that they judge.
   void compared_with_webhooks(std::size_t rules_beyond);
-  void set_certificate(std::chrono::system_clock::time_point not_before,
-                       std::chrono::system_clock::time_point not_after);
+  void set_certificate(const server::TlsIdentity& identity);
   // Sets the sources of numbers counted elsewhere; call before the first scrape.
   void set_sources(std::function<server::Counters()> server,
                    std::function<std::uint64_t()> dropped_log_lines);
@@ -89,6 +89,7 @@ class Metrics {
   std::uint64_t reloads_beyond_webhooks_ = 0;
   std::chrono::system_clock::time_point not_before_;
   std::chrono::system_clock::time_point not_after_;
+  std::chrono::system_clock::time_point chain_not_after_;
   std::function<server::Counters()> server_counters_;
   std::function<std::uint64_t()> dropped_log_lines_;
 };

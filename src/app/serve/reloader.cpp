@@ -6,6 +6,7 @@
 
 #include "app/input_file.hpp"
 #include "app/serve/admission_endpoint.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/effects.hpp"
 #include "tempo_admission/policy/suppression.hpp"
@@ -61,6 +62,7 @@ Reloader::Reloader(const ServeCommand& command, Parts parts, policy::Policy poli
       identity_(std::move(identity)),
       certificate_seen_(std::move(certificate_fingerprint)) {
   report_expired_suppressions();
+  report_expired_certificate();
 }
 
 void Reloader::reload_if_changed() {
@@ -74,12 +76,24 @@ void Reloader::reload_if_changed() {
            *certificate_seen_);
   parts_.registration.compare_if_changed(policy_);
   report_expired_suppressions();
+  report_expired_certificate();
 }
 
 void Reloader::report_expired_suppressions() {
   for (const std::string& line : policy::expired_suppressions(policy_, now_in_seconds()))
     if (expired_.insert(line).second)
       parts_.log.say(LogLevel::warn, "suppression has expired", line);
+}
+
+void Reloader::report_expired_certificate() {
+  const auto end = identity_.chain_not_after();
+  if (std::chrono::system_clock::now() < end || std::exchange(is_expiry_reported_, true)) return;
+  const std::string time = rfc3339_text(std::chrono::floor<std::chrono::seconds>(end));
+  parts_.log.say(
+      LogLevel::error, "certificate has expired",
+      end < identity_.not_after()
+          ? "its CA ended at " + time + ", so the API server's calls fail; replace the CA"
+          : "it ended at " + time + ", so this replica is not ready; renew it");
 }
 
 void Reloader::force_reload() {
@@ -130,7 +144,8 @@ Result<void> Reloader::use_certificate(const server::TlsIdentity& identity) {
   if (auto used = parts_.server.use(identity); !used) return used;
   identity_ = identity;
   parts_.readiness.set_certificate_end(identity.not_after());
-  parts_.metrics.set_certificate(identity.not_before(), identity.not_after());
+  parts_.metrics.set_certificate(identity);
+  is_expiry_reported_ = false;
   return {};
 }
 

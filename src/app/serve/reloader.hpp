@@ -47,6 +47,8 @@ class Reloader {
   [[nodiscard]] Result<void> use_certificate(const server::TlsIdentity& identity);
   // Each one once for a policy.
   void report_expired_suppressions();
+  // Once for a certificate.
+  void report_expired_certificate();
   void report(Reloadable what, const Result<void>& tried, const std::string& fingerprint);
 
   const ServeCommand& command_;
@@ -55,6 +57,7 @@ class Reloader {
   std::set<std::string> expired_;  // suppressions that were reported
   std::optional<std::string> policy_seen_;
   server::TlsIdentity identity_;
+  bool is_expiry_reported_ = false;
   std::optional<server::TlsIdentity> postponed_;  // in the files, but refused for its dates
   std::optional<std::string> certificate_seen_;
 };

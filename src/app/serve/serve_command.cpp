@@ -161,7 +161,7 @@ server::Server::ApplicationFactory endpoint_factory(const policy::Policy& policy
 void note_start(const Prepared& prepared, Metrics& metrics, Readiness& readiness) {
   metrics.reload_succeeded(Reloadable::policy, prepared.policy_fingerprint);
   metrics.reload_succeeded(Reloadable::certificate, prepared.certificate_fingerprint);
-  metrics.set_certificate(prepared.identity.not_before(), prepared.identity.not_after());
+  metrics.set_certificate(prepared.identity);
   readiness.set_certificate_end(prepared.identity.not_after());
 }
 

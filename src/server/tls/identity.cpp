@@ -3,26 +3,49 @@
 #include <openssl/asn1.h>
 #include <openssl/err.h>
 
+#include <algorithm>
 #include <ctime>
+#include <span>
 
 #include "server/tls/openssl_handles.hpp"
 
 namespace tempo_admission::server {
 namespace {
 
-std::chrono::system_clock::time_point time_of(const ASN1_TIME* time) {
+using SystemTime = std::chrono::system_clock::time_point;
+
+// A CA may end in the year 9999, and the clock ends in 2262.
+SystemTime time_of(const ASN1_TIME* time) {
   std::tm utc{};
   if (time == nullptr || ASN1_TIME_to_tm(time, &utc) != 1) return {};
-  return std::chrono::system_clock::from_time_t(timegm(&utc));
+  const std::time_t latest = std::chrono::system_clock::to_time_t(SystemTime::max());
+  return std::chrono::system_clock::from_time_t(std::min(timegm(&utc), latest));
+}
+
+// The earliest end of the leaf and of the issuers that follow it.
+SystemTime end_of_served_chain(std::span<const CertificateHandle> served) {
+  X509* subject = served.front().get();
+  SystemTime end = time_of(X509_get0_notAfter(subject));
+  for (const CertificateHandle& issuer : served.subspan(1)) {
+    if (X509_check_issued(issuer.get(), subject) != X509_V_OK) continue;
+    subject = issuer.get();
+    end = std::min(end, time_of(X509_get0_notAfter(subject)));
+  }
+  return end;
+}
+
+SystemTime earliest_end(STACK_OF(X509) * chain) {
+  SystemTime end = SystemTime::max();
+  for (int i = 0; i < sk_X509_num(chain); ++i)
+    end = std::min(end, time_of(X509_get0_notAfter(sk_X509_value(chain, i))));
+  return end;
 }
 
 // Verifies the served chain as the API server does: each certificate of its caBundle is an anchor,
-// self-signed or not. Times are left to not_after().
-Result<void> check_issuer(SSL_CTX* context, const std::string& ca_pem) {
-  const auto authorities = read_certificates(ca_pem, "CA");
-  if (!authorities) return tl::unexpected(authorities.error());
+// self-signed or not. No time fails it; the result says when the chain that it has built ends.
+Result<SystemTime> verify_chain(SSL_CTX* context, std::span<const CertificateHandle> authorities) {
   const StoreHandle trusted(X509_STORE_new());
-  for (const auto& authority : *authorities)
+  for (const auto& authority : authorities)
     if (X509_STORE_add_cert(trusted.get(), authority.get()) != 1)
       return failure("CA: " + take_openssl_error());
   X509_STORE_set_flags(trusted.get(), X509_V_FLAG_PARTIAL_CHAIN | X509_V_FLAG_NO_CHECK_TIME);
@@ -33,11 +56,24 @@ Result<void> check_issuer(SSL_CTX* context, const std::string& ca_pem) {
                           chain) != 1 ||
       X509_STORE_CTX_set_purpose(verification.get(), X509_PURPOSE_SSL_SERVER) != 1)
     return failure("certificate: " + take_openssl_error());
-  if (X509_verify_cert(verification.get()) == 1) return {};
+  if (X509_verify_cert(verification.get()) == 1)
+    return earliest_end(X509_STORE_CTX_get0_chain(verification.get()));
   const int reason = X509_STORE_CTX_get_error(verification.get());
   ERR_clear_error();
   return failure(std::string("certificate: refused by clients that trust this CA: ") +
                  X509_verify_cert_error_string(reason));
+}
+
+// A bundle may hold a CA beside its renewal with the same key. The API server takes any chain that
+// is valid, so the one that lasts longest counts.
+Result<SystemTime> end_of_trusted_chain(SSL_CTX* context, const std::string& ca_pem) {
+  const auto authorities = read_certificates(ca_pem, "CA");
+  if (!authorities) return tl::unexpected(authorities.error());
+  return verify_chain(context, *authorities).map([&](SystemTime end) {
+    for (const CertificateHandle& authority : *authorities)
+      end = std::max(end, verify_chain(context, {&authority, 1}).value_or(end));
+    return end;
+  });
 }
 
 }  // namespace
@@ -73,9 +109,10 @@ Result<TlsIdentity> TlsIdentity::from_pem(const TlsPem& pem) {
   // Creating a context finds all other problems.
   const auto context = make_tls_context(identity);
   if (!context) return tl::unexpected(context.error());
-  if (!pem.ca.empty())
-    if (auto checked = check_issuer(context->get(), pem.ca); !checked)
-      return tl::unexpected(checked.error());
+  const Result<SystemTime> end = pem.ca.empty() ? end_of_served_chain(*certificates)
+                                                : end_of_trusted_chain(context->get(), pem.ca);
+  if (!end) return tl::unexpected(end.error());
+  identity.chain_not_after_ = *end;
   return identity;
 }
 
