@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <signal.h>
 
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <cstddef>
@@ -176,12 +177,15 @@ int scan_repeatedly(const ScanCommand& command) {
 
   FindingEvents events(command.event_renewal, gauges.writes());
   ServiceAnnotator annotator;
+  constexpr std::chrono::milliseconds longest_pause_after_failure = std::chrono::minutes(5);
+  std::chrono::milliseconds pause{};
   do {
     const auto published = scan_and_publish(command, gauges, events, annotator, log);
+    pause = published ? command.every : std::min(command.every, longest_pause_after_failure);
     if (published) continue;
     gauges.show_failure();
     for (const std::string& why : published.error()) log.say(LogLevel::error, "scan failed", why);
-  } while (pause_between_scans(signals, command.every));
+  } while (pause_between_scans(signals, pause));
   return exit_ok;
 }
 

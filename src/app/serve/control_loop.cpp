@@ -31,7 +31,6 @@ void act_on(int signal, const ControlledParts& parts) {
     return parts.reloader.force_reload();
   }
   parts.readiness.drain();
-  parts.log.say(LogLevel::info, "draining");
   parts.server.begin_drain();
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <chrono>
 #include <condition_variable>
+#include <cstdio>
 #include <ctime>
 #include <iterator>
 #include <mutex>
@@ -156,13 +157,15 @@ void Log::Writer::write_all() {
   }
 }
 
-// A disk that is full makes spdlog call its error handler instead of throwing.
+// A disk that is full makes spdlog call its error handler instead of throwing. Its sink for
+// standard error reports nothing, so the stream itself is asked.
 void Log::Writer::write(std::string_view lines) {
   bool failed = false;
+  std::clearerr(stderr);
   logger_.set_error_handler([&failed](const std::string&) { failed = true; });
   logger_.log(spdlog::level::info, spdlog::string_view_t(lines.data(), lines.size() - 1));
   logger_.flush();
-  if (failed) dropped_ += count_lines(lines);
+  if (failed || std::ferror(stderr) != 0) dropped_ += count_lines(lines);
 }
 
 Log::Log(std::unique_ptr<Writer> writer, LogLevel least)

@@ -207,7 +207,7 @@ std::string Metrics::expose() const {
   collect_what_is_loaded(page);
   collect_server(page, server_counters_ ? server_counters_() : server::Counters{});
   add(page.counter("tempo_admission_log_lines_dropped_total",
-                   "Log lines dropped because the log could not be written fast enough"),
+                   "Log lines dropped because the log could not be written, or not fast enough"),
       {}, dropped_log_lines_ ? dropped_log_lines_() : 0);
   return page.text();
 }

@@ -93,7 +93,7 @@ class Connection final : public TimedConnection {
   Step after_interruption();
   Step after_loss();
   void enter_phase(TimeoutPhase phase, std::chrono::milliseconds timeout) {
-    enter(phase, worker_.now + timeout);
+    enter(phase, Clock::now() + timeout);
   }
   void report(std::string_view message, std::string detail) {
     worker_.events.report(worker_.now,
@@ -257,7 +257,7 @@ auto Connection<Stream>::read_body() -> Task<Step> {
     const bool sent = co_await flush();
     if (!sent) co_return Step::hang_up;
   }
-  const auto latest = worker_.now + worker_.limits.body_timeout;
+  const auto latest = Clock::now() + worker_.limits.body_timeout;
   enter(TimeoutPhase::body, std::min<Clock::time_point>(latest, deadline_));
   const Step step =
       parser_->head().is_chunked() ? co_await read_chunks() : co_await read_known_length();

@@ -33,7 +33,8 @@ struct WorkerState {
   ConnectionList connections;
   Turns turns;
   std::vector<char> shared_input = std::vector<char>(shared_input_bytes + body_slack_bytes);
-  // Both are refreshed by the worker once per tick; phases need no finer clock.
+  // Both are refreshed by the worker once per tick. A stall leaves them old, so no timeout starts
+  // from `now`.
   Clock::time_point now = Clock::now();
   std::string date;       // for the Date field
   bool draining = false;  // every answer says Connection: close

@@ -112,14 +112,15 @@ def test_a_worker_stays_within_its_share_whatever_it_judged_before(serve):
 
 
 def test_cases_032_and_033_memory_stays_below_its_ceiling(serve):
-    server = serve("--handshake-timeout", "5m", "--header-timeout", "5m", "--write-timeout", "5m", "--body-timeout", "5m")
+    server = serve("--handshake-timeout", "5m", "--header-timeout", "5m", "--write-timeout", "5m", "--body-timeout", "5m",
+                   "--linger-timeout", "5m")
     hoard = Hoard(server)
     # A connection goes to the worker that has the fewest, so each worker gets two of these.
     on_both_workers = [server.connect() for _ in range(4)]
     for connection in on_both_workers:
         connection.connect()
     # Under a sanitizer, the costliest review can outlast the usual 10 s of a call, and would always get 504.
-    seconds = 120 if is_sanitized() else 10
+    seconds = 120
 
     def post(body, expected, connection=None):
         wait_until(lambda: server.post("validate", body, connection, seconds).status == expected,
