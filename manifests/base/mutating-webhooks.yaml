@@ -30,7 +30,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       app.kubernetes.io/name: tempo
@@ -57,7 +57,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       app.kubernetes.io/name: tempo
@@ -89,7 +89,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       tempo-admission.io/tenants: "true"
@@ -121,7 +121,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       app.kubernetes.io/name: tempo
@@ -153,7 +153,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchExpressions:
     - key: app.kubernetes.io/name
@@ -191,7 +191,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchExpressions:
     - key: app.kubernetes.io/name
@@ -233,7 +233,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchExpressions:
     - key: app.kubernetes.io/name

@@ -29,7 +29,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       app.kubernetes.io/name: tempo
@@ -55,7 +55,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       app.kubernetes.io/name: tempo
@@ -86,7 +86,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       tempo-admission.io/tenants: "true"
@@ -117,7 +117,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       app.kubernetes.io/name: tempo
@@ -148,7 +148,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchExpressions:
     - key: app.kubernetes.io/name
@@ -185,7 +185,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchExpressions:
     - key: app.kubernetes.io/name
@@ -226,7 +226,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchExpressions:
     - key: app.kubernetes.io/name
@@ -267,7 +267,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchExpressions:
     - key: app.kubernetes.io/name
@@ -312,7 +312,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchLabels:
       app.kubernetes.io/name: tempo
@@ -345,7 +345,7 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector:
     matchExpressions:
     - key: app.kubernetes.io/name
@@ -388,5 +388,5 @@ webhooks:
     matchExpressions:
     - key: kubernetes.io/metadata.name
       operator: NotIn
-      values: [kube-system, tempo-admission]
+      values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector: {}

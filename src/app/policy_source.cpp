@@ -81,7 +81,10 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
   options.tempo_version = choice.tempo_version;
   options.knows_values = choice.values == ValueFiles::read;
   options.judges_all_config_maps = choice.judges_all_config_maps;
-  if (!choice.own_namespace.empty()) options.exempt_namespaces = {choice.own_namespace};
+  // GKE calls a webhook unsafe unless it leaves out this namespace, which holds only the nodes'
+  // Leases.
+  options.exempt_namespaces = {"kube-node-lease"};
+  if (!choice.own_namespace.empty()) options.exempt_namespaces.push_back(choice.own_namespace);
   std::map<std::string, std::string> file_of_value;
   options.read_value = [&](std::string_view name) -> Result<std::string> {
     if (choice.values == ValueFiles::left_out) return std::string();

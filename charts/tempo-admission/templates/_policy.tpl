@@ -159,7 +159,9 @@ The chart cannot read policy.existingConfigMap.
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $exempt := ternary ($own.exempt).namespaces (list "kube-system") (kindIs "slice" ($own.exempt).namespaces) | concat (dig "exempt" "namespaces" list $preset) | uniq }}
+{{- $exempt := ternary ($own.exempt).namespaces (list "kube-system") (kindIs "slice" ($own.exempt).namespaces) | concat (dig "exempt" "namespaces" list $preset) }}
+{{- /* The program exempts this one under every policy. */}}
+{{- $exempt = append $exempt "kube-node-lease" | uniq }}
 {{- $recognize := $preset.recognize | default dict }}
 {{- range $key, $value := ternary $own.recognize dict (kindIs "map" $own.recognize) }}
 {{- $_ := set $recognize $key $value }}

@@ -161,7 +161,7 @@ def test_an_invalid_policy_prints_nothing(policy):
 def test_the_log_says_what_is_in_force(serve, policy):
     server = serve("--policy", policy(EXTENDS + "exempt: {namespaces: [a]}\n"), "--mode", "warn")
     line, = server.lines("serving")
-    assert (line["extends"], line["exemptNamespaces"]) == ("default", ["kube-system", "a"])
+    assert (line["extends"], line["exemptNamespaces"]) == ("default", ["kube-system", "a", "kube-node-lease"])
     assert "overrides=warn" in line["rules"]
 
 

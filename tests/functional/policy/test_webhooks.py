@@ -73,7 +73,7 @@ def test_the_webhook_is_where_it_is_said_to_be(tmp_path):
             assert client["service"] == {"name": "tempo-guard", "namespace": "guards", "port": 443, "path": path}
             assert base64.b64decode(client["caBundle"]) == ca.read_bytes()
             left_out, = webhook["namespaceSelector"]["matchExpressions"]
-            assert left_out["values"] == ["guards", "kube-system"]
+            assert left_out["values"] == ["guards", "kube-node-lease", "kube-system"]
 
 
 @pytest.mark.parametrize("content", ["", "x", "-----BEGIN CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\n"])
