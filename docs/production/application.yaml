@@ -17,7 +17,12 @@ spec:
   ignoreDifferences:  # cert-manager writes the caBundle
   - group: admissionregistration.k8s.io
     kind: MutatingWebhookConfiguration
-    jqPathExpressions: [".webhooks[]?.clientConfig.caBundle"]
+    jqPathExpressions:
+    - .webhooks[]?.clientConfig.caBundle
+    # GKE Autopilot adds an expression with its own namespaces.
+    - >-
+      .webhooks[]?.namespaceSelector.matchExpressions[]?
+      | select(.key == "kubernetes.io/metadata.name" and .operator == "NotIn" and all(.values[]; test("^(kube|gke)-")))
   - group: admissionregistration.k8s.io
     kind: ValidatingWebhookConfiguration
     jqPathExpressions: [".webhooks[]?.clientConfig.caBundle"]

@@ -7,6 +7,18 @@ spec:
   targetNamespace: tempo-admission
   storageNamespace: tempo-admission
   install: {createNamespace: true}
+  # Drift detection is off until you give it a `mode`. GKE Autopilot adds an expression after the chart's, in each webhook.
+  driftDetection:
+    ignore:
+    - target: {kind: MutatingWebhookConfiguration}
+      paths:
+      - /webhooks/0/namespaceSelector/matchExpressions/1
+      - /webhooks/1/namespaceSelector/matchExpressions/1
+      - /webhooks/2/namespaceSelector/matchExpressions/1
+      - /webhooks/3/namespaceSelector/matchExpressions/1
+      - /webhooks/4/namespaceSelector/matchExpressions/1
+      - /webhooks/5/namespaceSelector/matchExpressions/1
+      - /webhooks/6/namespaceSelector/matchExpressions/1
   chart:
     spec:
       sourceRef: {kind: GitRepository, name: flux-system}

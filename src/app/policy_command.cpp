@@ -81,13 +81,17 @@ void print_outage(const WebhookState& webhook) {
 void print_unsent_rules(const policy::Policy& policy, const WebhookState& webhook) {
   for (const std::string& line : webhook.unsent.lines)
     print_line("Not everything is sent to " + line);
+  if (!webhook.unsent.left_out.empty())
+    print_line("Some webhooks leave out these namespaces: " + joined(webhook.unsent.left_out) +
+               '.');
+  const bool is_narrowed = !webhook.selectors.empty() || !webhook.unsent.left_out.empty();
   if (!webhook.unsent.is_complete)
     print_line(
         "It is not known whether every rule is sent its objects: a webhook configuration cannot be "
         "listed.");
   else if (webhook.unsent.lines.empty())
-    print_line((webhook.selectors.empty() ? "Every rule is sent its objects"
-                                          : "Apart from that, every rule is sent its objects") +
+    print_line((!is_narrowed ? "Every rule is sent its objects"
+                             : "Apart from that, every rule is sent its objects") +
                without_rollouts(policy, {{}, {}, webhook.called.names}) + '.');
 }
 

@@ -1,10 +1,10 @@
 #include "app/unsent_rules.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "app/cluster_access.hpp"
@@ -13,10 +13,11 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
-#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
 
 namespace tempo_admission::app {
@@ -55,6 +56,33 @@ ListedConfiguration registered_as(std::string_view resource, client::ApiServer& 
   return found;
 }
 
+// Compares as if no namespaceSelector had the requirements that `is_excused` takes.
+std::vector<std::string> lines_of_unsent(const policy::Policy& policy,
+                                         policy::RegisteredWebhooks registered,
+                                         const auto& is_excused) {
+  for (auto* webhooks : {&registered.mutating, &registered.validating})
+    for (policy::Webhook& webhook : *webhooks)
+      std::erase_if(webhook.namespaces.requirements, is_excused);
+  std::vector<std::string> lines;
+  std::set<std::string> named;
+  for (const policy::Unsent& unsent : unsent_requests(policy, registered))
+    if (named.insert(unsent.rule).second) lines.push_back(describe(unsent));
+  return lines;
+}
+
+std::vector<kube::SelectorRequirement> requirements_on_namespaces(
+    const policy::RegisteredWebhooks& registered) {
+  std::vector<kube::SelectorRequirement> requirements;
+  for (const auto* webhooks : {&registered.mutating, &registered.validating})
+    for (const policy::Webhook& webhook : *webhooks)
+      std::ranges::copy(webhook.namespaces.requirements, std::back_inserter(requirements));
+  return requirements;
+}
+
+bool excludes_by_name(const kube::SelectorRequirement& requirement) {
+  return requirement.key == namespace_name_key && requirement.op == kube::SelectorOperator::not_in;
+}
+
 }  // namespace
 
 UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
@@ -62,16 +90,35 @@ UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installe
   const auto mutating = registered_as("mutatingwebhookconfigurations", api, installed, deadline);
   const auto validating =
       registered_as("validatingwebhookconfigurations", api, installed, deadline);
-  std::vector<std::string> lines;
-  std::set<std::string> named;
-  for (const policy::Unsent& one :
-       unsent_requests(installed.ready.policy, {mutating.webhooks, validating.webhooks})) {
-    const bool is_known = (one.phase == kube::Phase::mutate ? mutating : validating).is_listed;
-    if (is_known && named.insert(one.rule).second) lines.push_back(describe(one));
-  }
-  return {.lines = std::move(lines),
-          .is_complete = mutating.is_listed && validating.is_listed,
-          .lacks_mutating = mutating.is_listed && !mutating.exists};
+  const policy::Policy& policy = installed.ready.policy;
+  UnsentRules unsent;
+  unsent.registered = webhooks_for(policy);
+  if (mutating.is_listed) unsent.registered.mutating = mutating.webhooks;
+  if (validating.is_listed) unsent.registered.validating = validating.webhooks;
+  unsent.is_complete = mutating.is_listed && validating.is_listed;
+  unsent.lacks_mutating = mutating.is_listed && !mutating.exists;
+  unsent.lines = lines_of_unsent(policy, unsent.registered, excludes_by_name);
+  for (const kube::SelectorRequirement& requirement : requirements_on_namespaces(unsent.registered))
+    for (const std::string& name : requirement.values)
+      if (excludes_by_name(requirement) && !policy::exempts_namespace(policy, name))
+        unsent.left_out.insert(name);
+  return unsent;
+}
+
+std::vector<std::string> unsent_in_namespace(const policy::Policy& policy,
+                                             const UnsentRules& unsent,
+                                             const kube::StringMap& labels) {
+  return lines_of_unsent(policy, unsent.registered,
+                         [&](const kube::SelectorRequirement& requirement) {
+                           return matches(kube::LabelSelector{{requirement}}, labels);
+                         });
+}
+
+bool depends_on_labels(const UnsentRules& unsent) {
+  return std::ranges::any_of(requirements_on_namespaces(unsent.registered),
+                             [](const kube::SelectorRequirement& requirement) {
+                               return requirement.key != namespace_name_key;
+                             });
 }
 
 }  // namespace tempo_admission::app

@@ -1,23 +1,44 @@
 // Compares the installed policy with the webhook configurations that the cluster has.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
 #include "app/installed_webhook.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/webhooks.hpp"
 
 namespace tempo_admission::app {
 
+inline constexpr const char* namespace_name_key = "kubernetes.io/metadata.name";
+
 struct UnsentRules {
-  std::vector<std::string> lines;  // one for each rule whose objects the API server does not send
-  bool is_complete = true;         // false: a configuration could not be listed
-  bool lacks_mutating = false;     // the cluster is known to have no mutating configuration
+  // One for each rule whose objects the API server does not send, apart from those of the
+  // namespaces in `left_out`.
+  std::vector<std::string> lines;
+  // Some webhooks exclude these by name, and the policy does not exempt them. GKE Autopilot adds
+  // such names.
+  std::set<std::string> left_out;
+  // A configuration that could not be listed is taken to be as the policy needs it.
+  policy::RegisteredWebhooks registered;
+  bool is_complete = true;      // false: a configuration could not be listed
+  bool lacks_mutating = false;  // the cluster is known to have no mutating configuration
 };
 
 // What the selectors of all webhooks leave out is left out on purpose, and does not count.
 [[nodiscard]] UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
                                        client::Deadline deadline);
+
+// A line for each rule whose objects in a namespace with these labels the API server does not send.
+[[nodiscard]] std::vector<std::string> unsent_in_namespace(const policy::Policy& policy,
+                                                           const UnsentRules& unsent,
+                                                           const kube::StringMap& labels);
+
+// Returns whether that depends on other labels than the one with the namespace's name.
+[[nodiscard]] bool depends_on_labels(const UnsentRules& unsent);
 
 }  // namespace tempo_admission::app

@@ -89,6 +89,7 @@ struct NamespaceReadiness {
   std::set<std::string> wrongly_scraped = {};
   std::size_t errors = 0;
   bool has_other_policy = false;  // in the installed webhook
+  bool has_unsent_rule = false;   // whose objects here the API server does not send
   bool is_ready = false;
 };
 

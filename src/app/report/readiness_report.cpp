@@ -45,9 +45,9 @@ std::string refused_cell(const check::NamespaceReadiness& row) {
   return row.refused.empty() ? tenants : first_and_more(row.refused) + "; " + tenants;
 }
 
-std::string why_not_ready(const check::NamespaceReadiness& row, const check::UsedPolicy& used) {
+std::string why_not_ready(const check::NamespaceReadiness& row) {
   if (row.has_other_policy) return "another policy is installed";
-  if (!used.unsent.empty()) return "a rule is not sent its objects";
+  if (row.has_unsent_rule) return "a rule is not sent its objects";
   if (!row.wrongly_scraped.empty()) return "scrapes of " + first_and_more(row.wrongly_scraped);
   if (blocks_edits(row)) return "edits would be refused";
   if (row.errors > 0) return counted(row.errors, "stored error") + " to fix";
@@ -79,7 +79,7 @@ std::string policy_line(const check::UsedPolicy& used) {
                      endings.at(static_cast<std::size_t>(used.installed)) + used.why_unknown;
   if (used.unsent.empty()) return line;
   return line + " The API server does not send everything to " + first_few(used.unsent, 1) +
-         ". Remove the chart's value 'webhooks', or print the webhooks again.";
+         ". Upgrade the release without a value 'webhooks', or print the webhooks again.";
 }
 
 std::string note_of_unlisted(const check::StoredReport& scan) {
@@ -132,7 +132,7 @@ Table readiness_table(const check::StoredReport& scan) {
                     refused_cell(row),
                     row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
                     first_and_more(row.unguarded),
-                    row.is_ready ? "ready" : "not ready: " + why_not_ready(row, scan.policy)});
+                    row.is_ready ? "ready" : "not ready: " + why_not_ready(row)});
   return rows;
 }
 

@@ -1,6 +1,7 @@
 #include "app/scan/scan_setup.hpp"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
 
@@ -10,12 +11,15 @@
 #include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
 #include "app/report/cluster_report.hpp"
+#include "app/unsent_rules.hpp"
 #include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/effects.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -50,6 +54,36 @@ bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed)
                                      installed.webhook.objects.requirements);
 }
 
+// Without the namespace's labels, a selector on them is taken to leave the namespace out.
+Lines unsent_in(const std::string& name, const policy::Policy& installed, const UnsentRules& unsent,
+                ScanSetup& setup) {
+  std::string json =
+      nlohmann::json{{"metadata", {{"labels", {{namespace_name_key, name}}}}}}.dump();
+  if (depends_on_labels(unsent)) {
+    const auto answer =
+        setup.api.send({.target = "/api/v1/namespaces/" + client::percent_encoded(name)},
+                       client::Deadline::clock::now() + setup.command.timeout);
+    if (!answer || !answer->is_success()) return unsent.lines;
+    json = answer->body;
+  }
+  kube::JsonReader reader;
+  const kube::Object stored(reader.read({json}).value_or(kube::JsonValue()));
+  return unsent_in_namespace(installed, unsent, stored.labels());
+}
+
+// A selector that leaves out some namespaces concerns only their rows.
+void mark_unsent_rules(const policy::Policy& installed, const UnsentRules& unsent, ScanSetup& setup,
+                       check::StoredReport& scan) {
+  if (unsent.lines.empty() && unsent.left_out.empty()) return;
+  if (scan.namespaces.empty()) scan.policy.unsent = unsent.lines;
+  for (auto& [name, row] : scan.namespaces)
+    for (const std::string& line : unsent_in(name, installed, unsent, setup)) {
+      row.has_unsent_rule = true;
+      row.is_ready = false;
+      if (!is_one_of(line, scan.policy.unsent)) scan.policy.unsent.push_back(line);
+    }
+}
+
 void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
   check::StoredReport& scan = report.scan;
   using enum check::UsedPolicy::Installed;
@@ -66,6 +100,7 @@ void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
   scan.policy.installed = is_like_installed(setup, **found) ? same : differs;
   report.webhook =
       state_of(**found, setup.api, client::Deadline::clock::now() + setup.command.timeout);
+  mark_unsent_rules((*found)->ready.policy, report.webhook->unsent, setup, scan);
   for (auto& [name, row] : scan.namespaces) {
     if (!setup.command.webhook.mode) row.mode = under_ceiling(row.mode, report.webhook->mode);
     row.has_other_policy =
@@ -99,9 +134,7 @@ void name_policy(ScanSetup& setup, ClusterReport& report) {
     compare_with_installed(setup, report);
   else
     scan.policy.why_unknown = "the scan is incomplete";
-  if (report.webhook) scan.policy.unsent = report.webhook->unsent.lines;
-  for (auto& [name, row] : scan.namespaces)
-    row.is_ready = row.is_ready && scan.policy.unsent.empty();
+  if (setup.installed) mark_unsent_rules(setup.policy.policy, setup.installed->unsent, setup, scan);
 }
 
 }  // namespace tempo_admission::app

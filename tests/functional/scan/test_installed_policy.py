@@ -83,3 +83,16 @@ def test_an_exact_value_is_read_from_that_secret_or_the_scan_says_why_not(api):
     done = api.scan("--policy", "installed")
     assert b"service/different-value" in done.stdout and b"renewed" not in done.stdout + done.stderr
     assert b"not compared with the exact values in contact" in api.scan("--policy", "installed").stderr
+
+
+@pytest.mark.parametrize(("key", "left_out", "answer", "is_ready"), [
+    ("kubernetes.io/metadata.name", "platform", None, True), ("kubernetes.io/metadata.name", "tempo", None, False),
+    ("tier", "system", 200, True), ("tier", "tracing", 200, False), ("tier", "system", 403, False)])
+def test_a_selector_of_the_mutating_webhooks_concerns_only_the_namespaces_that_it_leaves_out(api, key, left_out, answer, is_ready):
+    *others, mutating, validating = webhook("system", "")
+    for hook in mutating["webhooks"]:
+        hook["namespaceSelector"]["matchExpressions"].append({"key": key, "operator": "NotIn", "values": [left_out]})
+    api.store(*others, mutating, validating)
+    api.faults["tempo"] = [status(answer, {"metadata": {"labels": {"kubernetes.io/metadata.name": "tempo", "tier": "tracing"}}})]
+    report = report_of(api, "--policy", "installed")
+    assert (report["namespaces"][0]["ready"], report["policy"]["notSent"] == []) == (is_ready, is_ready)

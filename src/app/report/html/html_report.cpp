@@ -189,8 +189,7 @@ Html webhook_card(const ClusterReport& report) {
     return answer_card(question, "No, no pod is ready", Tone::bad);
   if (report.webhook->mode == policy::Mode::off)
     return answer_card(question, "No, its mode is off", Tone::bad);
-  if (!report.webhook->unsent.lines.empty())
-    return answer_card(question, "Only in part", Tone::bad);
+  if (!report.scan.policy.unsent.empty()) return answer_card(question, "Only in part", Tone::bad);
   const policy::Mode mode = report.webhook->mode;
   return answer_card(question, "Yes, in " + std::string(to_string(mode)) + " mode",
                      mode == policy::Mode::enforce ? Tone::good : Tone::neutral);
