@@ -18,6 +18,7 @@ spec:
       labels:
         app.kubernetes.io/name: tempo-admission
         app.kubernetes.io/component: webhook
+        apiserver-proxy.networking.gardener.cloud/inject: disable
         istio.io/dataplane-mode: none
         sidecar.istio.io/inject: "false"
       annotations: {linkerd.io/inject: disabled}

@@ -12,9 +12,9 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
   - ports:
-    - {port: https, protocol: TCP}
+    - {port: 8443, protocol: TCP}
   - from:
     - namespaceSelector:
         matchLabels: {kubernetes.io/metadata.name: monitoring}
     ports:
-    - {port: http-metrics, protocol: TCP}
+    - {port: 8080, protocol: TCP}

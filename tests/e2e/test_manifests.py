@@ -109,7 +109,7 @@ def test_network_policy_lets_nothing_out_and_metrics_only_to_the_monitoring(clus
     assert "Egress" in network_policy["spec"]["policyTypes"] and not network_policy["spec"].get("egress")
     from_anywhere = [port["port"] for rule in network_policy["spec"]["ingress"] if "from" not in rule
                      for port in rule["ports"]]
-    assert from_anywhere == ["https"]
+    assert from_anywhere == [8443]
 
 
 def test_cert_manager_makes_the_certificate_that_the_webhooks_want(cluster, deployment):

@@ -19,11 +19,12 @@ affinity: {nodeAffinity: {{ toJson . }}}
 {{/*
 The labels and annotations of a component's pods. Takes [root, component]. The API server is in no service mesh, so the pods
 opt out unless the values say otherwise. Istio's label would win over a user's annotation or revision, so it is then left out.
+Without its label, Gardener gives a pod a DNS name for the API server, and the webhook's NetworkPolicy allows no DNS.
 */}}
 {{- define "tempo-admission.podMetadata" -}}
 {{- $values := (first .).Values }}
 {{- $own := set (include "tempo-admission.selectorLabels" (first .) | fromYaml) "app.kubernetes.io/component" (last .) }}
-{{- $labels := merge $own $values.podLabels $values.commonLabels (dict "istio.io/dataplane-mode" "none") }}
+{{- $labels := merge $own $values.podLabels $values.commonLabels (dict "istio.io/dataplane-mode" "none" "apiserver-proxy.networking.gardener.cloud/inject" "disable") }}
 {{- $annotations := merge (dict) $values.podAnnotations (dict "linkerd.io/inject" "disabled") }}
 {{- if not (or (hasKey $annotations "sidecar.istio.io/inject") (hasKey $labels "istio.io/rev")) }}
 {{- $_ := merge $labels (dict "sidecar.istio.io/inject" "false") }}

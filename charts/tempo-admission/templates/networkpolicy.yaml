@@ -1,6 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
 # In: the webhook port from anywhere, because a NetworkPolicy cannot name the API server. Out: nothing,
-# unless the webhook reads ConfigMaps or records Events.
+# unless the webhook reads ConfigMaps or records Events. Ports are numbers, because OVN-Kubernetes takes a name for all ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -15,9 +15,9 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     - ports:
-        - {port: https, protocol: TCP}
+        - {port: {{ .Values.containerPort }}, protocol: TCP}
     - ports:
-        - {port: http-metrics, protocol: TCP}
+        - {port: {{ .Values.metricsPort }}, protocol: TCP}
       {{- with .Values.networkPolicy.metricsFrom }}
       from:
         {{- toYaml . | nindent 8 }}

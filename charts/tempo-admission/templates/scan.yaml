@@ -181,7 +181,7 @@ spec:
   policyTypes: [Ingress]
   ingress:
     - ports:
-        - {port: http-metrics, protocol: TCP}
+        - {port: 8080, protocol: TCP}
       {{- with .Values.networkPolicy.metricsFrom }}
       from:
         {{- toYaml . | nindent 8 }}

@@ -22,8 +22,8 @@ tests:
   - equal:
       path: spec.ingress
       value:
-      - {ports: [{port: https, protocol: TCP}]}
-      - {ports: [{port: http-metrics, protocol: TCP}], from: *peers}
+      - {ports: [{port: 8443, protocol: TCP}]}
+      - {ports: [{port: 8080, protocol: TCP}], from: *peers}
 
 - it: takes a percentage as the disruption budget
   template: poddisruptionbudget.yaml

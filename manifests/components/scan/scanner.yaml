@@ -26,6 +26,7 @@ spec:
       labels:
         app.kubernetes.io/name: tempo-admission
         app.kubernetes.io/component: scan
+        apiserver-proxy.networking.gardener.cloud/inject: disable
         istio.io/dataplane-mode: none
         sidecar.istio.io/inject: "false"
       annotations: {linkerd.io/inject: disabled}
@@ -96,4 +97,4 @@ spec:
   policyTypes: [Ingress]
   ingress:
   - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
-    ports: [{port: http-metrics, protocol: TCP}]
+    ports: [{port: 8080, protocol: TCP}]

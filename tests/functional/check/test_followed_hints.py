@@ -77,7 +77,8 @@ def test_an_ignored_port_is_not_put_into_effect(server):
     ({"tempo": {"extraArgs": {"config.expand-env": False}}}, "write -config.expand-env=true, or remove the flag"),
     ({"tempo": {"readinessProbe": {"httpGet": {"port": 3100}}}}, "give every probe the port 3200"),
     ({"tempo": {"receivers": {"otlp": {"protocols": {"http": {"endpoint": "0.0.0.0:4317"}}}}}}, "write its usual port 4318 here"),
-    ({"persistence": {"enabled": True}, "securityContext": {"fsGroup": None}}, "set fsGroup: 10001 in the securityContext of the pod")])
+    ({"persistence": {"enabled": True}, "securityContext": {"fsGroup": None}},
+     "set fsGroup: 10001 in the securityContext of the pod, except on OpenShift, which assigns one")])
 def test_a_hint_offers_no_key_that_would_not_help(values, hint):
     assert hint in hints_on_values(values, "tempo@2.2.4").values()
 

@@ -221,7 +221,8 @@ Message words_about(Obstacle obstacle, const std::string& user, const std::strin
   if (obstacle == Obstacle::claim)
     return {"user " + user + " may be unable to write the claim at " + shown(mount) + of +
                 ": with most storage drivers, root owns it",
-            "set fsGroup: " + user + " in the securityContext of the pod"};
+            "set fsGroup: " + user +
+                " in the securityContext of the pod, except on OpenShift, which assigns one"};
   if (obstacle == Obstacle::volume)
     return {
         "user " + user + " cannot write the volume at " + shown(mount) + of +
