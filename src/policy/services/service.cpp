@@ -83,7 +83,8 @@ class ServiceJudge {
       : write_(write),
         plan_(plan),
         decision_(decision),
-        lint_faults_(lint_annotations(write.service(), write.stored())) {}
+        lint_faults_(lint_annotations(
+            write.service(), write.is_only_inspected() ? write.service() : write.stored())) {}
 
   void judge() {
     // An unmet claim usually gets a warning. Two options of a rule make its claims mandatory:

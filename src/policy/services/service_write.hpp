@@ -33,6 +33,9 @@ class ServiceWrite {
   // Returns the claims on the new Service.
   [[nodiscard]] WantedAnnotations& wanted() { return wanted_; }
 
+  // Returns whether the Service exists already, and nobody is writing it. That is always so for
+  // `scan`. It is also so when the command `check` reads the output of `kubectl get`.
+  [[nodiscard]] bool is_only_inspected() const;
   // Returns whether the Service has a load balancer already. A cloud may replace or expose a load
   // balancer whose annotations change.
   [[nodiscard]] bool is_live_load_balancer() const;
@@ -72,9 +75,6 @@ class ServiceWrite {
   [[nodiscard]] WantedAnnotations& wanted_of_stored();
   // Returns whether the command `scan` has listed the Service in a cluster.
   [[nodiscard]] bool is_asked_by_scan() const;
-  // Returns whether the Service exists already, and nobody is writing it. That is always so for
-  // `scan`. It is also so when the command `check` reads the output of `kubectl get`.
-  [[nodiscard]] bool is_only_inspected() const;
   // Returns whether the record is proof enough of a value's author. Any writer can forge a record.
   [[nodiscard]] bool may_trust_record(const Claim& claim) const;
   // Returns whether writing the claim's value would change what a live load balancer has stored.
