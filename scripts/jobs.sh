@@ -1,18 +1,33 @@
 #!/usr/bin/env bash
-# Prints how many compilers this machine can run at once: one for each thread, but at most one for each 2 GiB.
+# Prints how many compilers this machine can run at once: one for each thread that a CPU quota leaves, but at most one for each 2 GiB.
 # Usage: scripts/jobs.sh [ROOT]      (ROOT has the folders proc and sys; only tests give it)
 set -euo pipefail
 
 readonly root=${1:-} bytes_per_job=$((2 << 30))
 
-# limits_of_group MOUNT CONTROLLER FILE: the limit of each control group above this process holds too.
-limits_of_group() {
+# groups_above MOUNT CONTROLLER: prints the folder of each control group above this process, whose limits all hold.
+groups_above() {
     local group
-    group=$(sed -n "s/^[0-9]*:$2://p" "$root/proc/self/cgroup")/
+    group=$(sed -En "s/^[0-9]*:([^:]*,)?$2(,[^:]*)?://p" "$root/proc/self/cgroup")/
     while [[ $group == */* ]]; do
         group=${group%/*}
-        grep -sx '[0-9]\+' "$root$1$group/$3" || true
+        echo "$root$1$group"
     done
+}
+
+# limits_of_group MOUNT CONTROLLER FILE...: for each of those groups, prints its files on one line if they hold only numbers.
+limits_of_group() {
+    local folder
+    groups_above "$1" "$2" | while read -r folder; do
+        (cd "$folder" && cat "${@:3}") 2>/dev/null | paste -sd ' ' | grep -x '[0-9][0-9 ]*' || true
+    done
+}
+
+# Each line has a quota and its period. nproc knows neither.
+cpu_quotas() {
+    [[ -r $root/proc/self/cgroup ]] || return 0
+    limits_of_group /sys/fs/cgroup '' cpu.max
+    limits_of_group /sys/fs/cgroup/cpu cpu cpu.cfs_quota_us cpu.cfs_period_us
 }
 
 # In a container, /proc/meminfo describes the host.
@@ -27,4 +42,8 @@ jobs=$(nproc)
 for bytes in $(memory_bounds); do
     if ((bytes / bytes_per_job < jobs)); then jobs=$((bytes / bytes_per_job)); fi
 done
+while read -r quota period; do
+    cpus=$(((quota + period - 1) / period))
+    if ((cpus < jobs)); then jobs=$cpus; fi
+done < <(cpu_quotas)
 echo $((jobs > 0 ? jobs : 1))

@@ -84,6 +84,17 @@ class Jobs(InFolder):
         self.write("sys/fs/cgroup/memory/memory.limit_in_bytes", f"{6 << 30}\n")
         self.assertEqual(3, self.jobs(64, "5:memory:/docker/abc"))
 
+    def test_a_cpu_quota_bounds_them(self):
+        self.write("sys/fs/cgroup/pod/cpu.max", "250000 100000\n")
+        self.write("sys/fs/cgroup/pod/build/cpu.max", "max 100000\n")
+        self.assertEqual(3, self.jobs(64, "0::/pod/build"))
+
+    def test_a_cpu_quota_of_the_old_groups_bounds_them(self):
+        for group, quota in (("", -1), ("build/", 100000)):
+            self.write(f"sys/fs/cgroup/cpu/{group}cpu.cfs_quota_us", f"{quota}\n")
+            self.write(f"sys/fs/cgroup/cpu/{group}cpu.cfs_period_us", "50000\n")
+        self.assertEqual(2, self.jobs(64, "4:cpuset:/other\n3:cpu,cpuacct:/build"))
+
 
 class NewFiles(InFolder):
     def setUp(self):
