@@ -88,3 +88,9 @@ def test_the_image_can_scan_without_kubectl(cluster, reader):
     if cluster.kubectl("get", "servicemonitors", check=False).returncode == 0:
         commands = commands.replace("configmaps,", "configmaps,servicemonitors,")
     assert re.search(rf"{namespace} +enforce .*  ready", reader.type(commands))
+
+    trusting_the_system = """mv cluster-ca.crt system-cas.pem
+        kubectl config view --minify --raw -o json | jq 'del(.clusters[].cluster["certificate-authority"])' > without-ca
+        export KUBECONFIG=without-ca SSL_CERT_FILE=system-cas.pem
+    """
+    assert re.search(rf"{namespace} +enforce .*  ready", reader.type(trusting_the_system + commands.partition("\n\n")[2]))
