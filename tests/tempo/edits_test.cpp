@@ -89,8 +89,7 @@ TEST(Edits, OfTheOverridesExamplesFixThem) {
 TEST(Edits, OfTheDeclaredExamplesFixThem) {
   EXPECT_EQ(codes_with_edits("declared/", judge_declaration),
             (std::set<std::string>{"declared/bad-timestamp", "declared/unknown-field",
-                                   "declared/unknown-policy", "declared/unknown-scope",
-                                   "declared/unknown-tenant", "declared/wrong-type"}));
+                                   "declared/unknown-scope", "declared/wrong-type"}));
 }
 
 // The text after the edits of the first finding with this code; the text itself if it has none.

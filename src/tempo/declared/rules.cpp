@@ -159,6 +159,7 @@ class DeclaredRules {
                     R"(write a selector such as {env="dev"})");
   }
 
+  // The finding has no edit, because a similar name may belong to another team.
   void check_reference(const LocatedText& name, const DeclaredNames& declared,
                        const FindingInfo& code, NamedThing kind) {
     if (declared.first.contains(name.text) || !report_.admits(code)) return;
@@ -168,7 +169,7 @@ class DeclaredRules {
     report_.add(
         code, name.location,
         std::string(to_string(kind)) + ' ' + quoted_or_redacted(name.text) + " is not declared",
-        hint, nearest_declared_fix(name.text, declared.candidates));
+        hint);
   }
 
   void check_scope(const LocatedText& scope, std::string_view policy) {

@@ -83,3 +83,12 @@ def test_a_declaration_that_becomes_a_preflight_loses_all_its_tenants():
     announced = with_key(real, "metadata.annotations", HOOK | {"example.com/remove-tenants": "maps,mail"})
     assert answer(real, announced)[0]
     assert "tenants/changer-not-allowed" in answer(real, announced, "alice")[1]
+
+
+@pytest.mark.parametrize("declared", [declaration({}, realms=["mailx"]), declaration({"access_policy": "bothx"})])
+def test_no_fix_grants_access_on_a_guess(declared, tmp_path):
+    file = tmp_path / "tenants.yaml"
+    file.write_text(declared["data"]["tenants.yaml"])
+    done = run("check", "--fix", file)
+    assert done.returncode == 1 and b"is not declared" in done.stdout
+    assert file.read_text() == declared["data"]["tenants.yaml"]
