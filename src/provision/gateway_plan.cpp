@@ -5,10 +5,8 @@
 // A rotation's password waits beside the old one until the file has it, so the Secret always works.
 // A Secret in a new namespace gets a further value in the same way: the old Secret cannot be read.
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <chrono>
-#include <ctime>
 #include <iterator>
 #include <limits>
 #include <optional>
@@ -41,14 +39,6 @@ void append_keeping(std::string& lines, const std::string& line, std::size_t mos
   lines += line + '\n';
   while (std::cmp_greater(std::ranges::count(lines, '\n'), most))
     lines.erase(0, lines.find('\n') + 1);
-}
-
-std::string timestamp_of(std::chrono::sys_seconds time) {
-  const std::time_t seconds = time.time_since_epoch().count();
-  std::tm utc{};
-  gmtime_r(&seconds, &utc);
-  std::array<char, 32> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%FT%TZ", &utc)};
 }
 
 std::size_t bytes_in(const Secret& file) {
@@ -325,7 +315,7 @@ class GatewayPlanner {
     for (const Action& change : changes_)
       if (change.verb == "revoke")
         append_keeping(file.revoked,
-                       timestamp_of(now_) + ' ' + change.subject.name + ": " + change.detail,
+                       rfc3339_text(now_) + ' ' + change.subject.name + ": " + change.detail,
                        max_revoked_lines);
   }
 
