@@ -29,9 +29,8 @@ std::string hint_cell(std::string_view hint) {
 
 std::string line_of(const CheckResult& result, const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
-  const auto line = reported.place().value_or(Position{result.line, 0}).line;
   const std::string hint = hint_cell(hint_of(reported.finding));
-  return "| " + markdown_text(file_of(result, reported) + ':' + std::to_string(line)) +
+  return "| " + markdown_text(file_and_line_of(result, reported)) +
          (what.severity == Severity::error ? " | **error** | " : " | warning | ") +
          markdown_text(policy::message_with_tenant(what)) + (hint.empty() ? "" : "<br>" + hint) +
          " | " + markdown_text(what.code) + " |\n";

@@ -43,11 +43,15 @@ Colour colour_for_standard_output() {
   return ::isatty(STDOUT_FILENO) != 0 ? Colour::always : Colour::never;
 }
 
+std::string file_and_line_of(const CheckResult& result, const ReportedFinding& reported) {
+  const std::string& file = file_of(result, reported);
+  if (const auto place = reported.place()) return file + ':' + std::to_string(place->line);
+  return file == result.file ? place_of(result) : file;
+}
+
 std::string place_of(const CheckResult& result, const ReportedFinding& reported) {
-  const std::string file = file_of(result, reported) + ':';
   const auto place = reported.place();
-  if (!place) return file + std::to_string(result.line);
-  return file + std::to_string(place->line) + ':' + std::to_string(place->column);
+  return file_and_line_of(result, reported) + (place ? ':' + std::to_string(place->column) : "");
 }
 
 std::string why_not_judged(const NotJudgedObject& object) {

@@ -45,7 +45,10 @@ template <class Object>
 [[nodiscard]] std::string place_of(const Object& object) {
   return object.file + ':' + std::to_string(object.line);
 }
-// "FILE:LINE:COLUMN", or the line of the object if the finding has no place of its own.
+// "FILE:LINE". A finding without a place has the line of its object, or none in another file.
+[[nodiscard]] std::string file_and_line_of(const CheckResult& result,
+                                           const ReportedFinding& reported);
+// The same with ":COLUMN", if the finding has a place.
 [[nodiscard]] std::string place_of(const CheckResult& result, const ReportedFinding& reported);
 
 // "MESSAGE (HINT)".

@@ -1,8 +1,10 @@
 """A finding about a token names it and its tenants, and neither that nor a preflight declaration holds up a revocation."""
 
 import json
+import re
 
 import pytest
+from fake_api_server import FakeApiServer
 from generated_values import with_key
 from repositories import config_map, text
 from reviews import review
@@ -92,3 +94,13 @@ def test_no_fix_grants_access_on_a_guess(declared, tmp_path):
     done = run("check", "--fix", file)
     assert done.returncode == 1 and b"is not declared" in done.stdout
     assert file.read_text() == declared["data"]["tenants.yaml"]
+
+
+@pytest.mark.parametrize("report_format", ["text", "markdown", "html"])
+def test_a_scan_points_to_no_line_of_a_generated_file(report_format, certs, tmp_path):
+    declared = declaration({})
+    declared["metadata"]["labels"]["app.kubernetes.io/name"] = "tempo-tenants"
+    with FakeApiServer(certs, tmp_path) as api:
+        api.store(declared)
+        report = api.scan(f"--format={report_format}").stdout.decode().replace("\\", "")
+    assert "never expires" in report and "tenants.yaml" in report and not re.search(r"tenants\.yaml:\d", report)
