@@ -35,6 +35,7 @@ add_room(policy
     judge/files/config_map_text.cpp
     judge/files/copies.cpp
     judge/files/fetched_object.cpp
+    judge/files/files_of_write.cpp
     judge/files/gzip.cpp
     judge/files/held_files.cpp
     judge/files/legacy_setting.cpp
@@ -43,6 +44,7 @@ add_room(policy
     judge/files/readings.cpp
     judge/files/rules_of_tempo.cpp
     judge/files/selecting_rules.cpp
+    judge/files/tempo_file.cpp
     judge/files/tempo_version.cpp
     judge/files/unlabelled.cpp
     judge/files/wanted_config_maps.cpp
@@ -55,7 +57,6 @@ add_room(policy
     judge/rules_for_both/neighbour_warnings.cpp
     judge/rules_for_both/retention.cpp
     judge/rules_for_both/retention_limits.cpp
-    judge/rules_for_both/tempo_states.cpp
     judge/tenant_rules/binding_limits.cpp
     judge/tenant_rules/declared_tenants.cpp
     judge/tenant_rules/kept_elsewhere.cpp

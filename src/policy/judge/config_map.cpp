@@ -12,6 +12,7 @@
 #include "policy/answer/hidden_values.hpp"
 #include "policy/judge/files/change_record.hpp"
 #include "policy/judge/files/copies.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/selecting_rules.hpp"
 #include "policy/judge/files/unlabelled.hpp"
@@ -86,30 +87,30 @@ Decision& apply_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
 }
 
 // Rules that deny come first: no other rule can use up what they need.
-void apply_selecting_rules(const Review& review, ReviewReadings& readings, JudgedByRule& by_rule) {
+void apply_selecting_rules(const Review& review, FilesOfWrite& files, JudgedByRule& by_rule) {
   for (const bool is_enforced : {true, false})
     for (const TextRule& rule : review.rules) {
       if ((rule.mode == Mode::enforce) != is_enforced || !is_for_request(rule, review)) continue;
-      if (auto selected = under_rule(review, rule, readings))
+      if (auto selected = under_rule(review, rule, files))
         apply_rule(*std::move(selected), by_rule);
     }
 }
 
 // These rules only guess that the object is theirs, so they get the budget that is left.
-void apply_rules_to_unlabelled(const Review& review, ReviewReadings& readings,
-                               JudgedByRule& by_rule) {
+void apply_rules_to_unlabelled(const Review& review, FilesOfWrite& files, JudgedByRule& by_rule) {
   const kube::AdmissionRequest& request = review.request;
   if (request.operation == kube::Operation::remove) return;
   std::set<TextFormat> judged_kinds;
   for (const auto& [i, judged] : by_rule) judged_kinds.insert(judged.rule.format);
   for (const auto& rule : review.rules) {
     if (judged_kinds.contains(rule.format) || !is_for_request(rule, review) ||
-        !is_unlabelled_under(review.model, rule, request, readings.after))
+        !is_unlabelled_under(review.model, rule, request, files.readings().after))
       continue;
     Decision& part = apply_rule({.review = review,
                                  .rule = rule,
                                  .request = request,
-                                 .readings = readings,
+                                 .readings = files.readings(),
+                                 .files = files,
                                  .is_selected = true,
                                  .is_unlabelled = true},
                                 by_rule);
@@ -137,11 +138,10 @@ std::vector<ConfigMapUnderRule*> with_judged_files(JudgedByRule& by_rule) {
   return judged;
 }
 
-void apply_rules_for_both_files(const Review& review, JudgedByRule& by_rule) {
-  const std::vector<ConfigMapUnderRule*> judged = with_judged_files(by_rule);
-  if (review.request.old_object.present()) note_lost_traces(judged);
-  note_inherited_retention(judged);
-  warn_beside_neighbour(judged);
+void apply_rules_for_both_files(const Review& review, FilesOfWrite& files) {
+  if (review.request.old_object.present()) note_lost_traces(files);
+  note_inherited_retention(files);
+  if (review.neighbour != nullptr) warn_beside_neighbour(*review.neighbour, files);
 }
 
 // The review of a ConfigMap, for a Tempo that expands variables or for one that does not. Each rule
@@ -150,12 +150,14 @@ void apply_rules_for_both_files(const Review& review, JudgedByRule& by_rule) {
 bool check_reading(const Review& review, TextEffort& effort, Variables variables,
                    Decision& decision) {
   ReviewReadings readings(review, effort, variables);
+  FilesOfWrite files(review, readings);
   JudgedByRule by_rule;
-  apply_selecting_rules(review, readings, by_rule);
-  apply_rules_to_unlabelled(review, readings, by_rule);
+  apply_selecting_rules(review, files, by_rule);
+  apply_rules_to_unlabelled(review, files, by_rule);
+  files.set_evaluations(with_judged_files(by_rule));
   const bool is_last = is_last_reading(review, readings);
-  if (is_last) apply_rules_for_both_files(review, by_rule);
-  std::vector<Decision> of_defaults = check_default_limits(with_judged_files(by_rule));
+  if (is_last) apply_rules_for_both_files(review, files);
+  std::vector<Decision> of_defaults = check_default_limits(files);
   for (auto& [i, judged] : by_rule) append_part(judged.decision, decision);
   for (Decision& part : of_defaults) append_part(part, decision);
   add_verdicts(by_rule, decision);

@@ -17,6 +17,8 @@
 
 namespace tempo_admission::policy {
 
+class FilesOfWrite;
+
 // The verdict on some files of an object.
 struct TempoVerdict {
   bool has_files = false;
@@ -47,6 +49,7 @@ struct ConfigMapUnderRule {
   const TextRule& rule;
   const kube::AdmissionRequest& request;  // the review's, or one that it can cause
   ReviewReadings& readings;
+  FilesOfWrite& files;
   bool was_selected = false;   // the stored object was under the rule, perhaps without a text
   bool is_selected = false;    // the new object is
   bool is_unlabelled = false;  // it is selected for its files, not for its labels

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/review.hpp"
 
 namespace tempo_admission::policy::config_map_under_rule_test {
@@ -18,6 +19,7 @@ class NoLongerSelected : public testing::Test {
             .rule = rule_,
             .request = request_,
             .readings = *readings_,
+            .files = files_.emplace(review_, *readings_),
             .was_selected = true,
             .is_selected = false};
   }
@@ -30,6 +32,7 @@ class NoLongerSelected : public testing::Test {
   Review review_{{request_}, policy_.model()};
   TextEffort effort_{review_};
   std::optional<ReviewReadings> readings_;
+  std::optional<FilesOfWrite> files_;
 };
 
 TEST_F(NoLongerSelected, AfterAnUpdateItLeavesTheRuleAndIsStillJudged) {

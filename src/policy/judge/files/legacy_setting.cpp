@@ -13,7 +13,9 @@
 
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -53,9 +55,9 @@ bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   const tempo::ConfigSettings options = parse_options_like(config_map);
   tempo::ConfigSources sources{.version = options.version, .containers = setup.containers};
   tempo::ConfigContents contents;
-  if (const Text* config = setup.text(TextFormat::config);
-      config && mentions_legacy(config->bytes)) {
-    contents = tempo::config_contents(config->bytes, options);
+  const TempoFile config = config_map.files.in_setup(TextFormat::config, config_map.new_version);
+  if (config.is_present() && mentions_legacy(config.of_setup->text->bytes)) {
+    contents = tempo::config_contents(config.of_setup->text->bytes, options);
     sources.layers = {layer_of(contents)};
   }
   return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
@@ -77,10 +79,10 @@ bool is_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
   const Review& review = config_map.review;
   if (review.neighbour == nullptr) return false;
   if (may_assume_legacy_setting(*review.neighbour, config_map.request)) return true;
-  NeighbourFile& config = neighbour_file(review, /*reviewed_files=*/config_map.readings.after);
+  const TempoFile config = config_map.files.in_neighbour(TextFormat::config);
   if (config.text == nullptr || !mentions_legacy(config.text->text())) return false;
-  auto& parser = config.readings;
-  const auto& parsed_config = parser.config_contents(*config.text, config_map.new_version);
+  const auto& parsed_config =
+      config.readings->config_contents(*config.text, config_map.new_version);
   return parsed_config.effective().allows_flat_tenants();
 }
 

@@ -164,13 +164,8 @@ NeighbourFile::NeighbourFile(const Review& review, Variables variables)
   // Stored overrides may be in the legacy format. Their retentions count even if the new tempo.yaml
   // forbids that format, so it is always accepted here.
   version.enables_legacy = true;
-  for (const std::string& key : review.neighbour->rule.keys) {
-    // The file may be plain under KEY, or gzipped under KEY.gz. The plain form comes first.
-    const auto& forms = readings.texts(key);
-    if (forms.empty()) continue;
-    if (!forms.front().fault) text = &forms.front();
-    break;
-  }
+  const ConfigMapText* first = readings.first_text(review.neighbour->rule);
+  if (first != nullptr && !first->fault) text = first;
   review.neighbour->is_unread = text == nullptr;
 }
 

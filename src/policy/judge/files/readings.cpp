@@ -64,6 +64,12 @@ const ConfigMapText* Readings::plain_text(const std::string& key) {
   return found == forms.end() ? nullptr : &*found;
 }
 
+const ConfigMapText* Readings::first_text(const TextRule& rule) {
+  for (const std::string& key : rule.keys)
+    if (const auto& forms = texts(key); !forms.empty()) return &forms.front();
+  return nullptr;
+}
+
 const std::vector<ConfigMapText>& Readings::other_texts(const std::vector<std::string>& keys) {
   const auto [known, is_new] = other_texts_.try_emplace(keys);
   if (is_new) take(known->second = find_other_texts(object_, keys, left_));

@@ -88,6 +88,8 @@ class Readings {
   [[nodiscard]] const std::vector<ConfigMapText>& texts(const std::string& key);
   // The value of `key` alone, for a tempo.yaml, which Tempo does not unpack; null if there is none.
   [[nodiscard]] const ConfigMapText* plain_text(const std::string& key);
+  // The value of the rule's first key that has one, plain rather than gzipped; null if none has.
+  [[nodiscard]] const ConfigMapText* first_text(const TextRule& rule);
   // The values under other keys than these; see find_other_texts().
   [[nodiscard]] const std::vector<ConfigMapText>& other_texts(const std::vector<std::string>& keys);
   // `text` is one that texts() or other_texts() returned. An unreadable one has no tenants and

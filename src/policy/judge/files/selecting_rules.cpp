@@ -10,7 +10,7 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/chart_upgrade.hpp"
 #include "policy/judge/files/config_map_text.hpp"
-#include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/unlabelled.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/judge/text_kinds.hpp"
@@ -75,17 +75,17 @@ bool is_for_request(const TextRule& rule, const Review& review) {
 }
 
 // Pairs the reviewed ConfigMap with the rule, and records whether the stored and the new object are
-// under the rule. Returns nullopt if the rule has nothing to check. `readings`, the cache of parsed
-// files, is only passed on.
+// under the rule. Returns nullopt if the rule has nothing to check.
 std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRule& rule,
-                                             ReviewReadings& readings) {
+                                             FilesOfWrite& files) {
   const bool was_selected = is_stored_object_under(rule, review.request);
   const bool is_selected = is_new_object_under(rule, review.request);
   if (!was_selected && !is_selected) return std::nullopt;
   ConfigMapUnderRule config_map{.review = review,
                                 .rule = rule,
                                 .request = review.request,
-                                .readings = readings,
+                                .readings = files.readings(),
+                                .files = files,
                                 .was_selected = was_selected,
                                 .is_selected = is_selected};
   if (const TextRule* earlier_rule = was_selected ? nullptr : rule_before_upgrade(review, rule)) {

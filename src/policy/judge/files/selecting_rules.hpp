@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "policy/judge/config_map_under_rule.hpp"
-#include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/text_rule.hpp"
 
@@ -20,7 +20,7 @@ namespace tempo_admission::policy {
 // stored object, the new object or both, and will later collect the rule's findings. Returns
 // nullopt if the rule selects neither object.
 //
-// `readings` is the cache of parsed files that all rules share. The result borrows all arguments.
+// The result borrows all arguments.
 //
 // A rule can be limited to some versions of a Helm chart. An upgrade of the chart can therefore
 // move a ConfigMap from rule A to rule B:
@@ -28,6 +28,6 @@ namespace tempo_admission::policy {
 // - For rule A, the result is nullopt, unless rule A restricts who may change tenants, or how.
 [[nodiscard]] std::optional<ConfigMapUnderRule> under_rule(const Review& review,
                                                            const TextRule& rule,
-                                                           ReviewReadings& readings);
+                                                           FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

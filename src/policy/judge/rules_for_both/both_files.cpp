@@ -8,6 +8,7 @@
 #include <utility>
 
 #include <limits>
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/rules_for_both/built_in_defaults.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
@@ -336,12 +337,13 @@ Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
 Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::string_view key,
                                 const std::vector<tempo::Tenant>& tenants) {
   const Review& review = config_map.review;
-  const Text* text = review.setup.text(TextFormat::config);
-  if (text == nullptr) return {};
   const ChosenVersion& version = config_map.new_version;
+  const TempoFile file = config_map.files.in_setup(TextFormat::config, version);
+  if (!file.is_present()) return {};
+  const Text* text = file.of_setup->text;
   tempo::ConfigSettings settings{review.terms.work.given_to(version.process())};
   settings.expand_env = config_map.readings.after.expands_variables();
-  settings.keeps_defaults = review.terms.keeps_defaults && !text->is_secret;
+  settings.keeps_defaults = review.terms.keeps_defaults && file.may_be_quoted();
   ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
   config.as_tenant.fields = std::move(config.contents.fields);
   config.as_tenant.placeholders = std::move(config.contents.placeholders);

@@ -9,8 +9,8 @@
 #include <utility>
 #include <variant>
 
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/legacy_setting.hpp"
-#include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/rules_for_both/both_files.hpp"
 #include "policy/judge/rules_for_both/built_in_defaults.hpp"
 #include "policy/tenants/change_control.hpp"
@@ -22,38 +22,6 @@ namespace tempo_admission::policy {
 namespace {
 
 using Texts = std::vector<const ConfigMapText*>;
-
-bool selects_config(const TextRule& rule, const kube::Object& object,
-                    const ConfigMapUnderRule& config_map) {
-  if (rule.format != TextFormat::config || rule.mode == Mode::off || !object.present())
-    return false;
-  return selects(rule.filter, object, config_map.request) ||
-         (config_map.is_unlabelled &&
-          lacks_only_the_name_label(rule.filter, object, config_map.request));
-}
-
-// The files of an object that rules take for a tempo.yaml.
-Texts configs_in(const ConfigMapUnderRule& config_map, const kube::Object& object,
-                 Readings& readings) {
-  Texts found;
-  for (const auto& rule : config_map.review.rules) {
-    if (!selects_config(rule, object, config_map)) continue;
-    for (const auto& key : rule.keys)
-      if (const auto* text = readings.plain_text(key)) found.push_back(text);
-  }
-  return found;
-}
-
-// Their keys, in the new object or the stored one: it does not matter which of them a rule selects.
-std::set<std::string> config_keys(const ConfigMapUnderRule& config_map) {
-  const auto& request = config_map.request;
-  std::set<std::string> keys;
-  for (const auto& rule : config_map.review.rules)
-    if (selects_config(rule, request.object, config_map) ||
-        selects_config(rule, request.old_object, config_map))
-      keys.insert(rule.keys.begin(), rule.keys.end());
-  return keys;
-}
 
 // The first that Tempo may load.
 const ReadConfig* loaded_config(const Texts& texts, Readings& readings,
@@ -166,7 +134,7 @@ std::optional<TenantsFile> read_instead(const ConfigMapUnderRule& config_map,
 // Only a file that has the word is read, so that no other uses the budget before the tenants do.
 bool enables_legacy(const ConfigMapUnderRule& config_map, Readings& readings,
                     const ChosenVersion& version) {
-  return std::ranges::any_of(config_keys(config_map), [&](const std::string& key) {
+  return std::ranges::any_of(config_map.files.config_keys(config_map), [&](const std::string& key) {
     const auto* file = readings.plain_text(key);
     if (!file || file->text().find("enable_legacy_overrides") == std::string_view::npos)
       return false;
@@ -178,10 +146,9 @@ bool enables_legacy(const ConfigMapUnderRule& config_map, Readings& readings,
 }
 
 bool neighbour_names_key(const ConfigMapUnderRule& config_map, const std::string& key) {
-  if (!has_config_elsewhere(config_map.review)) return false;
-  NeighbourFile& config = neighbour_file(config_map.review, config_map.readings.after);
-  return tenants_file(config.text, config.readings, config.version) ==
-         TenantsFile{.is = TenantsFile::Is::named, .name = key};
+  const TempoFile config = config_map.files.in_neighbour(TextFormat::config);
+  return config.is_present() && tenants_file(config.text, *config.readings, *config.version) ==
+                                    TenantsFile{.is = TenantsFile::Is::named, .name = key};
 }
 
 Diagnostics check_in_one_object(const ConfigMapUnderRule& config_map, const ReadConfig& config,
@@ -207,27 +174,26 @@ void mark_old(const Diagnostics& old, bool is_unchanged, std::vector<FindingBesi
 
 const ReadConfig* config_beside(const ConfigMapUnderRule& config_map) {
   Readings& after = config_map.readings.after;
-  return loaded_config(configs_in(config_map, config_map.request.object, after), after,
+  return loaded_config(config_map.files.configs(config_map, Side::written), after,
                        config_map.new_version);
 }
 
 std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_map,
                                                const std::string& key,
                                                const std::vector<tempo::Tenant>& tenants) {
-  const auto& request = config_map.request;
   Readings& after = config_map.readings.after;
   Readings& before = config_map.readings.before;
   std::vector<FindingBeside> findings;
   if (!config_map.is_selected) return findings;
   const auto& containers = config_map.review.setup.containers;
-  const auto texts = configs_in(config_map, request.object, after);
+  const auto texts = config_map.files.configs(config_map, Side::written);
   const auto* config = loaded_config(texts, after, config_map.new_version);
   for (auto& what : config ? check_in_one_object(config_map, *config, key, tenants)
                            : check_against_setup(config_map, key, tenants))
     findings.push_back({std::move(what)});
   if (findings.empty() || !config_map.was_selected) return findings;
 
-  const auto stored = configs_in(config_map, request.old_object, before);
+  const auto stored = config_map.files.configs(config_map, Side::stored);
   const auto& earlier = config_map.stored_texts(key);
   if (earlier.empty()) return findings;
   const auto is_same = [](const auto* a, const auto* b) { return a->is_same(*b); };
@@ -249,7 +215,7 @@ void check_still_read(ConfigMapUnderRule& config_map) {
   const bool is_judged = protects_tenants(rule) && config_map.was_selected &&
                          request.operation == kube::Operation::update;
   if (!is_judged) return;
-  for (const auto& config : config_keys(config_map)) {
+  for (const auto& config : config_map.files.config_keys(config_map)) {
     const auto now = read_instead(config_map, config);
     if (!now) continue;
     const auto tenants = stored_tenants(config_map);
@@ -290,10 +256,11 @@ void read_legacy_setting(ConfigMapUnderRule& config_map) {
 
 bool names_key(const ConfigMapUnderRule& config_map, const std::string& key) {
   Readings& after = config_map.readings.after;
-  return std::ranges::any_of(config_keys(config_map), [&](const std::string& config) {
-    return tenants_file(after.plain_text(config), after, config_map.new_version) ==
-           TenantsFile{.is = TenantsFile::Is::named, .name = key};
-  });
+  return std::ranges::any_of(
+      config_map.files.config_keys(config_map), [&](const std::string& config) {
+        return tenants_file(after.plain_text(config), after, config_map.new_version) ==
+               TenantsFile{.is = TenantsFile::Is::named, .name = key};
+      });
 }
 
 }  // namespace tempo_admission::policy

@@ -1,9 +1,3 @@
-// A policy can limit what a tenant's entry in the overrides file sets, such as the ingestion rate.
-// This file checks the ways around the policy's limits: the defaults in tempo.yaml, which a tenant
-// without an entry gets, Tempo's flags, and Tempo's API for overrides.
-//
-// The policy's rules for files are in `model.texts`. A config rule checks tempo.yaml, and a tenant
-// rule checks the overrides file. An evaluation is one rule's check of the reviewed ConfigMap.
 #include "policy/judge/rules_for_both/default_limits.hpp"
 
 #include <algorithm>
@@ -11,7 +5,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -19,11 +12,12 @@
 
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/config_rules/effective_limits.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/readings.hpp"
 #include "policy/judge/files/rules_of_tempo.hpp"
+#include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/review.hpp"
-#include "policy/judge/rules_for_both/tempo_states.hpp"
 #include "policy/model/limit_value.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
@@ -74,10 +68,13 @@ std::size_t rule_index_from_number(std::size_t rule_number, const Review& review
   return rule_number - review.model.services.size();
 }
 
-// Returns whether the webhook fetches tempo.yaml from another ConfigMap. The offline command
-// `check` never fetches, because it finds tempo.yaml among the user's files.
-bool webhook_fetches_config(const Review& review) {
-  return has_config_elsewhere(review);
+// Returns the tempo.yaml whose defaults count on this side of the write, or null.
+const ReadConfig* config_with_defaults(FilesOfWrite& files, Side side) {
+  const TempoFile file = files.find(TextFormat::config, side);
+  const bool is_secret = file.origin == TempoFile::Origin::setup && !file.may_be_quoted();
+  const ReadConfig* config = !is_secret && file.is_usable() ? file.config() : nullptr;
+  if (config == nullptr || file.origin != TempoFile::Origin::neighbour) return config;
+  return files.is_one_tempo(*config) ? config : nullptr;
 }
 
 // Returns the evidence for "this problem was there before the write". Evidence::old also lowers an
@@ -94,11 +91,8 @@ bool is_about_old_problem(const Finding& finding) {
 // Checks one tempo.yaml, and collects a part of the decision for each rule that has a finding.
 class DefaultsJudge {
  public:
-  // `states` finds Tempo's two files, inside or outside the reviewed `config_map`. It has them as
-  // they are before the write (Side::stored) and after the write (Side::written).
-  DefaultsJudge(const ConfigMapUnderRule& config_map, TempoStates& states,
-                const ReadConfig& written_config)
-      : states_(states),
+  DefaultsJudge(const ConfigMapUnderRule& config_map, const ReadConfig& written_config)
+      : files_(config_map.files),
         config_map_(config_map),
         review_(config_map_.review),
         collector_(review_.collector()),
@@ -106,10 +100,12 @@ class DefaultsJudge {
         // A default above a limit is a "breach". The policy chooses whether a breach is an error.
         // But a write of the overrides is never refused for defaults in a fetched ConfigMap.
         is_breach_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
-                            !webhook_fetches_config(review_)),
+                            !has_config_elsewhere(review_)),
         spare_budget_(config_map_.spare_effort()),
         written_(written_config, variables_, review_.setup) {
-    if (const ReadConfig* stored_config = states.config(Side::stored))
+    // No default is old in a ConfigMap that the rule sees for the first time.
+    if (!config_map.was_selected) return;
+    if (const ReadConfig* stored_config = config_with_defaults(files_, Side::stored))
       stored_.emplace(*stored_config, variables_, review_.setup);
   }
 
@@ -222,9 +218,16 @@ class DefaultsJudge {
     if (is_breach_an_error_) return breach;
     // A mere warning is spared if entries replace the default for all tenants, or if Tempo may be a
     // version with a lower default.
-    const bool is_harmless = limits.is_default_replaced_by(states_.entries(side), limit.path) ||
+    const bool is_harmless = is_replaced_by_entries(side, limits, limit) ||
                              is_met_by_other_version(limit, breach->limit.field);
     return is_harmless ? std::nullopt : breach;
+  }
+
+  [[nodiscard]] bool is_replaced_by_entries(Side side, const EffectiveLimits& limits,
+                                            const Limit& limit) const {
+    return files_.is_one_tempo(limits.settings().value(tempo::overrides_path_field)) &&
+           limits.is_default_replaced_by(files_.find(TextFormat::overrides, side).tenants().tenants,
+                                         limit.path);
   }
 
   // If Tempo's version is unknown, the built-in default of the newest one was checked. Returns
@@ -251,16 +254,16 @@ class DefaultsJudge {
   void add(std::size_t rule_index, Finding finding) {
     const TextRule& rule = review_.model.texts[rule_index];
     finding.rule = rule.name;
-    finding.key = states_.key();
+    finding.key = files_.in_object(config_map_.rule.format, Side::written).key;
     // A ConfigMap that lacks Tempo's label, and only looks like Tempo's, is never refused.
     finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
-    const bool writes_only_overrides = !states_.holds_config();
+    const bool writes_only_overrides = config_map_.rule.format == TextFormat::overrides;
     if (writes_only_overrides) {
       // The writer of the overrides is not bothered with old problems of tempo.yaml.
       if (is_about_old_problem(finding)) return;
       hide_config(finding);
       // A problem in a fetched ConfigMap only warns.
-      if (webhook_fetches_config(review_)) finding.evidence.add(Evidence::advice);
+      if (has_config_elsewhere(review_)) finding.evidence.add(Evidence::advice);
     }
     Decision& part = parts_by_rule_index_[rule_index];
     part.rules = {{.rule = rule_number_from_index(rule_index, review_), .mode = rule.mode}};
@@ -277,7 +280,7 @@ class DefaultsJudge {
     diagnostic.path.clear();
   }
 
-  TempoStates& states_;
+  FilesOfWrite& files_;
   const ConfigMapUnderRule& config_map_;
   const Review& review_;
   const FindingCollector collector_;
@@ -294,7 +297,7 @@ class DefaultsJudge {
 bool must_check_defaults_with_tenants(const ConfigMapUnderRule& under_tenant_rule) {
   const Review& review = under_tenant_rule.review;
   // A tenant whose entry is removed may fall back to the defaults of the fetched tempo.yaml.
-  if (webhook_fetches_config(review))
+  if (has_config_elsewhere(review))
     return std::ranges::count(under_tenant_rule.decision.changes, TenantChange::What::removed,
                               &TenantChange::what) > 0;
   // The holder is what contains the reviewed file: a Kubernetes object, Helm values or a plain
@@ -307,34 +310,22 @@ bool must_check_defaults_with_tenants(const ConfigMapUnderRule& under_tenant_rul
   return std::ranges::none_of(review.model.texts, reviews_config);
 }
 
-// Returns the first evaluation that checks this kind of file in the new object, or null. A
-// deletion, for example, has no new object.
-const ConfigMapUnderRule* first_with_file(TextFormat format,
-                                          std::span<ConfigMapUnderRule* const> evaluations) {
-  for (const ConfigMapUnderRule* evaluation : evaluations)
-    if (evaluation->rule.format == format && evaluation->judges_new()) return evaluation;
-  return nullptr;
-}
-
 }  // namespace
 
-std::vector<Decision> check_default_limits(std::span<ConfigMapUnderRule* const> evaluations) {
-  const ConfigMapUnderRule* under_config_rule = first_with_file(TextFormat::config, evaluations);
-  const ConfigMapUnderRule* under_tenant_rule = first_with_file(TextFormat::overrides, evaluations);
-  if (under_config_rule == nullptr &&
-      (under_tenant_rule == nullptr || !must_check_defaults_with_tenants(*under_tenant_rule)))
-    return {};
-  TempoStates states(under_config_rule, under_tenant_rule);
-  const ConfigMapUnderRule& primary =
-      under_config_rule != nullptr ? *under_config_rule : *under_tenant_rule;
+std::vector<Decision> check_default_limits(FilesOfWrite& files) {
+  const ConfigMapUnderRule* primary = files.evaluation_of(TextFormat::config);
+  if (primary == nullptr) {
+    primary = files.evaluation_of(TextFormat::overrides);
+    if (primary == nullptr || !must_check_defaults_with_tenants(*primary)) return {};
+  }
   const auto has_no_limits = [](const TextRule& rule) { return rule.limits.empty(); };
-  if (std::ranges::all_of(primary.model.texts, has_no_limits)) return {};
-  const ReadConfig* config = states.config(Side::written);
+  if (!primary->judges_new() || std::ranges::all_of(primary->model.texts, has_no_limits)) return {};
+  const ReadConfig* config = config_with_defaults(files, Side::written);
   if (config == nullptr) return {};
-  DefaultsJudge judge(primary, states, *config);
+  DefaultsJudge judge(*primary, *config);
   judge.check_tenant_rules();
   judge.check_overrides_api();
-  for (const ConfigMapUnderRule* evaluation : evaluations)
+  for (const ConfigMapUnderRule* evaluation : files.evaluations())
     if (evaluation->rule.format == TextFormat::config) judge.check_flags_under(*evaluation);
   return judge.take_parts();
 }

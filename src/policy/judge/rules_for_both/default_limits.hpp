@@ -3,21 +3,18 @@
 // flags, and Tempo's API for overrides.
 #pragma once
 
-#include <span>
 #include <vector>
 
-#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
 
-// Checks the Tempo to which the reviewed ConfigMap belongs. `evaluations` has an element for each
-// rule of the policy that selects the ConfigMap. The element pairs that rule with the ConfigMap.
+// Checks the Tempo to which the reviewed ConfigMap belongs.
 //
 // Returns the findings as one Decision for each rule, for the caller to merge. A rule can have
-// findings without being in `evaluations`. For example, a rule may select only the ConfigMap with
+// findings without selecting the ConfigMap. For example, a rule may select only the ConfigMap with
 // the overrides, and still limit the defaults in the ConfigMap with tempo.yaml.
-[[nodiscard]] std::vector<Decision> check_default_limits(
-    std::span<ConfigMapUnderRule* const> evaluations);
+[[nodiscard]] std::vector<Decision> check_default_limits(FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

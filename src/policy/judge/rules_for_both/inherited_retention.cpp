@@ -1,17 +1,8 @@
-// The policy can limit how long tenants keep their traces, as in `retention: [{min: 30d}]`. A
-// tenant without a retention in the overrides file inherits one, usually from tempo.yaml, so only
-// both files together show whether that tenant meets the limit.
-//
-// This check runs after the policy's rules. Each rule has left an evaluation (ConfigMapUnderRule),
-// which is the reviewed ConfigMap with that rule's findings. Its `readings` are two parsers, for
-// the files `before` and `after` the write. Each parser has a budget of work, called its effort.
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 
-#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <set>
-#include <span>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -19,8 +10,9 @@
 
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
-#include "policy/judge/files/object_files.hpp"
+#include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/rules_for_both/retention_limits.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/verdict/tenant_findings.hpp"
@@ -35,19 +27,6 @@
 namespace tempo_admission::policy {
 namespace {
 
-ConfigMapUnderRule* first_evaluation_of_format(TextFormat format,
-                                               std::span<ConfigMapUnderRule* const> evaluations) {
-  const auto match = std::ranges::find(
-      evaluations, format,
-      [](const ConfigMapUnderRule* evaluation) { return evaluation->rule.format; });
-  return match == evaluations.end() ? nullptr : *match;
-}
-
-// Returns false for a creation, and for an update of an object that the rule did not select before.
-bool has_stored_files_to_compare(const ConfigMapUnderRule& evaluation) {
-  return evaluation.was_selected;
-}
-
 // Returns the policy's limits on retention for this namespace. A limit for some tenants, such as
 // "archive-*", is restricted to their entries if no default retention could meet all limits.
 std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluation) {
@@ -55,53 +34,40 @@ std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluat
 }
 
 // Checks the two files against the policy's limits on retention, and adds the findings to
-// `evaluation`. A finding that any of `evaluations` already has is not repeated.
+// `evaluation`. A finding that any rule already has is not repeated.
 class InheritedRetention {
  public:
-  InheritedRetention(ConfigMapUnderRule& evaluation,
-                     std::span<ConfigMapUnderRule* const> evaluations)
-      : evaluation_(evaluation) {
-    for (const ConfigMapUnderRule* finished : evaluations)
+  explicit InheritedRetention(ConfigMapUnderRule& evaluation) : evaluation_(evaluation) {
+    for (const ConfigMapUnderRule* finished : evaluation.files.evaluations())
       for (const Finding& finding : finished->decision.findings)
         if (finding.evidence.has(Evidence::retention_limit)) remember_if_new(finding);
   }
 
   // Checks a ConfigMap that holds both files.
-  void check_in_one_object(const ObjectFiles& before, const ObjectFiles& after) {
+  void check_in_one_object(const FileChange& files) {
     // A creation needs no further check, because the rules had both new files at hand. But an
     // update can remove a tenant's entry, so that its 90 days drop to a default of 14 days. Only
     // the stored files still name that tenant.
-    if (!has_stored_files_to_compare(evaluation_)) return;
+    if (!evaluation_.was_selected) return;
     Effort& budget = evaluation_.readings.after.effort();
-    if (!after.has_config() || budget.is_spent()) return;
-    check(before, after, budget);
+    if (!files.after.has_config() || budget.is_spent()) return;
+    check(files, budget);
     if (budget.is_spent())
       add_finding(evaluation_.rule.mode, {.diagnostic = yaml::too_costly(budget, Position())});
   }
 
-  // Checks a ConfigMap that holds only one of the files. The other file is in the neighbour, a
-  // ConfigMap that the webhook has fetched, and that the writer may have no right to read.
-  void check_with_neighbour(Neighbour& neighbour, const ObjectFiles& before,
-                            const ObjectFiles& after) {
-    const bool is_fetched = neighbour.stored.object().present();
-    if (!is_fetched) return;
-    // The rules are done with the old files, so their unused budget can help with a large
-    // neighbour.
-    neighbour.effort.take_rest_of(evaluation_.readings.before.effort());
-    const ObjectFile fetched_file =
-        file_of_neighbour(evaluation_.review, evaluation_.readings.after);
-    const ObjectFiles both_before = before.beside(fetched_file);
-    const ObjectFiles both_after = after.beside(fetched_file);
-    const bool is_read = fetched_file.text != nullptr && !both_after.is_unreadable();
+  void check_with_neighbour(Neighbour& neighbour, const FileChange& in_object) {
+    if (!neighbour.stored.object().present()) return;
     fetched_format_ = neighbour.rule.format;
-    if (is_read) check(both_before, both_after, neighbour.effort);
-    // This flag makes the review tell the writer that the neighbour could not be read.
-    if (!is_read || neighbour.effort.is_spent()) neighbour.was_needed_in_vain = true;
+    if (const auto files = evaluation_.files.with_neighbour(in_object))
+      check(*files, neighbour.effort);
+    if (neighbour.effort.is_spent()) neighbour.was_needed_in_vain = true;
   }
 
  private:
   // Checks the files against each limit, as long as the budget lasts.
-  void check(const ObjectFiles& stored, const ObjectFiles& written, Effort& budget) {
+  void check(const FileChange& files, Effort& budget) {
+    const auto& [stored, written] = files;
     const auto& model = evaluation_.model;
     // The check is paid for in advance: instructions() estimates its cost in CPU instructions.
     if (!budget.spend(steps_of(stored.instructions(model) + written.instructions(model)),
@@ -109,15 +75,11 @@ class InheritedRetention {
       return;
     const RetentionAndStorage before = stored.state();
     const RetentionAndStorage after = written.state();
-    if (!after.has_all_entries()) return;
-    // The path in tempo.yaml may show that Tempo gets its overrides from some other ConfigMap.
-    if (fetched_format_ && !evaluation_.review.neighbour->is_paired_for(after.overrides_path))
-      return;
-    key_ = written.key_of(evaluation_.rule.format);
-    const RetentionChange change{
-        .before = has_stored_files_to_compare(evaluation_) ? &before : nullptr,
-        .after = after,
-        .fetched = fetched_format_};
+    if (!after.has_all_entries() || !evaluation_.files.is_one_tempo(after.overrides_path)) return;
+    key_ = written.file(evaluation_.rule.format).key;
+    const RetentionChange change{.before = evaluation_.was_selected ? &before : nullptr,
+                                 .after = after,
+                                 .fetched = fetched_format_};
     for (const Limit& limit : reconciled_retention_limits(evaluation_)) {
       if (!pay_for_limit(limit, after, model, budget)) return;
       findings_of_limit_ = 0;
@@ -165,28 +127,23 @@ class InheritedRetention {
 
 }  // namespace
 
-void note_inherited_retention(std::span<ConfigMapUnderRule* const> evaluations) {
-  ConfigMapUnderRule* config_evaluation =
-      first_evaluation_of_format(TextFormat::config, evaluations);
-  ConfigMapUnderRule* overrides_evaluation =
-      first_evaluation_of_format(TextFormat::overrides, evaluations);
+void note_inherited_retention(FilesOfWrite& files) {
   // The findings point at tenants' entries, so they go to the overrides file if the object has it.
-  ConfigMapUnderRule* evaluation =
-      overrides_evaluation != nullptr ? overrides_evaluation : config_evaluation;
-  const bool has_new_object_to_check = evaluation != nullptr && evaluation->judges_new();
-  if (!has_new_object_to_check || evaluation->limits_here(evaluation->model.retention).empty())
+  ConfigMapUnderRule* evaluation = files.evaluation_of(TextFormat::overrides);
+  if (evaluation == nullptr) evaluation = files.evaluation_of(TextFormat::config);
+  if (evaluation == nullptr || !evaluation->judges_new() ||
+      evaluation->limits_here(evaluation->model.retention).empty())
     return;
-  const auto [before, after] =
-      files_of_write(config_evaluation, overrides_evaluation, evaluation->readings);
+  const FileChange change = files.in_object();
   // Unchanged files can have only old violations, which a ratchet tolerates.
-  const bool is_all_tolerated = has_stored_files_to_compare(*evaluation) &&
-                                evaluation->has_ratchet() && before.is_same(after);
-  if (is_all_tolerated || after.is_unreadable()) return;
-  InheritedRetention retention(*evaluation, evaluations);
+  const bool is_all_tolerated =
+      evaluation->was_selected && evaluation->has_ratchet() && change.before.is_same(change.after);
+  if (is_all_tolerated || change.after.is_unreadable()) return;
+  InheritedRetention retention(*evaluation);
   if (Neighbour* neighbour = evaluation->review.neighbour)
-    retention.check_with_neighbour(*neighbour, before, after);
+    retention.check_with_neighbour(*neighbour, change);
   else
-    retention.check_in_one_object(before, after);
+    retention.check_in_one_object(change);
 }
 
 }  // namespace tempo_admission::policy

@@ -1,12 +1,3 @@
-// Reports the updates of a ConfigMap that lose stored traces, such as a retention that drops from
-// 90 to 14 days, or another bucket. A user who intends such a loss can confirm it.
-//
-// A retention depends on two files: tempo.yaml, and the overrides file with the tenants' entries.
-// If the ConfigMap has only one of the files, the webhook can fetch the ConfigMap with the other
-// file, called the neighbour.
-//
-// A LossCause is one way in which the update loses traces. If the loss is uncertain, its member
-// `missing` says why. Its `evidence` later decides between a refusal and a warning.
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 
 #include <algorithm>
@@ -25,9 +16,9 @@
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/change_record.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
-#include "policy/judge/files/object_files.hpp"
-#include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/judge/tenant_rules/own_tenants.hpp"
 #include "policy/model/model.hpp"
@@ -45,6 +36,7 @@
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -55,7 +47,7 @@ namespace {
 // Holds how long and where traces are kept before and after the update. Each LossCause points into
 // these states, so they must not move.
 struct ComparedStates {
-  ComparedStates(const ObjectFiles& stored, const ObjectFiles& updated)
+  ComparedStates(const FilePair& stored, const FilePair& updated)
       : before(stored.state()), after(updated.state()) {}
 
   RetentionAndStorage before;
@@ -81,7 +73,7 @@ void only_warn_if_lenient(LossCause& cause) {
 
 // A budget of work bounds each review. This charges it the estimated cost of comparing the files,
 // and returns false if the budget does not suffice.
-bool pay_for_loss_search(const ObjectFiles& before, const ObjectFiles& after, const Model& model,
+bool pay_for_loss_search(const FilePair& before, const FilePair& after, const Model& model,
                          Effort& budget) {
   const std::uint64_t cpu_instructions = before.instructions(model) + after.instructions(model);
   return budget.spend(steps_of(cpu_instructions), "looking for lost traces");
@@ -100,10 +92,10 @@ LossCause cause_for_removed_config() {
 // Finds the ways in which an update loses traces. It must outlive the causes, which point into it.
 class UpdateComparison {
  public:
-  UpdateComparison(const ConfigMapUnderRule& config_map, const ObjectFiles& before,
-                   const ObjectFiles& after)
+  UpdateComparison(const ConfigMapUnderRule& config_map, const FilePair& before,
+                   const FilePair& after)
       : review_(config_map.review),
-        new_file_reader_(config_map.readings.after),
+        files_(config_map.files),
         budget_for_stored_files_(config_map.readings.before.effort()),
         before_(before),
         after_(after) {}
@@ -179,32 +171,22 @@ class UpdateComparison {
     });
   }
 
-  // The neighbour is often guessed from its name. The path of the overrides file in tempo.yaml can
-  // show that the guess is wrong, because Tempo gets its overrides from elsewhere.
-  [[nodiscard]] bool is_neighbour_of_same_tempo(const ComparedStates& states) const {
-    return review_.neighbour->is_paired_for(states.after.overrides_path);
-  }
-
   // Repeats the comparison with the neighbour's file on both sides, and joins the results. Returns
   // `causes_alone` unchanged if the neighbour cannot be used.
   std::vector<LossCause> refined_by_neighbour(std::vector<LossCause> causes_alone) {
     Neighbour& neighbour = *review_.neighbour;
-    if (after_.has_config() && !is_neighbour_of_same_tempo(object_alone_)) return causes_alone;
-    // All rules have run, so the stored files no longer need their budget.
-    Effort& budget_for_neighbour = neighbour.effort;
-    budget_for_neighbour.take_rest_of(budget_for_stored_files_);
-    const ObjectFile fetched_file = file_of_neighbour(review_, new_file_reader_);
-    const ObjectFiles both_before = before_.beside(fetched_file);
-    const ObjectFiles both_after = after_.beside(fetched_file);
-    if (fetched_file.text == nullptr || both_after.is_unreadable() ||
-        !pay_for_loss_search(both_before, both_after, review_.model, budget_for_neighbour)) {
+    if (after_.has_config() && !files_.is_one_tempo(object_alone_.after.overrides_path))
+      return causes_alone;
+    const auto both = files_.with_neighbour({.before = before_, .after = after_});
+    if (!both) return causes_alone;
+    if (!pay_for_loss_search(both->before, both->after, review_.model, neighbour.effort)) {
       // This flag tells the user that the neighbour was not read.
       neighbour.was_needed_in_vain = true;
       return causes_alone;
     }
-    const ComparedStates& states = with_neighbour_.emplace(both_before, both_after);
+    const ComparedStates& states = with_neighbour_.emplace(both->before, both->after);
     // If tempo.yaml is in the neighbour, this test has only now become possible.
-    if (!is_neighbour_of_same_tempo(states)) return causes_alone;
+    if (!files_.is_one_tempo(states.after.overrides_path)) return causes_alone;
     return joined_with_neighbour(
         std::move(causes_alone),
         loss_causes_between(states.before, states.after, review_.request.namespace_name),
@@ -261,14 +243,15 @@ class UpdateComparison {
     if (!depends_on_neighbour) return true;
     // The undo restores the earlier retention only if the neighbour has not shortened it since.
     return review_.history->neighbour_has_shortened_nothing() &&
-           is_neighbour_of_same_tempo(with_neighbour_ ? *with_neighbour_ : object_alone_);
+           files_.is_one_tempo(
+               (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path);
   }
 
   // Running pods reload the overrides at once, but read tempo.yaml only at their start. If an
   // update changes both files, they run with the old tempo.yaml and the new overrides for a while.
   // This adds the interim losses of that mixture to the lasting losses in `causes`.
   void add_losses_until_restart(std::vector<LossCause>& causes) {
-    const ObjectFiles mixture = before_.with_tenants_of(after_);
+    const FilePair mixture = before_.with(after_.overrides);
     if (!before_.has_config() || mixture.is_same(before_) || mixture.is_same(after_) ||
         mixture.is_refused())
       return;
@@ -305,9 +288,10 @@ class UpdateComparison {
                                  !is_in_compactor_section(object_alone_.after);
     if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
       return;
-    causes = loss_causes_between(object_alone_.before,
-                                 for_tempo_2_.emplace(after_.state(tempo::Version::v2_10)),
-                                 review_.request.namespace_name);
+    causes = loss_causes_between(
+        object_alone_.before,
+        for_tempo_2_.emplace(after_.state(unknown_setup, tempo::Version::v2_10)),
+        review_.request.namespace_name);
     for (LossCause& cause : causes) {
       cause.missing = "without a version label, Tempo 2 may still read this file";
       cause.hidden = parts_to_hide(cause);
@@ -315,10 +299,10 @@ class UpdateComparison {
   }
 
   const Review& review_;
-  const Readings& new_file_reader_;
+  const FilesOfWrite& files_;
   Effort& budget_for_stored_files_;
-  const ObjectFiles& before_;
-  const ObjectFiles& after_;
+  const FilePair& before_;
+  const FilePair& after_;
   // The causes point into these states.
   const ComparedStates object_alone_{before_, after_};
   std::optional<ComparedStates> with_neighbour_;
@@ -326,22 +310,25 @@ class UpdateComparison {
   std::optional<RetentionAndStorage> for_tempo_2_;
 };
 
-// An evaluation is one policy rule's check of the ConfigMap. This returns the first evaluation for
-// the given kind of file, or null. An evaluation counts only if the stored ConfigMap is Tempo's
-// too: either the rule selected it, or the ConfigMap lacks Tempo's label but has Tempo's files.
-ConfigMapUnderRule* first_comparable_for(TextFormat format,
-                                         std::span<ConfigMapUnderRule* const> evaluations) {
-  const auto match =
-      std::ranges::find_if(evaluations, [format](const ConfigMapUnderRule* evaluation) {
-        return evaluation->rule.format == format &&
-               (evaluation->was_selected || evaluation->is_unlabelled);
-      });
-  return match == evaluations.end() ? nullptr : *match;
+// A stored file is compared only if it was Tempo's: either the rule selected its ConfigMap, or the
+// ConfigMap lacks Tempo's label but has Tempo's files.
+ConfigMapUnderRule* if_comparable(ConfigMapUnderRule* evaluation) {
+  return evaluation != nullptr && (evaluation->was_selected || evaluation->is_unlabelled)
+             ? evaluation
+             : nullptr;
+}
+
+FileChange comparable_files(const FilesOfWrite& files) {
+  FileChange change = files.in_object();
+  for (const TextFormat format : {TextFormat::config, TextFormat::overrides})
+    if (if_comparable(files.evaluation_of(format)) == nullptr)
+      change = change.with({.format = format});
+  return change;
 }
 
 // Returns whether the files can be compared, and differ. An unreadable file, such as broken YAML,
 // has no settings to compare. A first tempo.yaml has nothing to be compared with.
-bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
+bool may_lose(const FilePair& before, const FilePair& after) {
   const bool adds_first_config = !before.has_config() && after.has_config();
   return !before.is_same(after) && !after.is_unreadable() && !adds_first_config;
 }
@@ -410,10 +397,11 @@ ChangeContext context_of(const Review& review, const std::vector<const Diagnosti
 }
 
 // Returns whether the review has the overrides file, in the ConfigMap itself or in its neighbour.
-bool sees_all_entries(const ObjectFiles& files, const ConfigMapUnderRule& config_map) {
+bool sees_all_entries(const FilePair& files, const ConfigMapUnderRule& config_map) {
   const Neighbour* neighbour = config_map.review.neighbour;
-  return files.has_tenants() || (neighbour != nullptr && neighbour->stored.object().present() &&
-                                 !neighbour->was_needed_in_vain);
+  return files.overrides.is_present() ||
+         (neighbour != nullptr && neighbour->stored.object().present() &&
+          !neighbour->was_needed_in_vain);
 }
 
 // Adds the loss to the findings of one rule. `key` is the ConfigMap's key at which it is reported.
@@ -427,23 +415,22 @@ void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& config_map) {
 
 }  // namespace
 
-void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations) {
-  ConfigMapUnderRule* under_config_rule = first_comparable_for(TextFormat::config, evaluations);
-  ConfigMapUnderRule* under_tenant_rule = first_comparable_for(TextFormat::overrides, evaluations);
+void note_lost_traces(const FilesOfWrite& files) {
+  ConfigMapUnderRule* under_config_rule = if_comparable(files.evaluation_of(TextFormat::config));
+  ConfigMapUnderRule* under_tenant_rule = if_comparable(files.evaluation_of(TextFormat::overrides));
   // Either evaluation gives access to the request and to the policy (`model`).
   ConfigMapUnderRule* primary =
       under_config_rule != nullptr ? under_config_rule : under_tenant_rule;
   if (primary == nullptr || primary->request.operation != kube::Operation::update ||
       primary->model.loss_mode == Mode::off)
     return;
-  const auto [before, after] =
-      files_of_write(under_config_rule, under_tenant_rule, primary->readings);
+  const auto [before, after] = comparable_files(files);
   if (!may_lose(before, after)) return;
   UpdateComparison comparison(*primary, before, after);
   std::vector<LossCause> causes = comparison.causes();
-  const auto errors = other_errors_in(evaluations);
+  const auto errors = other_errors_in(files.evaluations());
   drop_refused_values(errors, causes);
-  drop_doubts_about_foreign_entries(evaluations, causes);
+  drop_doubts_about_foreign_entries(files.evaluations(), causes);
   if (causes.empty()) return;
   // Tempo can refuse a readable file, for example for one unknown field. The losses then wait for a
   // repair of the file, so a warning calls them only possible.
@@ -456,7 +443,7 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> evaluations) {
     // A position in the neighbour's file would mean nothing in this object.
     if (under_rule_of_file == nullptr) loss.finding.what.position = Position();
     ConfigMapUnderRule& reporting = under_rule_of_file != nullptr ? *under_rule_of_file : *primary;
-    add_loss(std::move(loss), after.key_of(reporting.rule.format), reporting);
+    add_loss(std::move(loss), after.file(reporting.rule.format).key, reporting);
   }
 }
 

@@ -3,18 +3,15 @@
 // When a user writes one ConfigMap, the webhook fetches the other, called the neighbour.
 #pragma once
 
-#include <span>
-
-#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/files_of_write.hpp"
+#include "policy/judge/files/neighbour.hpp"
 
 namespace tempo_admission::policy {
 
 // Checks the written file together with the neighbour's file. A mistake only gets a warning,
 // because the user may be about to update the neighbour too. The warnings never quote the
 // neighbour, because the user may have no right to read it.
-//
-// Each element of `evaluations` is one policy rule's check of the written ConfigMap. All elements
-// share one `review`, and the warnings are added to its `neighbour->warnings`.
-void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> evaluations);
+// They are added to the `warnings` of the review's neighbour.
+void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

@@ -51,7 +51,8 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
   ConfigMapUnderRule deleted{.review = config_map.review,
                              .rule = config_map.rule,
                              .request = request,
-                             .readings = config_map.readings};
+                             .readings = config_map.readings,
+                             .files = config_map.files};
   deleted.was_selected = true;  // The rule selects the old object, as in the real request.
   const auto run_usual_checks = kind_of(deleted.rule.format).check;
   run_usual_checks(deleted);

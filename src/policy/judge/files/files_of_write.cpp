@@ -1,0 +1,172 @@
+#include "policy/judge/files/files_of_write.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/tempo_file.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+bool selects_config(const TextRule& rule, const kube::Object& object,
+                    const ConfigMapUnderRule& config_map) {
+  if (rule.format != TextFormat::config || rule.mode == Mode::off || !object.present())
+    return false;
+  return selects(rule.filter, object, config_map.request) ||
+         (config_map.is_unlabelled &&
+          lacks_only_the_name_label(rule.filter, object, config_map.request));
+}
+
+}  // namespace
+
+TempoFile FilesOfWrite::under(const ConfigMapUnderRule& config_map, Side side,
+                              const ConfigMapText* text) const {
+  return {.origin = TempoFile::Origin::object,
+          .format = config_map.rule.format,
+          .key = text != nullptr ? text->key : config_map.rule.keys.front(),
+          .version = side == Side::written ? &config_map.new_version : &config_map.stored_version,
+          .rule = &config_map.rule,
+          .readings = &readings_of(side),
+          .text = text};
+}
+
+TempoFile FilesOfWrite::counterpart(const ConfigMapUnderRule& config_map, Side side) {
+  const TextFormat format = other_format(config_map.rule.format);
+  for (const TextRule& rule : review_.rules) {
+    const ConfigMapText* text =
+        rule.format == format ? readings_of(side).first_text(rule) : nullptr;
+    if (text == nullptr) continue;
+    TempoFile file = under(config_map, side, text);
+    file.format = format;
+    file.rule = &rule;
+    return file;
+  }
+  return in_setup(format,
+                  side == Side::written ? config_map.new_version : config_map.stored_version);
+}
+
+std::vector<const ConfigMapText*> FilesOfWrite::configs(const ConfigMapUnderRule& config_map,
+                                                        Side side) const {
+  const kube::Object& object =
+      side == Side::written ? config_map.request.object : config_map.request.old_object;
+  std::vector<const ConfigMapText*> texts;
+  for (const TextRule& rule : review_.rules) {
+    if (!selects_config(rule, object, config_map)) continue;
+    for (const std::string& key : rule.keys)
+      if (const ConfigMapText* text = readings_of(side).plain_text(key)) texts.push_back(text);
+  }
+  return texts;
+}
+
+std::set<std::string> FilesOfWrite::config_keys(const ConfigMapUnderRule& config_map) const {
+  std::set<std::string> keys;
+  for (const TextRule& rule : review_.rules)
+    if (selects_config(rule, config_map.request.object, config_map) ||
+        selects_config(rule, config_map.request.old_object, config_map))
+      keys.insert(rule.keys.begin(), rule.keys.end());
+  return keys;
+}
+
+TempoFile FilesOfWrite::in_setup(TextFormat format, const ChosenVersion& version) {
+  const Text* text = review_.setup.text(format);
+  if (text == nullptr) return {.format = format};
+  auto reading = std::ranges::find_if(setup_readings_, [&](const SetupReading& known) {
+    return known.text == text && known.version.is_same_release(version);
+  });
+  if (reading == setup_readings_.end())
+    reading =
+        setup_readings_.insert(reading, SetupReading{.text = text,
+                                                     .version = version,
+                                                     .process = review_.terms.work.given_to(
+                                                         lenient_process(version, review_.model))});
+  TempoFile file{.origin = TempoFile::Origin::setup,
+                 .format = format,
+                 .version = &reading->version,
+                 .of_setup = &*reading};
+  // A setup does not name its files, so the usual key is assumed.
+  const auto rule = std::ranges::find(review_.rules, format, &TextRule::format);
+  if (rule != review_.rules.end()) file.key = rule->keys.front();
+  return file;
+}
+
+TempoFile FilesOfWrite::in_neighbour(TextFormat format) const {
+  if (review_.neighbour == nullptr || review_.neighbour->rule.format != format)
+    return {.format = format};
+  const TextRule& rule = review_.neighbour->rule;
+  NeighbourFile& file = neighbour_file(review_, readings_.after);
+  return {.origin = TempoFile::Origin::neighbour,
+          .format = format,
+          .key = file.text != nullptr ? file.text->key : rule.keys.front(),
+          .version = &file.version,
+          .rule = &rule,
+          .readings = &file.readings,
+          .text = file.text};
+}
+
+bool FilesOfWrite::is_one_tempo(const tempo::Setting& overrides_path) const {
+  return review_.neighbour == nullptr || review_.neighbour->is_paired_for(overrides_path);
+}
+
+bool FilesOfWrite::is_one_tempo(const ReadConfig& config) const {
+  return is_one_tempo(config.effective().value(tempo::overrides_path_field));
+}
+
+ConfigMapUnderRule* FilesOfWrite::evaluation_of(TextFormat format) const {
+  ConfigMapUnderRule* first = nullptr;
+  for (ConfigMapUnderRule* evaluation : evaluations_) {
+    if (evaluation->rule.format != format) continue;
+    if (evaluation->was_selected) return evaluation;
+    if (first == nullptr) first = evaluation;
+  }
+  return first;
+}
+
+TempoFile FilesOfWrite::in_object(TextFormat format, Side side) const {
+  const ConfigMapUnderRule* evaluation = evaluation_of(format);
+  if (evaluation == nullptr) return {.format = format};
+  return under(*evaluation, side, readings_of(side).first_text(evaluation->rule));
+}
+
+FileChange FilesOfWrite::in_object() const {
+  const auto pair_on = [this](Side side) {
+    return FilePair{.config = in_object(TextFormat::config, side),
+                    .overrides = in_object(TextFormat::overrides, side)};
+  };
+  return {.before = pair_on(Side::stored), .after = pair_on(Side::written)};
+}
+
+TempoFile FilesOfWrite::find(TextFormat format, Side side) {
+  if (evaluation_of(format) != nullptr) return in_object(format, side);
+  if (review_.neighbour != nullptr) return in_neighbour(format);
+  const ConfigMapUnderRule* other = evaluation_of(other_format(format));
+  return other != nullptr ? in_setup(format, other->new_version) : TempoFile{.format = format};
+}
+
+std::optional<FileChange> FilesOfWrite::with_neighbour(const FileChange& change) const {
+  Neighbour& neighbour = *review_.neighbour;
+  // The rules are done with the stored files, so their unused budget helps with a large neighbour.
+  neighbour.effort.take_rest_of(readings_.before.effort());
+  const TempoFile fetched = in_neighbour(neighbour.rule.format);
+  const FileChange completed = change.with(fetched);
+  if (fetched.is_present() && !completed.after.is_unreadable()) return completed;
+  neighbour.was_needed_in_vain = true;
+  return std::nullopt;
+}
+
+}  // namespace tempo_admission::policy

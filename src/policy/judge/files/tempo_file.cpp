@@ -1,0 +1,139 @@
+#include "policy/judge/files/tempo_file.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/model/model.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+const ReadConfig& parsed_config_of(SetupReading& reading) {
+  if (reading.config) return *reading.config;
+  ReadConfig& parsed = reading.config.emplace();
+  parsed.contents =
+      tempo::config_contents(reading.text->bytes, {reading.process}, reading.version.others);
+  parsed.as_tenant.fields = std::move(parsed.contents.fields);
+  parsed.as_tenant.placeholders = std::move(parsed.contents.placeholders);
+  return parsed;
+}
+
+const ChosenVersion& version_of_pair(const FilePair& files) {
+  return *(files.config.origin != TempoFile::Origin::unknown ? files.config : files.overrides)
+              .version;
+}
+
+}  // namespace
+
+bool TempoFile::is_unreadable() const {
+  if (!is_present()) return false;
+  return format == TextFormat::config ? config() == nullptr : !is_readable(tenants());
+}
+
+bool TempoFile::is_refused() const {
+  if (format == TextFormat::overrides) return tenants().tempo_accepts == false;
+  if (of_setup != nullptr) return !parsed_config_of(*of_setup).contents.is_decoded;
+  return text != nullptr && accepted_by_tempo(readings->config(*text, *version)) == false;
+}
+
+bool TempoFile::is_usable() const {
+  const bool is_whole = of_setup != nullptr ? of_setup->text->is_whole : is_present();
+  return is_whole && !is_refused() && !is_unreadable();
+}
+
+bool TempoFile::may_be_quoted() const {
+  return origin != Origin::neighbour && (of_setup == nullptr || !of_setup->text->is_secret);
+}
+
+bool TempoFile::has_same_text(const TempoFile& other) const {
+  if (text != nullptr && other.text != nullptr) return text->is_same(*other.text);
+  return text == other.text && of_setup == other.of_setup;
+}
+
+const ReadConfig* TempoFile::config() const {
+  if (of_setup != nullptr) {
+    const ReadConfig& parsed = parsed_config_of(*of_setup);
+    return parsed.as_tenant.fields.empty() && is_refused() ? nullptr : &parsed;
+  }
+  if (text == nullptr || text->fault) return nullptr;
+  const ReadConfig& parsed = readings->config_contents(*text, *version);
+  if (readings->effort().is_spent()) return nullptr;
+  const bool sets_nothing =
+      parsed.as_tenant.fields.empty() && parsed.as_tenant.placeholders.empty();
+  return sets_nothing && is_refused() ? nullptr : &parsed;
+}
+
+const tempo::OverridesJudgement& TempoFile::tenants() const {
+  static const auto no_tenants = [] {
+    tempo::OverridesJudgement empty;
+    empty.tempo_accepts = true;
+    return empty;
+  }();
+  if (text != nullptr) return readings->overrides(*text, *rule, *version);
+  if (of_setup == nullptr) return no_tenants;
+  if (!of_setup->tenants)
+    of_setup->tenants =
+        tempo::read_tenants_of(of_setup->text->bytes, of_setup->process, version->others);
+  return *of_setup->tenants;
+}
+
+void TempoFile::add_to(tempo::ConfigSources& sources) const {
+  if (format == TextFormat::overrides) {
+    if (origin != Origin::unknown && !is_unreadable()) sources.overrides = &tenants();
+  } else if (const ReadConfig* parsed = config()) {
+    sources.layers = {parsed->layer()};
+    if (of_setup != nullptr) sources.layers.front().text = of_setup->text;
+    sources.version = parsed->contents.version;
+  }
+}
+
+FilePair FilePair::with(const TempoFile& other) const {
+  FilePair files = *this;
+  (other.format == TextFormat::config ? files.config : files.overrides) = other;
+  return files;
+}
+
+bool FilePair::is_same(const FilePair& other) const {
+  return config.has_same_text(other.config) && overrides.has_same_text(other.overrides) &&
+         version_of_pair(*this).is_same_release(version_of_pair(other));
+}
+
+bool FilePair::may_be_read_by(tempo::Version version) const {
+  return config.text != nullptr && std::ranges::count(config.version->others, version) > 0 &&
+         config.readings->config(*config.text, *config.version).loaded_by.contains(version);
+}
+
+std::uint64_t FilePair::instructions(const Model& model) const {
+  const tempo::OverridesJudgement& parsed = overrides.tenants();
+  return instructions_for_retentions(&parsed, unknown_setup) +
+         (parsed.tenants.size() * cost_of(model.suppressions));
+}
+
+RetentionAndStorage FilePair::state(const Setup& setup,
+                                    std::optional<tempo::Version> older_version) const {
+  tempo::ConfigSources sources{.version = version_of_pair(*this).version};
+  config.add_to(sources);
+  overrides.add_to(sources);
+  sources.version = older_version.value_or(sources.version);
+  // The text says "stored" because callers stop earlier if the new file is unreadable.
+  if (sources.layers.empty())
+    sources.why_no_layers =
+        has_config() ? "the stored tempo.yaml cannot be read" : "tempo.yaml is in another object";
+  // A setup has paired its files. Otherwise only the path in tempo.yaml says which file is read.
+  if (config.of_setup == nullptr && overrides.of_setup == nullptr)
+    sources.overrides_name = overrides.key;
+  return retention_and_storage(std::move(sources), setup);
+}
+
+}  // namespace tempo_admission::policy

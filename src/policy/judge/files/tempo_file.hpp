@@ -1,0 +1,105 @@
+// One of Tempo's two files, and the pair of both, wherever they come from. Parses on demand.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::policy {
+
+// Keeps what was parsed of a file of the setup, as Readings does for the files of an object.
+struct SetupReading {
+  const Text* text = nullptr;
+  ChosenVersion version;
+  tempo::TempoProcess process;
+  std::optional<ReadConfig> config = {};
+  tempo::SharedJudgement tenants = {};
+};
+
+// A view of tempo.yaml or of the overrides file. It is valid as long as its FilesOfWrite.
+struct TempoFile {
+  enum class Origin : std::uint8_t { unknown, object, neighbour, setup };
+
+  Origin origin = Origin::unknown;
+  TextFormat format = TextFormat::config;
+  std::string_view key = {};               // A missing file has the first key of its rule.
+  const ChosenVersion* version = nullptr;  // This Tempo reads the file.
+  // These three are for a file in the object or its neighbour. `text` is null if it is missing.
+  const TextRule* rule = nullptr;
+  Readings* readings = nullptr;
+  const ConfigMapText* text = nullptr;
+  SetupReading* of_setup = nullptr;
+
+  [[nodiscard]] bool is_present() const { return text != nullptr || of_setup != nullptr; }
+  // Returns whether the file is present, and its contents could not be determined.
+  [[nodiscard]] bool is_unreadable() const;
+  // Returns whether Tempo rejects the file. A tempo.yaml of the setup is decoded, not validated.
+  [[nodiscard]] bool is_refused() const;
+  // Returns whether all of the file is known, and Tempo may load it.
+  [[nodiscard]] bool is_usable() const;
+  // The writer may have no right to read a neighbour or a Secret.
+  [[nodiscard]] bool may_be_quoted() const;
+  [[nodiscard]] bool has_same_text(const TempoFile& other) const;
+
+  // Returns what a tempo.yaml sets, or null if it is missing or unreadable.
+  [[nodiscard]] const ReadConfig* config() const;
+  // Returns a parsed overrides file. A missing file counts as a valid one without tenants.
+  [[nodiscard]] const tempo::OverridesJudgement& tenants() const;
+  // Adds the file's contents to `sources`, unless it is unknown or unreadable.
+  void add_to(tempo::ConfigSources& sources) const;
+};
+
+// Holds both files on one side of a write. At most one of them is of unknown origin.
+struct FilePair {
+  TempoFile config;
+  TempoFile overrides;
+
+  [[nodiscard]] const TempoFile& file(TextFormat format) const {
+    return format == TextFormat::config ? config : overrides;
+  }
+  // Returns this pair with `other` in the place of the file of the same format.
+  [[nodiscard]] FilePair with(const TempoFile& other) const;
+
+  [[nodiscard]] bool has_config() const { return config.is_present(); }
+  [[nodiscard]] bool is_unreadable() const {
+    return config.is_unreadable() || overrides.is_unreadable();
+  }
+  [[nodiscard]] bool is_refused() const { return overrides.is_refused() || config.is_refused(); }
+  // Returns whether both pairs have the same texts, and are for the same release of Tempo.
+  [[nodiscard]] bool is_same(const FilePair& other) const;
+  // Returns whether `version` may run instead of the assumed one, and would load this tempo.yaml.
+  [[nodiscard]] bool may_be_read_by(tempo::Version version) const;
+
+  // Estimates the CPU instructions for state(), and for looking up a suppression for each tenant.
+  [[nodiscard]] std::uint64_t instructions(const Model& model) const;
+  // Returns how long and where Tempo keeps traces with these files and the flags of `setup`. Pass
+  // `older_version` to learn what an older Tempo would make of the same tempo.yaml.
+  [[nodiscard]] RetentionAndStorage state(
+      const Setup& setup = unknown_setup,
+      std::optional<tempo::Version> older_version = std::nullopt) const;
+};
+
+struct FileChange {
+  FilePair before;
+  FilePair after;
+
+  // Returns the change with `unchanged` on both sides.
+  [[nodiscard]] FileChange with(const TempoFile& unchanged) const {
+    return {.before = before.with(unchanged), .after = after.with(unchanged)};
+  }
+};
+
+}  // namespace tempo_admission::policy
