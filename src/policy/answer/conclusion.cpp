@@ -17,6 +17,7 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
+#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -90,6 +91,12 @@ void say_if_old(Finding& finding) {
   hint = "already present before this change" + (hint.empty() ? "" : "; " + hint);
 }
 
+// A loss has words of its own for an undo.
+void say_if_undo(Finding& finding) {
+  if (finding.evidence.has(Evidence::undo) && !is_about_loss(finding.what))
+    finding.what.hint = "this undoes the last change, so it passes";
+}
+
 // Removes credentials, because denials, warnings, the audit record, the log and reports all repeat
 // these texts.
 void redact(Finding& finding) {
@@ -104,7 +111,10 @@ void redact(Finding& finding) {
 void append_part(Decision& part, Decision& decision) {
   if (std::ranges::count(decision.rules, part.rules.front().rule, &RuleHit::rule) == 0)
     decision.rules.push_back(part.rules.front());
-  for (Finding& finding : part.findings) say_if_old(finding);
+  for (Finding& finding : part.findings) {
+    say_if_undo(finding);
+    say_if_old(finding);
+  }
   for (SuppressedFinding& suppressed : part.suppressed) say_if_old(suppressed.finding);
   // Each file may report that its Tempo is newer than this program knows. One report is enough.
   std::erase_if(part.findings, [&](const Finding& added) {

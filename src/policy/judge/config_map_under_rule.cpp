@@ -1,4 +1,5 @@
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/change_record.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/tenant_rules/binding_limits.hpp"
 #include "policy/model/limit_exceptions.hpp"
@@ -33,6 +34,15 @@ ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object,
   if (own.from != VersionSource::unknown || own.doubt || !has_config_elsewhere(review)) return own;
   ChosenVersion beside = choose_version(facts, under, review.neighbour->stored.object());
   return beside.doubt ? own : beside;
+}
+
+// A record that anybody could have forged must not lift a limit.
+bool ConfigMapUnderRule::is_excused_undo(const TextRule& limiting) const {
+  if (review.history == nullptr || !review.history->is_undo()) return false;
+  const bool refuses_forgery = model.loss_mode == Mode::enforce && rule.mode == Mode::enforce &&
+                               findings.collector().is_error_for(code::configmap_bad_record, {});
+  return refuses_forgery && was_selected && limiting.ratchet &&
+         limiting.format != TextFormat::declared_tenants;
 }
 
 void ConfigMapUnderRule::choose_versions() {

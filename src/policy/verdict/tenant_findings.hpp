@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "policy/model/model.hpp"
+#include "policy/verdict/limit_codes.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -48,6 +49,8 @@ class TenantFindings {
   bool note_in_mode(Mode mode, const std::string& key, Diagnostic what, EvidenceSet evidence = {});
   // Says that the file is for a Tempo that is not known here: further findings have no edits.
   void withhold_edits() { withholds_edits_ = true; }
+  // Says that the write is an undo: a limit that it newly breaks gets that as its evidence.
+  void excuse_limits() { excuses_limits_ = true; }
   // True if no further error would be kept: the verdict is known, and looking for more of them only
   // costs time.
   [[nodiscard]] bool is_full() const { return kept_[of_error] >= cap_; }
@@ -67,6 +70,7 @@ class TenantFindings {
   // The rule's finding with the shared evidence, not yet weighed.
   [[nodiscard]] Finding finding(Mode mode, std::string key, Diagnostic what,
                                 EvidenceSet evidence = {}) const {
+    if (excuses_limits_ && evidence.empty() && breaks_a_limit(what)) evidence.add(Evidence::undo);
     evidence.add(shared_);
     return {rule_.name, mode, std::move(key), std::move(what), evidence};
   }
@@ -112,6 +116,7 @@ class TenantFindings {
   std::size_t more_ = 0;
   std::size_t more_errors_ = 0;  // of more_
   bool withholds_edits_ = false;
+  bool excuses_limits_ = false;
   bool is_cut_ = false;
   bool covers_spent_effort_ = false;
   std::vector<Finding> always_;

@@ -185,10 +185,14 @@ class DefaultsJudge {
       if (budget.is_spent()) return add(rule_index, finding_for_spent_budget(mode, budget));
       if (!breach) continue;
       reported.emplace(mode, limit.path);
-      const bool is_old = was_stored_before(*breach, limit);
+      const EvidenceSet evidence =
+          was_stored_before(*breach, limit)
+              ? EvidenceSet{evidence_of_old_problem(rule)}
+              : evidence_if(is_breach_an_error_ && config_map_.is_excused_undo(rule),
+                            Evidence::undo);
       add(rule_index, {.mode = mode,
                        .what = std::move(breach->diagnostic),
-                       .evidence = evidence_if(is_old, evidence_of_old_problem(rule)),
+                       .evidence = evidence,
                        .broken_limit = std::move(breach->limit)});
     }
   }

@@ -13,6 +13,7 @@
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/tempo_file.hpp"
+#include "policy/judge/rules_for_both/retention.hpp"
 #include "policy/judge/rules_for_both/retention_limits.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/verdict/tenant_findings.hpp"
@@ -99,6 +100,8 @@ class InheritedRetention {
     EvidenceSet evidence{Evidence::retention_limit, Evidence::inherited};
     constexpr Evidence rests_on_fetched_file = Evidence::stored_file;
     if (fetched_format_) evidence.add(rests_on_fetched_file);
+    if (is_restored_by_undo(evaluation_, violation.diagnostic, RetentionFrom::both_files))
+      evidence.add(Evidence::undo);
     violation.diagnostic.tenant_name = violation.tenant;
     Finding finding =
         evaluation_.findings.finding(mode, key_, std::move(violation.diagnostic), evidence);

@@ -8,6 +8,7 @@
 #include <vector>
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/change_record.hpp"
 #include "policy/judge/files/config_map_text.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
@@ -16,6 +17,7 @@
 #include "policy/judge/tenant_rules/tenant_diff.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/bound_words.hpp"
+#include "policy/verdict/limit_codes.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
@@ -122,6 +124,13 @@ class RetentionJudge {
     evidence.add(
         evidence_if(violation.is_old && config_map_.has_ratchet_in(limit_.mode), Evidence::old));
     evidence.add(evidence_if(violation.is_advice, Evidence::advice));
+    // A default below a minimum hits whichever tenants the overrides leave to it.
+    const bool is_short_default = config_map_.rule.format == TextFormat::config &&
+                                  violation.diagnostic.code == code::tenants_below_minimum.code;
+    const auto source = is_short_default ? RetentionFrom::both_files : RetentionFrom::written_file;
+    if (!violation.is_old && !violation.is_advice &&
+        is_restored_by_undo(config_map_, violation.diagnostic, source))
+      evidence.add(Evidence::undo);
     Finding finding =
         config_map_.findings.finding(limit_.mode, key_, std::move(violation.diagnostic), evidence);
     if (!violation.field.empty())
@@ -180,6 +189,13 @@ bool is_under_rule_of_policy(const ConfigMapUnderRule& config_map) {
 }
 
 }  // namespace
+
+bool is_restored_by_undo(const ConfigMapUnderRule& config_map, const Diagnostic& violation,
+                         RetentionFrom source) {
+  if (!config_map.is_excused_undo(config_map.rule) || !breaks_a_limit(violation)) return false;
+  return source == RetentionFrom::written_file || config_map.review.neighbour == nullptr ||
+         config_map.review.history->neighbour_has_shortened_nothing();
+}
 
 void note_retention(ConfigMapUnderRule& config_map) {
   const TextRule& rule = config_map.rule;

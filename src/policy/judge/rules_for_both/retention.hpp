@@ -2,6 +2,7 @@
 #pragma once
 
 #include "policy/judge/config_map_under_rule.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 
 namespace tempo_admission::policy {
 
@@ -12,5 +13,12 @@ namespace tempo_admission::policy {
 // The other file is used if it is in the same ConfigMap, or is already known, as in an offline
 // check of a repository. This function fetches nothing from the cluster.
 void note_retention(ConfigMapUnderRule& config_map);
+
+enum class RetentionFrom : bool { written_file, both_files };
+
+// Returns whether the violation only comes back with an undo. That is not so if a tenant may have
+// come to rely on the undone change, by an edit of the neighbour.
+[[nodiscard]] bool is_restored_by_undo(const ConfigMapUnderRule& config_map,
+                                       const Diagnostic& violation, RetentionFrom source);
 
 }  // namespace tempo_admission::policy
