@@ -164,7 +164,8 @@ class RetentionJudge {
 void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text,
                        const ConfigMapText* stored_text) {
   const TempoFile file = config_map.files.under(config_map, Side::written, &text);
-  if (file.is_refused()) return;
+  // Tenants are checked even beside a typo, because its repair would find their breaches old.
+  if (file.is_refused() && (file.format == TextFormat::config || file.is_unreadable())) return;
   std::optional<tempo::Retentions> stored_retentions;
   if (stored_text != nullptr)
     stored_retentions = retentions_with(
