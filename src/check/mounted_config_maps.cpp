@@ -80,7 +80,7 @@ class MountedCheck {
     const Installation* const only = &one;
     CheckOptions options = options_;
     options.installations = {&only, 1};
-    const Setups setups(policy_, options);
+    const Setups setups(options);
     std::vector<CheckResult> results;
     for (const discovery::TempoFile& file : one.files) {
       if (file.kind == Content::other ||

@@ -69,11 +69,16 @@ std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format) 
   return keys;
 }
 
-// Returns whether some rule or mode applies only in certain namespaces.
-bool tells_namespaces_apart(const Policy& policy) {
-  if (!policy.model().namespace_modes.empty()) return true;
-  return std::ranges::any_of(policy.model().texts,
-                             [](const TextRule& rule) { return !rule.filter.namespaces.empty(); });
+std::vector<std::string> held_keys_for(const Policy& policy, TextFormat format,
+                                       const kube::Object& config_map) {
+  const auto is_held = [&](const std::string& key) { return config_map.data().contains(key); };
+  std::vector<std::string> keys;
+  for (const TextRule& rule : policy.model().texts) {
+    if (rule.format != format || rule.mode == Mode::off) continue;
+    if (const auto key = std::ranges::find_if(rule.keys, is_held); key != rule.keys.end())
+      keys.push_back(*key);
+  }
+  return keys;
 }
 
 bool exempts_namespace(const Policy& policy, std::string_view name) {

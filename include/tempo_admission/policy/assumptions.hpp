@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -38,12 +39,13 @@ namespace tempo_admission::policy {
 // that `format`, in the policy's order. If a rule lists several keys, the first is its main key.
 [[nodiscard]] std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format);
 
+// The same for a ConfigMap: of each rule, the first key that its `data` has.
+[[nodiscard]] std::vector<std::string> held_keys_for(const Policy& policy, TextFormat format,
+                                                     const kube::Object& config_map);
+
 // Returns whether some rule requires the tenant "*" in Tempo's file of per-tenant overrides. Even
 // an empty file breaks such a rule.
 [[nodiscard]] bool requires_wildcard_tenant(const Policy& policy);
-
-// Returns whether a mode, or a rule for Tempo's files, applies only in certain namespaces.
-[[nodiscard]] bool tells_namespaces_apart(const Policy& policy);
 
 // Returns whether the policy lists the namespace as exempt from its rules.
 [[nodiscard]] bool exempts_namespace(const Policy& policy, std::string_view name);

@@ -122,8 +122,9 @@ class PartCollector {
   }
 
   // The keys that hold this kind of file, if rules judge them.
-  [[nodiscard]] std::vector<std::string> keys_of(const CheckInput& input, TextFormat format) const {
-    std::vector<std::string> keys = policy::main_keys_for(policy_, format);
+  [[nodiscard]] std::vector<std::string> keys_of(const CheckInput& input, TextFormat format,
+                                                 const kube::Object& config_map) const {
+    std::vector<std::string> keys = policy::held_keys_for(policy_, format, config_map);
     if (const auto mounted = input.holder.keys.find(format); mounted != input.holder.keys.end())
       keys = {mounted->second};
     return keys;
@@ -131,8 +132,9 @@ class PartCollector {
 
   void add_config_map(const CheckInput& input, const InputGroup& group) {
     const Subject& subject = *input.subject;
-    const auto request = reader_.read(subject);
+    auto request = reader_.read(subject);
     if (!request || !request->is_core("ConfigMap")) return;
+    if (!input.namespace_name.empty()) request->namespace_name = input.namespace_name;
     const kube::StringMap& labels = request->object.labels();
     Installation alone{{subject.file, subject.line, std::string(request->namespace_name)}};
     alone.name = labels.find("app.kubernetes.io/instance").value_or("");
@@ -143,7 +145,7 @@ class PartCollector {
       const auto bytes = request->object.data().find(key);
       for (const auto format :
            {TextFormat::overrides, TextFormat::config, TextFormat::declared_tenants})
-        if (bytes && is_one_of(key, keys_of(input, format))) {
+        if (bytes && is_one_of(key, keys_of(input, format, request->object))) {
           ReadText text = text_in_object(input, {format, std::string(*bytes)}, key, setup);
           text.source.holder.planned = metadata_of(request->object, key);
           add_read(text, alone, group);

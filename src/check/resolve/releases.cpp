@@ -34,7 +34,6 @@ const Creation* config_map_of(const Batch& batch) {
 
 std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const policy::Policy& policy, TextFormat format, const std::vector<Batch>& batches) {
-  const std::vector<std::string> keys = policy::main_keys_for(policy, format);
   std::map<ReleaseName, std::vector<ReleaseFile>> files;
   kube::JsonReader reader;
   for (std::size_t number = 0; number < batches.size(); ++number) {
@@ -46,6 +45,7 @@ std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const auto instance = request.object.labels().find("app.kubernetes.io/instance");
     if (!instance) continue;
     const policy::Holder& holder = batches[number].groups.front().inputs.front().holder;
+    const std::vector<std::string> keys = policy::held_keys_for(policy, format, request.object);
     for (const std::string& key : judged_keys(policy, {.request = request, .holder = holder})) {
       const auto text = request.object.data().find(key);
       if (!text || !is_one_of(key, keys)) continue;

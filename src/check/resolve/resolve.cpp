@@ -35,7 +35,7 @@ bool is_manifest(const std::string& text) {
 class Resolver {
  public:
   Resolver(const policy::Policy& policy, const CheckOptions& options, ResolvedInputs& resolved)
-      : policy_(policy), options_(options), setups_(policy, options), resolved_(resolved) {}
+      : policy_(policy), options_(options), setups_(options), resolved_(resolved) {}
 
   void add_manifests(std::vector<NamedText> texts) {
     for (NamedText& text : texts) add_manifest_file(keep(std::move(text)));

@@ -16,8 +16,6 @@
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
-#include "tempo_admission/policy/assumptions.hpp"
-#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/text.hpp"
 
@@ -128,12 +126,14 @@ std::vector<TempoContainer> running_containers(const Installation& installation)
   return containers;
 }
 
-Setups::Setups(const policy::Policy& policy, const CheckOptions& options)
-    : tells_namespaces_apart_(policy::tells_namespaces_apart(policy)) {
+Setups::Setups(const CheckOptions& options) {
   for (const Installation* installation : options.installations) add(*installation, options);
 }
 
 void Setups::add(const Installation& installation, const CheckOptions& options) {
+  const Place& place = installation.place;
+  if (installation.files.empty() && installation.readers.empty())
+    unmounted_[{place.file, place.line, installation.name}].insert(place.namespace_name);
   std::map<Name, InputGroup> uses;
   for (const discovery::TempoFile& file : installation.files) {
     const bool takes_default = !file.object.empty() && file.namespace_name.empty();
@@ -148,7 +148,7 @@ void Setups::add(const Installation& installation, const CheckOptions& options) 
       std::string label = std::move(input.setup.version_label);
       input.setup = setup;
       input.setup.version_label = std::move(label);
-      if (tells_namespaces_apart_) input.namespace_name = installation.place.namespace_name;
+      input.namespace_name = place.namespace_name;
       const bool is_object = input.holder.is == policy::Holder::Is::object;
       if (is_object) input.seen_by_webhook.emplace();
       if (is_object && installation.readers.empty()) forget_container(group);
@@ -157,12 +157,28 @@ void Setups::add(const Installation& installation, const CheckOptions& options) 
   }
 }
 
+std::vector<InputGroup> Setups::groups_without_reader(const Subject& subject) const {
+  const auto* creation = std::get_if<Creation>(&subject.asked);
+  const auto found = creation != nullptr
+                         ? unmounted_.find({subject.file, subject.line, creation->name})
+                         : unmounted_.end();
+  // A List on one line may have namesakes, of which each stays in the namespace that it names.
+  if (creation == nullptr || found == unmounted_.end() ||
+      (!creation->lacked_namespace && found->second.contains(creation->namespace_name)))
+    return {InputGroup{.inputs = {{.subject = &subject}}}};
+  std::vector<InputGroup> groups;
+  groups.reserve(found->second.size());
+  for (const std::string& namespace_name : found->second)
+    groups.push_back({.inputs = {{.subject = &subject, .namespace_name = namespace_name}}});
+  return groups;
+}
+
 std::vector<InputGroup> Setups::groups_of(const Subject& subject) const {
   Name name{subject.file, {}, {}};
   if (const auto* creation = std::get_if<Creation>(&subject.asked))
     name = {subject.file, creation->kind + '/' + creation->name, creation->namespace_name};
   const auto found = groups_.find(name);
-  if (found == groups_.end()) return {InputGroup{.inputs = {{.subject = &subject}}}};
+  if (found == groups_.end()) return groups_without_reader(subject);
   std::vector<InputGroup> groups = found->second;
   for (InputGroup& group : groups) group.inputs.front().subject = &subject;
   std::ranges::stable_sort(groups, std::greater(), [&](const InputGroup& group) {

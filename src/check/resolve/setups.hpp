@@ -2,7 +2,9 @@
 // say who reads what.
 #pragma once
 
+#include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -11,7 +13,6 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 
@@ -22,10 +23,10 @@ namespace tempo_admission::check {
 class Setups {
  public:
   // Borrows the installations of the options.
-  Setups(const policy::Policy& policy, const CheckOptions& options);
+  explicit Setups(const CheckOptions& options);
 
   // Each group has one input of the subject, and that of the nearest installation is first.
-  // Without an installation that reads it, there is one group in which nothing is known.
+  // Without an installation that reads it, only its namespaces are known.
   [[nodiscard]] std::vector<InputGroup> groups_of(const Subject& subject) const;
 
  private:
@@ -33,9 +34,11 @@ class Setups {
   using Name = std::tuple<std::string, std::string, std::string>;
 
   void add(const discovery::Installation& installation, const CheckOptions& options);
+  [[nodiscard]] std::vector<InputGroup> groups_without_reader(const Subject& subject) const;
 
-  bool tells_namespaces_apart_;
   std::map<Name, std::vector<InputGroup>> groups_;
+  // These are the namespaces of each ConfigMap that nothing mounts, by its file, line and name.
+  std::map<std::tuple<std::string, std::uint32_t, std::string>, std::set<std::string>> unmounted_;
 };
 
 }  // namespace tempo_admission::check

@@ -82,8 +82,9 @@ UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& inp
                              const policy::Terms& terms, RequestReader& reader) {
   const Subject& subject = *input.subject;
   if (!may_have_unjudged_parts(subject)) return {};
-  const auto request = reader.read(subject);
+  auto request = reader.read(subject);
   if (!request) return {};  // the judge says why
+  if (!input.namespace_name.empty()) request->namespace_name = input.namespace_name;
   const policy::Question question{.request = *request, .holder = input.holder, .terms = terms};
   if (has_encrypted_value(request->object.json()))
     if (auto parts = encrypted_parts_of(policy, question, subject.line); !parts.empty())
