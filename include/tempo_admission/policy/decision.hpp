@@ -84,6 +84,10 @@ enum class Action : std::uint8_t { refuse, warn, record };
   return action_of(finding) == Action::refuse;
 }
 
+[[nodiscard]] inline bool denies_for_retention(const Finding& finding) {
+  return denies(finding) && finding.evidence.has(Evidence::retention_limit);
+}
+
 // What audit and warn count as `would_deny`. No mode would deny an object that no rule selects.
 [[nodiscard]] inline bool denies_if_enforced(const Finding& finding) {
   return finding.what.severity == Severity::error && !finding.evidence.has(Evidence::unlabelled) &&

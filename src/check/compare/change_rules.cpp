@@ -16,6 +16,7 @@
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
@@ -37,6 +38,19 @@ std::optional<std::string> object_after(const TextSource& stored, const Resolved
   const policy::Text* text = after->setup.text(format);
   if (text == nullptr) return std::nullopt;
   return stored.holder.is == policy::Holder::Is::object ? "" : without_tenants(stored, *text);
+}
+
+// The webhook would fetch Tempo's other file, and would see no flags. Several whole texts are only
+// guesses at what a chart renders.
+policy::Setup setup_for_update(const policy::Setup& known, policy::TextFormat written,
+                               const policy::Holder& holder) {
+  policy::Setup setup{.image_tag = known.image_tag, .gaps = known.gaps};
+  for (const policy::Text& text : known.texts)
+    if (text.format != written && text.is_whole) setup.texts.push_back(text);
+  if (setup.texts.size() > 1) setup.texts.clear();
+  // No webhook sees a file that is in no ConfigMap, so there the real retention counts.
+  if (holder.is == policy::Holder::Is::file) setup.containers = known.containers;
+  return setup;
 }
 
 }  // namespace
@@ -64,7 +78,8 @@ policy::Decision decide_update(const policy::Policy& policy, const CheckOptions&
   const std::string space = before.namespace_name();
   const kube::AdmissionRequest request = kube::config_map_request(
       space.empty() ? old_object.namespace_name() : std::string_view(space), old_object, object);
-  const policy::Setup setup{.image_tag = (after != nullptr ? *after : before).setup.image_tag};
+  const policy::Setup setup =
+      setup_for_update((after != nullptr ? *after : before).setup, format, stored->holder);
   return decide(policy, {.request = request,
                          .now = options.now,
                          .setup = setup,

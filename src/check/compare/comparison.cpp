@@ -27,6 +27,7 @@
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -122,6 +123,19 @@ bool keep_if_found(CheckResult result, CheckReport& report) {
   return true;
 }
 
+// The check of the new files alone has all other findings.
+bool needs_both_states(const policy::Finding& finding) {
+  return catalog_row(finding.what).is_about_update ||
+         finding.evidence.has(policy::Evidence::inherited);
+}
+
+// No confirmation lifts a limit on retention, so the webhook offers none beside such a refusal.
+void withhold_futile_confirmations(const policy::Decision& update, CheckResult& result) {
+  if (std::ranges::none_of(update.findings, policy::denies_for_retention)) return;
+  for (ReportedFinding& reported : result.findings)
+    reported.finding.confirmation = reported.finding.owners_entry = std::string();
+}
+
 class InstallationComparer {
  public:
   InstallationComparer(const policy::Policy& policy, const CheckOptions& options, Errors errors)
@@ -192,6 +206,7 @@ class InstallationComparer {
   void add_refused_changes(const InstallationPair& pair, TextFormat format, CheckResult& result) {
     policy::Decision decision = decide_update(policy_, options_, *pair.before, pair.after, format);
     note_refusals(pair, format, decision);
+    withhold_futile_confirmations(decision, result);
     const ResolvedInstallation& one = pair.after != nullptr ? *pair.after : *pair.before;
     const policy::Text* text = pair.after != nullptr ? one.setup.text(format) : nullptr;
     const auto placed = [&](policy::Finding& finding) {
@@ -199,10 +214,10 @@ class InstallationComparer {
       return in_its_file(std::move(finding), one, text);
     };
     for (policy::Finding& finding : decision.findings)
-      if (catalog_row(finding.what).is_about_update || is_error_only_in_update(finding.what))
+      if (needs_both_states(finding) || is_error_only_in_update(finding.what))
         result.findings.push_back(placed(finding));
     for (auto& [finding, reason] : decision.suppressed) {
-      if (!catalog_row(finding.what).is_about_update) continue;
+      if (!needs_both_states(finding)) continue;
       result.suppressed.push_back({placed(finding), reason});
       ++result.suppressed_count;
     }
@@ -268,8 +283,10 @@ class InstallationComparer {
       add_unread_chart(pair.before->installation.chart, pair.after->installation.chart, result);
     if (pair.after != nullptr) add_fewer_live_stores(pair, result);
     add_refused_changes(pair, TextFormat::overrides, result);
-    note_refusals(pair, TextFormat::config,
-                  decide_update(policy_, options_, *pair.before, pair.after, TextFormat::config));
+    const policy::Decision of_config =
+        decide_update(policy_, options_, *pair.before, pair.after, TextFormat::config);
+    note_refusals(pair, TextFormat::config, of_config);
+    withhold_futile_confirmations(of_config, result);
     return result;
   }
 

@@ -76,10 +76,7 @@ void give_reason_once(const TextRule& rule, std::vector<Finding>& findings) {
 // removes those offers if the write also breaks a limit on retention: it would still be refused,
 // and the corrected write needs a different suppression.
 void withhold_confirmations(std::vector<Finding>& findings) {
-  const auto breaks_retention = [](const Finding& finding) {
-    return denies(finding) && finding.evidence.has(Evidence::retention_limit);
-  };
-  if (std::ranges::none_of(findings, breaks_retention)) return;
+  if (std::ranges::none_of(findings, denies_for_retention)) return;
   for (Finding& finding : findings) finding.confirmation = finding.owners_entry = std::string();
 }
 

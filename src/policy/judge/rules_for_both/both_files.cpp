@@ -339,7 +339,8 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   const Review& review = config_map.review;
   const ChosenVersion& version = config_map.new_version;
   const TempoFile file = config_map.files.in_setup(TextFormat::config, version);
-  if (!file.is_present()) return {};
+  // The setup has no stored side, so in an update every old finding would look new.
+  if (!file.is_present() || config_map.was_selected) return {};
   const Text* text = file.of_setup->text;
   tempo::ConfigSettings settings{review.terms.work.given_to(version.process())};
   settings.expand_env = config_map.readings.after.expands_variables();

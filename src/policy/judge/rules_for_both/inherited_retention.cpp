@@ -44,13 +44,17 @@ class InheritedRetention {
         if (finding.evidence.has(Evidence::retention_limit)) remember_if_new(finding);
   }
 
-  // Checks a ConfigMap that holds both files.
-  void check_in_one_object(const FileChange& files) {
+  // Checks a ConfigMap that holds both files, or whose other file is in the setup.
+  void check_without_neighbour(const FileChange& in_object) {
     // A creation needs no further check, because the rules had both new files at hand. But an
     // update can remove a tenant's entry, so that its 90 days drop to a default of 14 days. Only
     // the stored files still name that tenant.
     if (!evaluation_.was_selected) return;
     Effort& budget = evaluation_.readings.after.effort();
+    const TempoFile other =
+        evaluation_.files.find(other_format(evaluation_.rule.format), Side::written);
+    const FileChange files =
+        other.origin == TempoFile::Origin::setup ? in_object.with(other) : in_object;
     if (!files.after.has_config() || budget.is_spent()) return;
     check(files, budget);
     if (budget.is_spent())
@@ -74,8 +78,8 @@ class InheritedRetention {
     if (!budget.spend(steps_of(stored.instructions(model) + written.instructions(model)),
                       checking_retention))
       return;
-    const RetentionAndStorage before = stored.state();
-    const RetentionAndStorage after = written.state();
+    const RetentionAndStorage before = stored.state(evaluation_.review.setup);
+    const RetentionAndStorage after = written.state(evaluation_.review.setup);
     if (!after.has_all_entries() || !evaluation_.files.is_one_tempo(after.overrides_path)) return;
     key_ = written.file(evaluation_.rule.format).key;
     const RetentionChange change{.before = evaluation_.was_selected ? &before : nullptr,
@@ -146,7 +150,7 @@ void note_inherited_retention(FilesOfWrite& files) {
   if (Neighbour* neighbour = evaluation->review.neighbour)
     retention.check_with_neighbour(*neighbour, change);
   else
-    retention.check_in_one_object(change);
+    retention.check_without_neighbour(change);
 }
 
 }  // namespace tempo_admission::policy
