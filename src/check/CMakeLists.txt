@@ -40,6 +40,7 @@ add_room(check
     judge/shared_stores.cpp
     judge/tenants_twice.cpp
     judge/unfinished_fixes.cpp
+    judge/unread_retention.cpp
     judge/upgrade_start.cpp
     limits/bounded_limits.cpp
     limits/limit_text.cpp

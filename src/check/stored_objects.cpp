@@ -17,6 +17,7 @@
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/provisioning.hpp"
 #include "check/judge/shared_stores.hpp"
+#include "check/judge/unread_retention.hpp"
 #include "check/stored_services.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -41,7 +42,6 @@
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/managed_fields.hpp"
 #include "tempo_admission/kube/object.hpp"
-#include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
@@ -53,9 +53,7 @@
 #include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
-#include "tempo_admission/policy/workload_change.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
-#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -444,16 +442,10 @@ void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespa
 
 // A refused upgrade to Tempo 3 can leave the old compactor beside the new tempo.yaml.
 void StoredObjects::note_unread_retention(const discovery::Installation& one, Namespace& objects) {
-  if (options_.tempo.upgraded_from || one.config.find("backend_worker") == std::string::npos)
-    return;
-  policy::Setup setup{.texts = {{.bytes = one.config}}, .image_tag = one.tempo_version};
+  policy::Setup setup{.image_tag = one.tempo_version};
   if (!one.overrides.empty()) setup.texts.push_back({policy::TextFormat::overrides, one.overrides});
-  setup.version = policy::config_versions(policy_, setup, options_.tempo).front();
-  if (setup.version->version >= tempo::Version::v3_0) return;
   for (const discovery::WorkloadContainer& reader : one.readers) {
-    if (reader.process.replicas == 0) continue;
-    setup.containers = {reader.process};
-    if (auto what = check_unread_retention(policy_, setup, code::scan_unread_retention))
+    if (auto what = unread_retention(policy_, options_.tempo, setup, one.config, reader.process))
       note_for_object(reader.place, *std::move(what), objects);
   }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include "check/input/creation.hpp"
@@ -12,9 +13,11 @@
 #include "check/judge/offending_values.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/unplaced_results.hpp"
+#include "check/judge/unread_retention.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -110,6 +113,14 @@ Diagnostic as_refusal_of_webhook(const CheckResult& of_tempo, const CheckResult&
   return what;
 }
 
+// Returns the tempo.yaml of the input, or "" unless all of it is known.
+std::string_view config_text_of(const InputResult& checked) {
+  if (const auto* rendered = checked.rendered_config)
+    return rendered->is_whole ? rendered->text : std::string_view();
+  const tempo::Text* text = checked.input->setup.text(TextFormat::config);
+  return text != nullptr && text->is_whole ? text->bytes : std::string_view();
+}
+
 }  // namespace
 
 Result<std::optional<InputResult>> InputChecker::judge(const CheckInput& input,
@@ -118,7 +129,10 @@ Result<std::optional<InputResult>> InputChecker::judge(const CheckInput& input,
   auto asked = by_rules(input);
   if (!asked) return asked;
   std::optional<InputResult>& checked = *asked;
-  if (checked) add_refusal_of_webhook(*checked);
+  if (checked) {
+    add_refusal_of_webhook(*checked);
+    add_unread_retention(*checked);
+  }
   if (!checked && !subject.refusals.empty()) checked = evaluator_.without_rules(input);
   if (checked) add_findings_of_subject(*checked);
   add_findings_of_gateway(gateways_.check(subject, group), input, checked);
@@ -185,6 +199,26 @@ void InputChecker::add_refusal_of_webhook(InputResult& checked) {
     refusal.finding.what = as_refusal_of_webhook(result, seen.result, refusal.finding);
     checked.texts.merge(seen.texts);
     if (collector_.add(std::move(refusal), result)) return;
+  }
+}
+
+// `scan` and the webhook report this for the workload. A file deletes nothing yet, so it warns.
+void InputChecker::add_unread_retention(InputResult& checked) const {
+  const CheckInput& input = *checked.input;
+  const auto key = input.holder.keys.find(TextFormat::config);
+  if (key == input.holder.keys.end() || options_.tempo.is_stored || options_.is_review()) return;
+  for (const TempoContainer& container : input.setup.containers) {
+    auto problem =
+        unread_retention(policy_, options_.tempo, input.setup, config_text_of(checked), container);
+    if (!problem) continue;
+    problem->severity = Severity::warning;
+    problem->hint = "give 'compactor' and 'backend_worker' the same compaction.block_retention";
+    const policy::Finding finding{.rule = "check",
+                                  .mode = policy::Mode::enforce,
+                                  .key = key->second,
+                                  .what = *std::move(problem)};
+    collector_.add({finding}, checked.result);
+    return;
   }
 }
 

@@ -33,6 +33,7 @@ class InputChecker {
   [[nodiscard]] Result<std::optional<InputResult>> by_rules(const CheckInput& input);
   [[nodiscard]] Result<InputResult> by_rules(const CheckInput& input, const LooseFile& file);
   void add_refusal_of_webhook(InputResult& checked);
+  void add_unread_retention(InputResult& checked) const;
   void add_findings_of_gateway(GatewayFindings found, const CheckInput& input,
                                std::optional<InputResult>& checked) const;
   void add_findings_of_subject(InputResult& checked) const;
