@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <string_view>
 
 #include "policy/model/model.hpp"
@@ -13,6 +14,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
@@ -21,9 +23,8 @@ namespace {
 // The webhook never refuses for these findings. They depend on a pod as well as on the file, or are
 // about the handling of the request itself.
 constexpr std::array only_advised = {
-    code::config_closed_port.code,         code::config_unexpanded_env.code,
-    code::config_unkept_path.code,         code::config_unwritable_path.code,
-    code::config_kafka_partitions.code,    code::configmap_not_read.code,
+    code::config_closed_port.code,         code::config_unkept_path.code,
+    code::config_unwritable_path.code,     code::config_kafka_partitions.code,
     code::service_malformed_metadata.code, code::service_would_patch.code,
     code::tenants_more_findings.code};
 
@@ -47,15 +48,31 @@ bool enforces_limit_on_defaults(const TextRule& rule) {
          });
 }
 
+bool enforces_rollouts_of(std::string_view group, const Model& model) {
+  return std::ranges::any_of(model.rollouts, [group](const RolloutRule& rule) {
+    return rule.group == group && rule.mode == Mode::enforce;
+  });
+}
+
+// Answers for the codes whose area does not tell which rule reports them.
+std::optional<bool> can_refuse_by_code(std::string_view name, const Model& model) {
+  if (is_one_of(name, only_advised)) return false;
+  if (name == code::configmap_defaults_above_limit.code)
+    return std::ranges::any_of(model.texts, enforces_limit_on_defaults);
+  if (name == code::manifest_version_differs.code)
+    return enforces_rollouts_of(workload_group, model);
+  if (name == code::manifest_tenant_name.code) return enforces_rollouts_of(operator_group, model);
+  // The review of a ConfigMap sees no flag, so only the policy can say that nothing is expanded.
+  if (name == code::config_unexpanded_env.code && model.tempo.expand_env != false) return false;
+  return std::nullopt;
+}
+
 }  // namespace
 
 // A code such as overrides/no-rate-limit starts with its "area", which tells what kind of rule
-// reports it. Any area that is not named below gives false: such codes come only from the commands
-// `check` and `scan`, or from loading the policy.
+// reports it. Of the other areas, the webhook reports a warning only as advice, or not at all.
 bool can_refuse_if_raised(const FindingInfo& warning, const Model& model) {
-  if (is_one_of(warning.code, only_advised)) return false;
-  if (warning.code == code::configmap_defaults_above_limit.code)
-    return std::ranges::any_of(model.texts, enforces_limit_on_defaults);
+  if (const auto answer = can_refuse_by_code(warning.code, model)) return *answer;
   const std::string_view area = warning.code.substr(0, warning.code.find('/'));
   // The area "change" is about updates that lose traces, for which the policy has a separate mode.
   if (area == "change") return model.loss_mode == Mode::enforce;
