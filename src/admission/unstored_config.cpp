@@ -119,8 +119,8 @@ void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::O
   const bool fits_stored_file =
       is_one_of(change.after, checksums_of(config_map, change.annotation));
   if (fits_stored_file) return;
-  error->what.hint =
-      "the update of ConfigMap " + in_quotes(config_map.name()) + " may not be stored yet";
+  error->what.hint = "the update of ConfigMap " + in_quotes(config_map.name()) +
+                     " was probably refused; an earlier warning or the Event Refused says why";
   // An error may come with snippets that the user can paste to let the write pass: one for the
   // policy, and one for the namespace's owners. Both are removed, because letting this write pass
   // would start the pods on the wrong file.

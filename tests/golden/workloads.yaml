@@ -41,14 +41,14 @@ a creation on a typo:
   default:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; the update of ConfigMap ''pier-config'' may not be stored yet [manifest/would-not-start]'
+    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; the update of ConfigMap ''pier-config'' was probably refused; an earlier warning or the Event Refused says why [manifest/would-not-start]'
   default, dry run:
     warnings:
     - 'pier-compactor spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; the update of ConfigMap ''pier-config'' may not be stored yet [manifest/would-not-start]'
+    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; the update of ConfigMap ''pier-config'' was probably refused; an earlier warning or the Event Refused says why [manifest/would-not-start]'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'

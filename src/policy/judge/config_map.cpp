@@ -17,6 +17,7 @@
 #include "policy/judge/files/selecting_rules.hpp"
 #include "policy/judge/files/unlabelled.hpp"
 #include "policy/judge/rules_for_both/default_limits.hpp"
+#include "policy/judge/rules_for_both/half_upgrade.hpp"
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
@@ -161,6 +162,7 @@ bool check_reading(const Review& review, TextEffort& effort, Variables variables
   std::vector<Decision> of_defaults = check_default_limits(files);
   for (auto& [i, judged] : by_rule) append_part(judged.decision, decision);
   for (Decision& part : of_defaults) append_part(part, decision);
+  warn_of_stranded_tenants(review, files, decision);
   add_verdicts(by_rule, decision);
   return !is_last;
 }

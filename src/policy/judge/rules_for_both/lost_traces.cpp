@@ -28,7 +28,6 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
-#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -445,38 +444,6 @@ void note_lost_traces(const FilesOfWrite& files) {
     ConfigMapUnderRule& reporting = under_rule_of_file != nullptr ? *under_rule_of_file : *primary;
     add_loss(std::move(loss), after.file(reporting.rule.format).key, reporting);
   }
-}
-
-// Warns if `decision` refuses the overrides during an upgrade to Tempo 3. Helm still stores the
-// other ConfigMap with the new tempo.yaml. The compactor of Tempo 2 keeps running, and ignores the
-// retention in that file.
-void warn_of_half_upgrade(const Review& review, Decision& decision) {
-  const kube::AdmissionRequest& request = review.request;
-  const auto refusal = std::ranges::find_if(decision.findings, denies);
-  if (refusal == decision.findings.end()) return;
-  // A tempo.yaml in the same ConfigMap is refused together with the overrides.
-  if (!has_config_elsewhere(review)) return;
-  // A preflight copy or a dry run is refused before anything of the upgrade is stored.
-  if (review.is_of_copy || request.dry_run) return;
-  const auto version_of = [](const kube::Object& object) {
-    return tempo::parse_version(object.labels().find(kube::version_label).value_or(""));
-  };
-  const auto old_label = version_of(request.old_object);
-  const auto new_label = version_of(request.object);
-  const bool upgrades_to_tempo_3 = old_label && new_label &&
-                                   old_label->version < tempo::Version::v3_0 &&
-                                   new_label->version >= tempo::Version::v3_0;
-  if (!upgrades_to_tempo_3) return;
-  Diagnostic warning = diagnostic(
-      code::change_not_known, Position(),
-      "a 2.x compactor keeps 14 days on the tempo.yaml of this upgrade, once it restarts",
-      "roll back or finish the upgrade, or scale that workload to 0");
-  review.collector().add({.rule = refusal->rule,
-                          .mode = review.model.loss_mode,
-                          .key = refusal->key,
-                          .what = std::move(warning),
-                          .evidence = {Evidence::advice}},
-                         decision);
 }
 
 }  // namespace tempo_admission::policy

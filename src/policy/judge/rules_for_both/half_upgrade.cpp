@@ -1,0 +1,82 @@
+#include "policy/judge/rules_for_both/half_upgrade.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "policy/judge/files/files_of_write.hpp"
+#include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/tempo_file.hpp"
+#include "policy/judge/review.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Returns the finding that refuses an upgrade to Tempo 3, or null.
+const Finding* refusal_of_upgrade(const Review& review, const Decision& decision) {
+  const auto refusal = std::ranges::find_if(decision.findings, denies);
+  // A preflight copy or a dry run is refused before anything of the upgrade is stored.
+  if (refusal == decision.findings.end() || review.is_of_copy || review.request.dry_run)
+    return nullptr;
+  const auto version_of = [](const kube::Object& object) {
+    return tempo::parse_version(object.labels().find(kube::version_label).value_or(""));
+  };
+  const auto old_label = version_of(review.request.old_object);
+  const auto new_label = version_of(review.request.object);
+  const bool upgrades_to_tempo_3 = old_label && new_label &&
+                                   old_label->version < tempo::Version::v3_0 &&
+                                   new_label->version >= tempo::Version::v3_0;
+  return upgrades_to_tempo_3 ? &*refusal : nullptr;
+}
+
+}  // namespace
+
+void warn_of_half_upgrade(const Review& review, Decision& decision) {
+  // A tempo.yaml in the same ConfigMap is refused together with the overrides.
+  if (!has_config_elsewhere(review)) return;
+  const Finding* refusal = refusal_of_upgrade(review, decision);
+  if (refusal == nullptr) return;
+  Diagnostic warning = diagnostic(
+      code::change_not_known, Position(),
+      "a 2.x compactor keeps 14 days on the tempo.yaml of this upgrade, once it restarts",
+      "roll back or finish the upgrade, or scale that workload to 0");
+  review.collector().add({.rule = refusal->rule,
+                          .mode = review.model.loss_mode,
+                          .key = refusal->key,
+                          .what = std::move(warning),
+                          .evidence = {Evidence::advice}},
+                         decision);
+}
+
+void warn_of_stranded_tenants(const Review& review, const FilesOfWrite& files, Decision& decision) {
+  if (review.neighbour == nullptr) return;
+  const Finding* refusal = refusal_of_upgrade(review, decision);
+  if (refusal == nullptr) return;
+  const TempoFile running = files.in_object(TextFormat::config, Side::stored);
+  const ReadConfig* config = running.config();
+  if (config == nullptr || !files.is_one_tempo(*config)) return;
+  TempoFile tenants = files.in_neighbour(TextFormat::overrides);
+  tenants.version = running.version;
+  if (!tenants.is_refused()) return;
+  Diagnostic warning = diagnostic(code::manifest_would_not_start, Position(),
+                                  "the running Tempo 2 would not start again with the tenants in " +
+                                      in_quotes(review.neighbour->name),
+                                  "roll back or finish the upgrade before a pod restarts");
+  review.collector().add({.rule = refusal->rule,
+                          .mode = refusal->mode,
+                          .key = refusal->key,
+                          .what = std::move(warning),
+                          .evidence = {Evidence::advice}},
+                         decision);
+}
+
+}  // namespace tempo_admission::policy
