@@ -61,6 +61,7 @@ add_room(policy
     judge/tenant_rules/binding_limits.cpp
     judge/tenant_rules/declared_tenants.cpp
     judge/tenant_rules/kept_elsewhere.cpp
+    judge/tenant_rules/operator_entries.cpp
     judge/tenant_rules/overrides.cpp
     judge/tenant_rules/own_tenants.cpp
     judge/tenant_rules/owners_and_immutability.cpp

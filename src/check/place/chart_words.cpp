@@ -35,6 +35,17 @@ bool may_stop_tempo(const ReportedFinding& found) {
   return found.finding.what.stops_tempo() || found.may_stop_tempo;
 }
 
+// The operator writes flat defaults, so a default that it has no key for is set by its flat name.
+helm::ValuesKey key_that_sets(std::string_view path, const TenantFile& file) {
+  constexpr std::string_view defaults = "overrides.defaults.";
+  helm::ValuesKey key = file.key_of(path);
+  if (!file.is_of_operator || key.path != "spec.limits.global" || !path.starts_with(defaults))
+    return key;
+  tempo::ConfigContents flat;
+  flat.has_flat_defaults = true;
+  return file.key_of(tempo::path_of_default(path.substr(defaults.size()), flat));
+}
+
 // For a hint that names no path, and whose finding is not at the key that it is about.
 void add_own_key(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
@@ -44,7 +55,7 @@ void add_own_key(ReportedFinding& found, const TenantFile& file) {
   const bool needs_other_chart = is_rejection(found) && what.code != code::config_dies_on_null.code;
   if (what.hint.empty() || needs_other_chart || !is_in_config(what.path) || what.path == "target")
     return;
-  const helm::ValuesKey key = file.key_of(what.path);
+  const helm::ValuesKey key = key_that_sets(what.path, file);
   if (key.is_switch) return;
   what.hint += key.path.empty() ? std::string(without_key)
                                 : "; the key in the values is " + in_quotes(key.path);
@@ -61,7 +72,7 @@ bool name_keys(Diagnostic& what, const TenantFile& file) {
     const auto at = hint.find(quoted);
     if (at == std::string::npos) continue;  // a later step has replaced the hint
     has_path = true;
-    const helm::ValuesKey key = file.key_of(path);
+    const helm::ValuesKey key = key_that_sets(path, file);
     if (key.is_switch) {
       hint = "set " + in_quotes(key.path) + " to true";
       return true;
@@ -137,7 +148,7 @@ void word_for_operator(ReportedFinding& found, const TenantFile& file) {
           "the operator writes spec.limits.global, spec.size and the generator's processors as "
           "flat limits; write those in spec.extraConfig.tempo.overrides flat too, without "
           "'defaults'";
-    if (is_in_config(what.path)) found.written_path = file.key_of(what.path).path;
+    if (is_in_config(what.path)) found.written_path = key_that_sets(what.path, file).path;
     return;
   }
   if (what.code == code::configmap_defaults_lost.code)

@@ -32,6 +32,8 @@ Creation stand_in_for(const Subject& subject, std::string_view text) {
   if (!subject.made.empty()) {
     const helm::TenantFile& made = subject.made.back();
     if (!made.chart.empty()) metadata["labels"]["helm.sh/chart"] = made.chart;
+    if (made.is_of_operator && made.kind == helm::TenantFile::Kind::overrides)
+      metadata["labels"]["app.kubernetes.io/managed-by"] = "tempo-operator";
     for (const auto& [key, value] : made.object.annotations) metadata["annotations"][key] = value;
     if (!made.backend.empty()) metadata["annotations"][tempo::backend_annotation] = made.backend;
   }

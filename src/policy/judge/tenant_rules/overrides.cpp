@@ -10,6 +10,7 @@
 #include "policy/judge/files/legacy_setting.hpp"
 #include "policy/judge/rules_for_both/config_beside.hpp"
 #include "policy/judge/tenant_rules/kept_elsewhere.hpp"
+#include "policy/judge/tenant_rules/operator_entries.hpp"
 #include "policy/judge/tenant_rules/own_tenants.hpp"
 #include "policy/judge/tenant_rules/removed_entries.hpp"
 #include "policy/judge/tenant_rules/tenant_diff.hpp"
@@ -248,7 +249,8 @@ class OverridesJudge {
                 });
     const tempo::Tenant* judged = nullptr;
     const LimitReport report = [&](const Diagnostic& what) {
-      note(what, judged);
+      if (!spare_operator_entry(config_map_, config_map_.rule.mode, *judged, what))
+        note(what, judged);
       return is_to_go_on(text.key);
     };
     for (const auto& tenant : judgement.tenants) {
@@ -268,8 +270,9 @@ class OverridesJudge {
       goes_on = goes_on && check_limits(limits, tenant, effort, [&](Diagnostic what) {
                   what.tenant_name = tenant.name;
                   const bool is_old = ratchet.is_old(what, &tenant);
-                  return findings_.note_in_mode(mode, text.key, std::move(what),
-                                                evidence_if(is_old, Evidence::old)) &&
+                  return (spare_operator_entry(config_map_, mode, tenant, what) ||
+                          findings_.note_in_mode(mode, text.key, std::move(what),
+                                                 evidence_if(is_old, Evidence::old))) &&
                          effort.spend(steps_of(for_finding), "describing what is wrong");
                 });
     if (effort.is_spent()) findings_.note_in_mode(mode, text.key, yaml::too_costly(effort, {}));

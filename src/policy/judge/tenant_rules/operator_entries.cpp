@@ -1,0 +1,54 @@
+#include "policy/judge/tenant_rules/operator_entries.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// These are the rows of `tenant` in src/helm/charts/tempo-operator.yaml that every operator writes.
+constexpr auto fields_of_tempo_stack = std::to_array<std::string_view>(
+    {"ingestion.burst_size_bytes", "ingestion.rate_limit_bytes", "ingestion.max_traces_per_user",
+     "read.max_bytes_per_tag_values_query", "read.max_search_duration",
+     "compaction.block_retention"});
+
+bool makes_no_metrics(const tempo::Tenant& tenant) {
+  return tenant.placeholders.empty() && tenant.field("metrics_generator.processors") == nullptr;
+}
+
+}  // namespace
+
+bool spare_operator_entry(ConfigMapUnderRule& config_map, Mode mode, const tempo::Tenant& tenant,
+                          const Diagnostic& breach) {
+  if (config_map.request.object.labels().find("app.kubernetes.io/managed-by") != "tempo-operator")
+    return false;
+  const auto path =
+      std::string_view(breach.path).substr(std::min(tenant.name.size() + 1, breach.path.size()));
+  const auto is_meant = [path](std::string_view field) { return is_at_or_below(field, path); };
+  if (tenant.field(path) != nullptr || std::ranges::any_of(fields_of_tempo_stack, is_meant))
+    return false;
+  if (breach.code == code::tenants_unlimited.code && path.starts_with("metrics_generator.") &&
+      makes_no_metrics(tenant))
+    return true;
+  // Any writer can put the label on a real ConfigMap, so there it lifts no limit that matters.
+  if (config_map.review.holder.is == Holder::Is::object) return false;
+  Diagnostic warning = breach;
+  warning.tenant_name = tenant.name;
+  warning.hint = "a TempoStack cannot set it; list the tenant in the limit's 'except'";
+  config_map.findings.note_in_mode(mode, config_map.rule.keys.front(), std::move(warning),
+                                   {Evidence::advice});
+  return true;
+}
+
+}  // namespace tempo_admission::policy
