@@ -5,6 +5,7 @@
 // after. Each harmful difference is a LossCause, and the causes become findings (Loss). A cause is
 // uncertain if one of its values is in doubt; the member `missing` then says why.
 #include "policy/change/retention_and_storage.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 #include <algorithm>
@@ -137,6 +138,12 @@ bool has_literal_env_values(const Change& change) {
          std::ranges::any_of(change.after.containers, has_literal_values);
 }
 
+void only_warn_if_exempt(const Policy& policy, std::string_view namespace_name,
+                         std::vector<Loss>& losses) {
+  if (namespace_name.empty() || !exempts_namespace(policy, namespace_name)) return;
+  for (Loss& loss : losses) loss.finding.mode = under_ceiling(loss.finding.mode, Mode::warn);
+}
+
 // Removes credentials from the texts that the user will see.
 void redact_loss(Loss& loss) {
   tempo::redact(loss.finding.what.message);
@@ -185,6 +192,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
     causes.push_back(cause_for_broken_files());
 
   std::vector<Loss> losses = losses_of(model, context, std::move(causes));
+  only_warn_if_exempt(policy, change.namespace_name, losses);
   for (Loss& loss : losses) {
     // `text` is the source text in which the finding's position lies.
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
