@@ -59,10 +59,10 @@ def apply_patch(response, one):
 
 
 class GuardedCluster:
-    def __init__(self, certs, folder, rules=RECOMMENDED, flags=()):
+    def __init__(self, certs, folder, rules=RECOMMENDED, flags=(), suppressions=()):
         self.rules, self.policy_file = rules, folder / "policy.yaml"
         self.seconds = itertools.count()
-        self.write_policy([])
+        self.write_policy(suppressions)
         self.api = FakeApiServer(certs, folder, handler=Getter).__enter__()
         self.stored = self.api.objects
         self.server = Serve(certs, folder / "serve.log", "--policy", self.policy_file, "--read-configmaps", *self.api.flags, *flags)

@@ -85,7 +85,7 @@ def test_a_compactor_that_comes_before_its_file_gets_no_confirmation(cluster):
     apply(cluster, replace(START, chart="tempo-distributed", major=3, retention=90))
     config, compactor = apply(cluster, replace(START, chart="tempo-distributed"))
     assert config.confirmations and "to confirm it" in config.warnings[1]
-    assert "ConfigMap 'pier-config' was probably refused; an earlier warning or the Event Refused says why [change/loses-traces]" in compactor.refusal
+    assert "'pier-config' was probably refused; an earlier warning or the Event Refused says why [change/loses-traces]" in compactor.refusal
     assert not compactor.confirmations and not compactor.warnings
 
 

@@ -4,9 +4,9 @@ import json
 import random
 
 import pytest
-from support.objects import TEMPO, service
+from support.objects import TEMPO, config_map, named, service, tempo_stack, with_labels, with_spec, workload
 from support.program import run
-from support.writes import tenants
+from support.writes import rate, tenants
 
 RATE = "ingestion.rate_limit_bytes"
 # For the name of each part, a test that holds it.
@@ -51,13 +51,31 @@ def test_the_parts_without_their_test_are_listed(tmp_path, seed):
                                                ({}, {"namespaceModes": [{"namespaces": ["*"], "mode": "warn"}]})], ids=str)
 def test_a_limit_that_refuses_nothing_only_has_to_be_broken(tmp_path, limit, beside):
     policy = beside | {"tenants": [{"name": "overrides", "limits": [{"path": RATE, "max": "8MB"} | limit]}]}
-    assert [len(unexercised(tmp_path, policy, [{"object": tenants({"mail": rate})}])) for rate in (8, 9)] == [1, 0]
+    assert [len(unexercised(tmp_path, policy, [{"object": tenants({"mail": megabytes})}])) for megabytes in (8, 9)] == [1, 0]
 
 
 @pytest.mark.parametrize("code", ["scan/not-restarted", "values/lost-value", "manifest/client-port", "config/unkept-path",
                                   "configmap/defaults-above-limit", "change/loses-traces", "tenants/above-maximum"])
 def test_a_severity_that_changes_no_answer_of_the_webhook_is_not_counted(tmp_path, code):
     assert unexercised(tmp_path, {"severity": {code: "error"}}, IDLE) == []
+
+
+REFUSED_IF_RAISED = {
+    "manifest/version-differs": {"object": workload(with_labels({"app.kubernetes.io/version": "2.9.0"}))},
+    "manifest/tenant-name": {"object": tempo_stack(with_spec(
+        tenants={"mode": "static", "authentication": [{"tenantName": "mail", "tenantId": "17"}]},
+        retention={"perTenant": {"mail": {"traces": "72h"}}}))},
+    "config/unexpanded-env": {"object": config_map({"tempo.yaml": "storage: {trace: {backend: gcs, gcs: {bucket_name: '${B}'}}}"})},
+    "configmap/not-read": {"oldObject": tenants({"mail": 5}, named("a-runtime")), "configMaps": [],
+                           "object": tenants({"mail": rate(5, compaction={"block_retention": "9h"})}, named("a-runtime"))},
+}
+
+
+@pytest.mark.parametrize("code", REFUSED_IF_RAISED)
+def test_a_severity_that_can_refuse_needs_its_test(tmp_path, code):
+    policy = {"severity": {code: "error"}, "tempo": {"expandEnv": False}}
+    assert [code in line for line in unexercised(tmp_path, policy, IDLE)] == [True]
+    assert unexercised(tmp_path, policy, [REFUSED_IF_RAISED[code] | {"denied": [code]}]) == []
 
 
 @pytest.mark.parametrize(("keys", "part", "idle", "active"), [
