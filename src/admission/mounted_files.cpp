@@ -134,7 +134,7 @@ void sort_into_verdict(const policy::Finding& finding, const std::string& config
   } else if (finding.broken_limit) {
     verdict.breaches.push_back(breach_of(finding, *finding.broken_limit, config_map, file));
   } else {
-    auto& group = stops_tempo ? verdict.stop_tempo : verdict.others;
+    auto& group = stops_tempo ? verdict.stop_tempo : verdict.nonfatal;
     group.insert(to_mounted_finding(finding, config_map, file));
   }
 }
@@ -263,8 +263,7 @@ Result<kube::Object> MountedFiles::read(const std::string& name) {
 
 // Checks the workload, with its files if the webhook has the right to read ConfigMaps.
 MountedVerdict MountedFiles::judge(const Workload& workload) {
-  const bool may_read_config_maps = rollout_.question.fetched.is_allowed;
-  MountedVerdict verdict = may_read_config_maps
+  MountedVerdict verdict = rollout_.question.fetched.is_allowed
                                ? judge_with_files(workload)
                                : MountedVerdict{.setups = setups_without_files(rollout_, workload)};
   // If no tempo.yaml was read, the flags can still be checked against the policy's limits.
@@ -286,7 +285,7 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
 
   Effort checking_effort(policy::budget_of(rollout_.policy).steps);
   check::CheckOptions options = rollout_.options();
-  options.tempo.work = {.effort = &checking_effort, .cache = &cache_};
+  options.tempo.budget_and_cache = {.effort = &checking_effort, .cache = &cache_};
   // The ConfigMaps are already in the cluster, so the rules that cover only updates apply too.
   options.tempo.is_stored = true;
   // The check also returns decompressed copies of the files, for the later comparison.

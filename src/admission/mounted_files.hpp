@@ -68,7 +68,7 @@ struct MountedVerdict {
   // Each finding is in one of these three groups.
   std::set<MountedFinding> stop_tempo = {};  // These findings keep Tempo from starting.
   std::vector<MountedBreach> breaches = {};
-  std::set<MountedFinding> others = {};
+  std::set<MountedFinding> nonfatal = {};
 
   // Tempo needs a file from each of these ConfigMaps, but the webhook could not read them. The map
   // gives the reason for each name.

@@ -121,12 +121,10 @@ check::CheckReport changes_between(Rollout& rollout, const policy::Policy& check
   // An error in the new resource may conceal a loss. In the mode `enforce`, the error itself
   // refuses the write. In milder modes the write passes, so the comparison must add a finding that
   // the effect on traces is unknown.
-  constexpr auto leave_errors_to_caller = check::Errors::reported;
-  constexpr auto treat_errors_as_possible_loss = check::Errors::hidden;
   const bool is_enforced = rollout.rule.mode == policy::Mode::enforce;
   auto report =
       compare(check_policy, options, old_state, new_state, pair_installations(old_state, new_state),
-              is_enforced ? leave_errors_to_caller : treat_errors_as_possible_loss)
+              is_enforced ? check::Errors::reported : check::Errors::hidden)
           .report;
   if (!effort.is_spent() || has_certain_loss(report)) return report;
   // The budget ran out before a loss was proven, so the partial report is dropped. The user is told

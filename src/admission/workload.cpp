@@ -376,16 +376,14 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   // once. A file that breaks a limit is not the workload's fault, and only deserves a warning.
   std::set<MountedFinding> limits_broken_by_files =
       check_workload_limits(rollout, old_verdict, new_verdict);
-  std::set<MountedFinding>& pending_warnings = new_verdict.others;
-  pending_warnings.merge(limits_broken_by_files);
+  new_verdict.nonfatal.merge(limits_broken_by_files);
 
   // A refused creation may also just have to wait for its ConfigMap. But waiting repairs no flag.
   if (tempo_config_map && unknown_flags_in(after).empty())
     hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
-  // This reports the pending warnings that the user has not seen yet.
+  // This reports the warnings that the user has not seen yet.
   add_new_warnings(rollout, files, after, old_verdict, new_verdict);
-  const bool may_read_config_maps = rollout.question.fetched.is_allowed;
-  return may_read_config_maps && new_verdict.loads_all_files();
+  return rollout.question.fetched.is_allowed && new_verdict.loads_all_files();
 }
 
 // Warns if the pods newly ask Prometheus to scrape them, while the policy asks the same for their

@@ -58,7 +58,7 @@ void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
     // A created workload has no old version. If it runs Tempo 3, assume an upgrade from 2.10.
     if (compactor_setup.version->version < tempo::Version::v3_0) return;
     compactor_setup.version =
-        policy::ChosenVersion{.version = tempo::Version::v2_10, .doubt = {}, .others = {}};
+        policy::ChosenVersion{.version = tempo::Version::v2_10, .doubt = {}, .other_versions = {}};
   }
   compactor_setup.containers = {{.name = "compactor", .arguments = {"-target=compactor"}}};
   auto warning =

@@ -97,8 +97,7 @@ FindingKind kind_of(const MountedFinding& finding) {
 }
 
 std::ptrdiff_t count_of_same_kind(const MountedFinding& finding, const MountedVerdict& verdict) {
-  const auto& nonfatal_findings = verdict.others;
-  return std::ranges::count_if(nonfatal_findings, [&](const MountedFinding& other) {
+  return std::ranges::count_if(verdict.nonfatal, [&](const MountedFinding& other) {
     return kind_of(other) == kind_of(finding);
   });
 }
@@ -286,8 +285,7 @@ void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& wor
   if (rollout.is_refused()) return;
   ReleaseWarnings warnings(rollout, files, workload, old_verdict, new_verdict);
   std::set<std::pair<FindingKind, policy::Mode>> seen_kinds;
-  const auto& nonfatal_findings = new_verdict.others;
-  for (const MountedFinding& finding : nonfatal_findings)
+  for (const MountedFinding& finding : new_verdict.nonfatal)
     if (seen_kinds.emplace(kind_of(finding), finding.mode).second &&
         warnings.should_report(finding))
       rollout.add(pod_field, warning_of(rollout, finding));

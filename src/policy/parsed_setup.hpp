@@ -46,15 +46,14 @@ class ParsedSetup {
     // given_to() adds the cache and the budget to those options.
     parse_options_ = work.given_to(lenient_process(chosen, model));
     assumed_version_ = chosen.version;
-    other_possible_versions_ = chosen.others;
+    other_versions_ = chosen.other_versions;
     // read_config() changes this version if another version fits tempo.yaml better.
     parsed_as_version_ = assumed_version_;
     for (const Text* text : config_texts()) read_config(*text);
     const auto& texts = setup.texts;
     const auto overrides_text = std::ranges::find(texts, TextFormat::overrides, &Text::format);
     if (overrides_text != texts.end())
-      overrides_ =
-          tempo::read_tenants_of(overrides_text->bytes, parse_options_, other_possible_versions_);
+      overrides_ = tempo::read_tenants_of(overrides_text->bytes, parse_options_, other_versions_);
     if (work.effort != nullptr) pay_for_comparing(model, *work.effort);
   }
 
@@ -71,7 +70,7 @@ class ParsedSetup {
   // times as much as decoding it, so the constructor has left the validation to this function.
   [[nodiscard]] bool is_refused() const {
     const auto is_refused_text = [this](const Text* text) {
-      return refuses(*text, other_possible_versions_);
+      return refuses(*text, other_versions_);
     };
     return has_refused_config_ || (overrides_ && overrides_->tempo_accepts == false) ||
            std::ranges::any_of(configs_to_validate_, is_refused_text);
@@ -112,8 +111,7 @@ class ParsedSetup {
   tempo::ConfigContents& contents_of(const Text& text) {
     const auto [entry, is_new] = contents_.try_emplace(&text);
     if (is_new)
-      entry->second =
-          tempo::config_contents(text.bytes, {parse_options_}, other_possible_versions_);
+      entry->second = tempo::config_contents(text.bytes, {parse_options_}, other_versions_);
     return entry->second;
   }
 
@@ -130,7 +128,7 @@ class ParsedSetup {
   // Returns whether Tempo certainly fails to decode a tempo.yaml. `is_decoded` alone does not tell:
   // it is also false for an empty file, and for a file whose shape depends on an unknown ${NAME}.
   [[nodiscard]] bool fails_to_decode(const Text& text) {
-    return !contents_of(text).is_decoded && refuses(text, other_possible_versions_);
+    return !contents_of(text).is_decoded && refuses(text, other_versions_);
   }
 
   // Returns the texts to read as tempo.yaml. That is usually one whole file. Helm values may show
@@ -210,7 +208,7 @@ class ParsedSetup {
   Is stage_;
   tempo::TempoProcess parse_options_;
   tempo::Version assumed_version_;
-  std::vector<tempo::Version> other_possible_versions_;
+  std::vector<tempo::Version> other_versions_;
   tempo::Version parsed_as_version_;
   std::map<const Text*, tempo::ConfigContents> contents_;
   std::vector<const Text*> configs_to_validate_;

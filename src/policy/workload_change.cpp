@@ -56,10 +56,6 @@ RetentionAndStorage as_meant(RetentionAndStorage state) {
   return state;
 }
 
-// An uncertain loss normally only warns. With this evidence, a policy with strictUpdates treats the
-// loss as certain.
-constexpr Evidence as_certain_if_strict = Evidence::unverifiable;
-
 // This class detects a retention that the running module does not read, by comparing the state that
 // the author meant with the state that Tempo applies. It borrows the files.
 class UnreadRetention {
@@ -82,7 +78,7 @@ class UnreadRetention {
     return LossCause{.before = &meant_.of_process,
                      .after = &applied_.of_process,
                      .missing = why_uncertain,
-                     .evidence = {as_certain_if_strict},
+                     .evidence = {Evidence::certain_if_strict},
                      .hidden = {.before = true}};
   }
 
@@ -155,7 +151,7 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   for (LossCause& cause : causes) {
     hide_contents_of_stored_files(cause);
     // No review of a ConfigMap sees a flag, so this is the only chance to refuse the edit.
-    if (is_edit_of_pod_flag(cause)) cause.evidence.add(as_certain_if_strict);
+    if (is_edit_of_pod_flag(cause)) cause.evidence.add(Evidence::certain_if_strict);
   }
   return losses_in_workload(model, context, std::move(causes));
 }
@@ -170,8 +166,8 @@ void add_lost_rate(const Model& model, const ChangeContext& context, const Parse
   // Only the distributor applies rate limits.
   if (!after.runs(tempo::module::distributor)) return;
   // The new ConfigMap already got a warning when it was created. Only a refusal adds anything here.
-  constexpr Enforcement refused_until_confirmed = Enforcement::confirm;
-  if (collector.enforcement_of({Evidence::outage, Evidence::workload}) != refused_until_confirmed)
+  if (collector.enforcement_of({Evidence::outage, Evidence::workload}) !=
+      Enforcement::refused_until_confirmed)
     return;
   for (const tempo::Tenant* tenant :
        tenants_that_lose_their_rate(*before.tenants(), *after.tenants())) {

@@ -42,7 +42,7 @@ struct ChosenVersion {
   // "latest" or contradicts the image.
   std::optional<Diagnostic> doubt;
   // If the source is `unknown`, these versions may run as well. They are in ascending order.
-  std::vector<tempo::Version> others;
+  std::vector<tempo::Version> other_versions;
   // This is the label or image tag that has caused `doubt`, such as "latest". If an update keeps
   // this text, the doubt is not new.
   std::string doubted = {};
@@ -74,8 +74,8 @@ struct ChosenVersion {
 
   // Returns whether a tempo.yaml gets the same verdict under both choices.
   [[nodiscard]] bool is_same_release(const ChosenVersion& other) const {
-    return version == other.version && others == other.others && is_newer == other.is_newer &&
-           is_older == other.is_older && later == other.later;
+    return version == other.version && other_versions == other.other_versions &&
+           is_newer == other.is_newer && is_older == other.is_older && later == other.later;
   }
   // Returns whether an overrides file gets the same verdict too.
   [[nodiscard]] bool is_same(const ChosenVersion& other) const {

@@ -13,10 +13,12 @@ namespace tempo_admission::policy {
 enum class Evidence : std::uint8_t {
   // Is the fault certain?
 
-  // The review could not see an input that matters, such as a mounted ConfigMap.
+  // The review could not see an input that matters, such as a mounted ConfigMap. The finding
+  // only warns, unless the policy has `strictUpdates`.
   incomplete,
   // No review can tell whether the change loses traces, as when a bucket's name becomes ${BUCKET}.
-  unverifiable,
+  // With `strictUpdates`, that counts as a certain loss.
+  certain_if_strict,
   // The fault exists only if Tempo runs with -config.expand-env, or only if it runs without.
   one_reading,
   // No rule selects the object. Its files merely look like Tempo's.
@@ -38,7 +40,7 @@ enum class Evidence : std::uint8_t {
   // Does the write lose traces?
 
   outage,     // Tempo would start to refuse all spans of a tenant.
-  undo,       // The write only takes back what the last change gave, such as a longer retention.
+  undo,       // The write only takes back the last change. This also excuses a broken limit.
   confirmed,  // The user has declared in the policy that this loss is intended.
   // Tempo has two files: tempo.yaml and the per-tenant overrides. A write may hold only one file.
   // The ConfigMap with the other file is then the "neighbour".
@@ -49,7 +51,7 @@ enum class Evidence : std::uint8_t {
 
   retention_limit,  // Every such finding has this fact.
   inherited,        // In addition, the retention follows from both of Tempo's files together.
-  stored_file,      // In addition, one of the two files was fetched from the cluster.
+  fetched_file,     // In addition, one of the two files was fetched from the cluster.
 
   // Does the write start pods?
 

@@ -31,7 +31,7 @@ enum class Enforcement : std::uint8_t {
   by_severity,
   // The write is risky, so a user must confirm it by adding a suppression to the policy. Until then
   // the finding is an error, unless the policy sets a severity for its code.
-  confirm,
+  refused_until_confirmed,
   // The finding is a warning, whatever the policy says.
   warn
 };

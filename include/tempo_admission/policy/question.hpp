@@ -105,7 +105,7 @@ struct Terms {
   ShellCommand kubectl{"kubectl"};
   // This pays for parsing the files of `request.object`. The files of `request.old_object` always
   // have a separate budget.
-  SharedWork work = {};
+  SharedWork budget_and_cache = {};
 };
 
 inline const Holder plain_object;

@@ -401,7 +401,7 @@ CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& op
     policy::Setup today = pair.before->setup;
     const auto running = upgrade_start(options, {today.image_tag}).version;
     if (!running || *running >= options.tempo.version.value().version) continue;
-    today.version = policy::ChosenVersion{.version = *running, .doubt = {}, .others = {}};
+    today.version = policy::ChosenVersion{.version = *running, .doubt = {}, .other_versions = {}};
     CheckResult result = result_for(*pair.after, options);
     comparer.add_losses(pair, today, {}, result);
     const helm::ChartVersion& chart = pair.before->installation.chart;

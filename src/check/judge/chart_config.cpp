@@ -46,7 +46,7 @@ std::optional<tempo::ParsedVersion> installed_version(const TenantFile& file) {
 // The charts differ from one Tempo to the next, so each version that may run is asked on its own.
 std::vector<policy::ChosenVersion> one_by_one(policy::ChosenVersion newest) {
   std::vector<policy::ChosenVersion> all;
-  for (const tempo::Version version : std::exchange(newest.others, {})) {
+  for (const tempo::Version version : std::exchange(newest.other_versions, {})) {
     all.push_back(newest);
     all.back().version = version;
     all.back().is_newer = false;

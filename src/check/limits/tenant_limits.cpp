@@ -173,7 +173,7 @@ std::string title_of_field(std::string_view path) {
 TenantLimits limits_of_installation(const policy::Policy& policy, const policy::Terms& terms,
                                     const ResolvedInstallation& one) {
   const policy::ChosenVersion chosen = setup_with_version(policy, terms, one).version.value();
-  std::vector<tempo::Version> versions = chosen.others;
+  std::vector<tempo::Version> versions = chosen.other_versions;
   versions.push_back(chosen.version);
   UnknownLimits unknown(one.setup.gaps);
   tempo::ConfigSettings process{chosen.process()};

@@ -291,7 +291,8 @@ helm::OperatorContext ValuesResolver::context_of(const yaml::Value& resource) co
       policy::config_versions(policy_, {.image_tag = context.tempo_version}, options_.tempo, {},
                               helm::text_at(resource, "metadata.namespace"))
           .front();
-  const tempo::Version oldest = chosen.others.empty() ? chosen.version : chosen.others.front();
+  const tempo::Version oldest =
+      chosen.other_versions.empty() ? chosen.version : chosen.other_versions.front();
   context.runs_tempo_3 = oldest >= tempo::Version::v3_0;
   return context;
 }

@@ -37,7 +37,7 @@ LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
   LossCause cause{
       .kind = kind, .before = &before, .after = &after, .missing = reason_for_doubt(before, after)};
   if (before.has_variable || after.has_variable || kind == Kind::endpoint || kind == Kind::volume)
-    cause.evidence.add(Evidence::unverifiable);
+    cause.evidence.add(Evidence::certain_if_strict);
   return cause;
 }
 
@@ -132,7 +132,7 @@ class Comparison {
     // two writes could move the storage unnoticed.
     if (is_known_to_be_unset(after_.backend)) {
       mark_uncertain(causes_.back(), "no backend is set");
-      causes_.back().evidence.add(Evidence::unverifiable);
+      causes_.back().evidence.add(Evidence::certain_if_strict);
     }
     return true;
   }

@@ -114,7 +114,7 @@ enum class NeighbourIs : bool { unguarded, guarded };
 [[nodiscard]] inline LossCause too_large_to_compare() {
   static const Setting unread{.missing = "the files are too large to compare"};
   LossCause cause = unknown_cause(LossCause::Kind::unseen_overrides, unread);
-  cause.evidence = {Evidence::unverifiable};
+  cause.evidence = {Evidence::certain_if_strict};
   return cause;
 }
 

@@ -159,15 +159,14 @@ Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context)
              : describe_loss(group.causes, context.writer);
 }
 
-// Evidence is a set of facts about a cause, such as "this is an undo". From those facts the
-// collector decides whether to refuse the change or only to warn. A group gets the evidence of its
+// A group gets the evidence of its
 // strictest cause, so that grouping never weakens the verdict.
 EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& collector) {
   const auto strictness = [&](const LossCause& cause) {
     const Enforcement enforcement = collector.enforcement_of(cause.evidence);
-    const bool is_refused_until_confirmed = enforcement == Enforcement::confirm;
     const bool may_be_refused = enforcement != Enforcement::warn;
-    return std::tuple(is_refused_until_confirmed, may_be_refused, !cause.is_undo());
+    return std::tuple(enforcement == Enforcement::refused_until_confirmed, may_be_refused,
+                      !cause.is_undo());
   };
   EvidenceSet evidence = std::ranges::max_element(group.causes, {}, strictness)->evidence;
   // A suppression without the field `newValue` silences the finding. With that field, it confirms

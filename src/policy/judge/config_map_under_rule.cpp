@@ -17,7 +17,7 @@ namespace {
 
 bool may_have_field(const ChosenVersion& tempo, const Limit& limit) {
   const auto has_field = [&](tempo::Version version) { return limit.versions.contains(version); };
-  return has_field(tempo.version) || std::ranges::any_of(tempo.others, has_field);
+  return has_field(tempo.version) || std::ranges::any_of(tempo.other_versions, has_field);
 }
 
 bool has_same_doubt(const ChosenVersion& a, const ChosenVersion& b) {

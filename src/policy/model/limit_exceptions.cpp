@@ -1,11 +1,3 @@
-// A limit in a policy restricts one of Tempo's settings. An "exception" is a limit whose bounds
-// (min and max) replace the bounds of a general limit, for some tenants or namespaces:
-//
-//   - {path: ingestion.rate_limit_bytes, max: 10MB}
-//   - {path: ingestion.rate_limit_bytes, max: 50MB, tenants: [shop], exception: true}
-//
-// A "dated" exception also has a last day, `until`. This file works out which limits hold in a
-// namespace at a given time.
 #include "policy/model/limit_exceptions.hpp"
 
 #include <algorithm>

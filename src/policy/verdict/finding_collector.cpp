@@ -1,9 +1,3 @@
-// This file decides whether a finding refuses a write, only warns, or is left out. A finding
-// refuses if its severity is error and its mode is enforce (off < audit < warn < enforce).
-//
-// The policy (`Model`) can set the severity of each code, and can suppress findings. The rule that
-// reports a finding adds "evidence": what it knows about the circumstances. For example, an error
-// only warns if the stored object already had it, so that one tenant's fault does not block others.
 #include "tempo_admission/policy/finding_collector.hpp"
 
 #include <algorithm>
@@ -63,14 +57,14 @@ constexpr auto evidence_table = [] {
       // A workload was checked against the ConfigMaps that are stored now.
       {Evidence::workload,          unchanged,   warns,       unchanged,   warns},
       // A retention was worked out with the help of a file in another stored ConfigMap.
-      {Evidence::stored_file,       unchanged,   warns,       unchanged,   warns},
+      {Evidence::fetched_file,      unchanged,   warns,       unchanged,   warns},
       // A loss of traces shows only with the "neighbour": the ConfigMap with Tempo's other file.
       // The neighbour may change next, so by default only a strict policy's real write is refused.
       {Evidence::neighbour,         may_lower,   may_lower,   unchanged,   warns},
       // The write may lose traces, and the neighbour that would tell was not read.
       {Evidence::unread_neighbour,  unchanged,   unchanged,   may_raise,   unchanged},
       // The write may lose traces, and the webhook cannot tell, as with a new storage endpoint.
-      {Evidence::unverifiable,      unchanged,   unchanged,   may_raise,   may_raise},
+      {Evidence::certain_if_strict, unchanged,   unchanged,   may_raise,   may_raise},
       // An object that the webhook has not seen may make the write harmless.
       {Evidence::incomplete,        warns,       warns,       unchanged,   unchanged},
       // The write makes Tempo refuse all spans of a tenant.
@@ -168,8 +162,6 @@ std::string_view path_without_tenant(const Diagnostic& problem) {
 
 }  // namespace
 
-// A "rollout" is the write of an object that starts pods. The policy has a separate mode for
-// rollouts, which the returned collector applies.
 FindingCollector FindingCollector::for_rollout(Mode mode) const {
   FindingCollector collector = *this;
   collector.rollout_mode_ = mode;
@@ -202,8 +194,7 @@ bool FindingCollector::is_error(const FindingInfo& info) const {
   return is_error_in_policy(model_, diagnostic(info, Position(), /*message=*/""));
 }
 
-// Returns which way the evidence moves a severity: down (`warn`), up (`confirm`), or not at all
-// (`by_severity`). Down wins over up.
+// Evidence that lowers a severity wins over evidence that raises it.
 Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
   const auto refuses_losses = [this] { return is_error(code::change_loses_traces); };
   const auto refuses_uncertain_losses = [this] { return is_error(code::change_not_known); };
@@ -211,7 +202,8 @@ Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
   if (outcomes.has(Outcome::old) || outcomes.has(Outcome::warns)) return Enforcement::warn;
   if (outcomes.has(Outcome::may_lower) && !refuses_uncertain_losses()) return Enforcement::warn;
   // The finding is an error until a user confirms the write by adding a suppression.
-  if (outcomes.has(Outcome::may_raise) && refuses_losses()) return Enforcement::confirm;
+  if (outcomes.has(Outcome::may_raise) && refuses_losses())
+    return Enforcement::refused_until_confirmed;
   return Enforcement::by_severity;
 }
 
@@ -221,7 +213,7 @@ Severity FindingCollector::severity_of(const Diagnostic& problem, EvidenceSet ev
   const Enforcement enforcement = enforcement_of(evidence);
   if (enforcement == Enforcement::warn) return Severity::warning;
   const Severity default_severity =
-      enforcement == Enforcement::confirm ? Severity::error : problem.severity;
+      enforcement == Enforcement::refused_until_confirmed ? Severity::error : problem.severity;
   return severity_in_policy(model_, problem, default_severity);
 }
 

@@ -90,11 +90,11 @@ TempoFile FilesOfWrite::in_setup(TextFormat format, const ChosenVersion& version
     return known.text == text && known.version.is_same_release(version);
   });
   if (reading == setup_readings_.end())
-    reading =
-        setup_readings_.insert(reading, SetupReading{.text = text,
-                                                     .version = version,
-                                                     .process = review_.terms.work.given_to(
-                                                         lenient_process(version, review_.model))});
+    reading = setup_readings_.insert(
+        reading, SetupReading{.text = text,
+                              .version = version,
+                              .process = review_.terms.budget_and_cache.given_to(
+                                  lenient_process(version, review_.model))});
   TempoFile file{.origin = TempoFile::Origin::setup,
                  .format = format,
                  .version = &reading->version,

@@ -1,7 +1,3 @@
-// Tempo 3 refuses overrides in the old, flat format (with names such as
-// ingestion_rate_limit_bytes), unless it runs with enable_legacy_overrides. That setting is in
-// tempo.yaml or in a flag. So the review of a ConfigMap with overrides may have to look for the
-// setting outside that ConfigMap.
 #include "policy/judge/files/legacy_setting.hpp"
 
 #include <algorithm>
@@ -39,12 +35,9 @@ bool mentions_legacy(std::string_view config) {
 // the same version of Tempo, with the same expansion of ${VARIABLES}, and within the same budget of
 // work.
 tempo::ConfigSettings parse_options_like(const ConfigMapUnderRule& config_map) {
-  const auto& budget_and_cache = config_map.review.terms.work;
-  const auto& tempo_version = config_map.new_version;
-  const auto& reviewed_files = config_map.readings.after;
-  // process() turns the version into options for the parser.
-  tempo::ConfigSettings options{budget_and_cache.given_to(tempo_version.process())};
-  options.expand_env = reviewed_files.expands_variables();
+  tempo::ConfigSettings options{
+      config_map.review.terms.budget_and_cache.given_to(config_map.new_version.process())};
+  options.expand_env = config_map.readings.after.expands_variables();
   return options;
 }
 
@@ -64,11 +57,11 @@ bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
 }
 
 // Returns whether the setting gets the benefit of the doubt. The neighbour is the separate
-// ConfigMap with tempo.yaml, which the webhook fetches. Its new contents may not be stored yet:
-// Helm creates the overrides first, and a dry run stores nothing.
+// ConfigMap with tempo.yaml, which the webhook fetches. The neighbour's new contents may not be
+// stored yet: Helm creates the overrides first, and a dry run stores nothing.
 bool may_assume_legacy_setting(const Neighbour& neighbour, const kube::AdmissionRequest& request) {
-  // A wrong assumption must be caught later. `is_guarded` says that the webhook would refuse a
-  // workload whose two files do not fit together.
+  // Only the review of the workload catches a wrong assumption, so with `workloadMode: off`
+  // nothing does.
   if (!neighbour.is_guarded) return false;
   const bool is_created_first =
       request.operation == kube::Operation::create && neighbour.stored.is_absent();
@@ -117,9 +110,6 @@ bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
   return is_enabled_by_setup(config_map) || is_enabled_by_neighbour(config_map);
 }
 
-// A complaint about the flat format is a false alarm if the review has overlooked the setting.
-// Where that is possible, this returns a copy of `problem` with a way out in its hint: the user can
-// state the setting in the policy. Returns nullopt for any other problem.
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                        const Diagnostic& problem) {
   const Review& review = config_map.review;

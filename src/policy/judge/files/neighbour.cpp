@@ -1,6 +1,3 @@
-// Some checks need both of Tempo's files, tempo.yaml (the config) and the overrides file, which are
-// often in two ConfigMaps such as "tempo-config" and "tempo-runtime". When either ConfigMap is
-// under review, this file finds and reads the other, which is called the neighbour.
 #include "policy/judge/files/neighbour.hpp"
 
 #include <algorithm>
@@ -130,7 +127,6 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
       stored(review.fetched, name),
       rule(rule_for_neighbour(review, identity.format)),
       effort(review.model.text_steps / neighbour_budget_divisor),
-      // With strictUpdates, the policy refuses a later write that would make the pair harmful.
       is_guarded(review.model.has_strict_updates) {}
 
 // Returns a finding that tells the user why the neighbour's file was not read. The user is told

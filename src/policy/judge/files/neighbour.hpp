@@ -74,7 +74,7 @@ struct Neighbour {
   // object from being checked.
   Effort effort;
   // True if the policy has `strictUpdates`. A check may then rely on the neighbour's contents,
-  // because the webhook would refuse a later write that makes the pair harmful.
+  // because a loss that shows only with both files then counts like any other.
   bool is_guarded;
 
   // neighbour_file() caches its results here, and sets `is_unread` if a result has no text.

@@ -105,7 +105,7 @@ const tempo::OverridesJudgement& Readings::overrides(const ConfigMapText& text,
                                     forwarders, text.key.ends_with(".gz")};
   settings.legacy_overrides = model_.tempo.legacy_overrides.value_or(version.enables_legacy);
   entries.emplace_back(version, &forwarders,
-                       shared_judgement(text.text(), settings, version.others));
+                       shared_judgement(text.text(), settings, version.other_versions));
   const tempo::OverridesJudgement& judgement = *entries.back().judgement;
   if (is_first) take_nodes(judgement.node_count);
   return judgement;
@@ -122,7 +122,7 @@ tempo::TempoProcess Readings::process_of(const ConfigMapText& text,
   process.legacy_overrides = model_.tempo.legacy_overrides.value_or(false);
   process.extensions = model_.tempo.extensions;
   process.yaml = limits_.at(&text);
-  process.cache = terms_.work.cache;
+  process.cache = terms_.budget_and_cache.cache;
   if (terms_.max_findings > 0) process.max_diagnostics = terms_.max_findings;
   return process;
 }
@@ -147,8 +147,8 @@ Readings::Config& Readings::config_entry(const ConfigMapText& text, const Chosen
   auto& entry = entries.emplace_back(version, tempo::FileResult{}, std::nullopt);
   if (text.fault) return entry;
   if (is_first) limits_.at(&text).max_nodes = left_.max_nodes;
-  entry.judgement =
-      tempo::judge_config_of_any(text.text(), config_settings(text, version), version.others);
+  entry.judgement = tempo::judge_config_of_any(text.text(), config_settings(text, version),
+                                               version.other_versions);
   if (is_first) take_nodes(entry.judgement.node_count);
   return entry;
 }
@@ -165,7 +165,7 @@ const ReadConfig& Readings::config_contents(const ConfigMapText& text,
   contents->as_tenant.name = text.key;
   if (text.fault) return *contents;
   contents->contents =
-      tempo::config_contents(text.text(), config_settings(text, version), version.others);
+      tempo::config_contents(text.text(), config_settings(text, version), version.other_versions);
   contents->as_tenant.fields = std::move(contents->contents.fields);
   contents->as_tenant.placeholders = std::move(contents->contents.placeholders);
   return *contents;

@@ -169,7 +169,9 @@ class Readings {
 struct TextEffort {
   explicit TextEffort(const Review& review)
       : own(steps_for(review)),
-        for_new(review.terms.work.effort != nullptr ? *review.terms.work.effort : own),
+        for_new(review.terms.budget_and_cache.effort != nullptr
+                    ? *review.terms.budget_and_cache.effort
+                    : own),
         for_stored(steps_for(review)) {}
 
   // Describing thousands of findings takes more than the budget of a review.

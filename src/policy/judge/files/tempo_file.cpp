@@ -22,8 +22,8 @@ namespace {
 const ReadConfig& parsed_config_of(SetupReading& reading) {
   if (reading.config) return *reading.config;
   ReadConfig& parsed = reading.config.emplace();
-  parsed.contents =
-      tempo::config_contents(reading.text->bytes, {reading.process}, reading.version.others);
+  parsed.contents = tempo::config_contents(reading.text->bytes, {reading.process},
+                                           reading.version.other_versions);
   parsed.as_tenant.fields = std::move(parsed.contents.fields);
   parsed.as_tenant.placeholders = std::move(parsed.contents.placeholders);
   return parsed;
@@ -84,7 +84,7 @@ const tempo::OverridesJudgement& TempoFile::tenants() const {
   if (of_setup == nullptr) return no_tenants;
   if (!of_setup->tenants)
     of_setup->tenants =
-        tempo::read_tenants_of(of_setup->text->bytes, of_setup->process, version->others);
+        tempo::read_tenants_of(of_setup->text->bytes, of_setup->process, version->other_versions);
   return *of_setup->tenants;
 }
 
@@ -110,7 +110,8 @@ bool FilePair::is_same(const FilePair& other) const {
 }
 
 bool FilePair::may_be_read_by(tempo::Version version) const {
-  return config.text != nullptr && std::ranges::count(config.version->others, version) > 0 &&
+  return config.text != nullptr &&
+         std::ranges::count(config.version->other_versions, version) > 0 &&
          config.readings->config(*config.text, *config.version).loaded_by.contains(version);
 }
 

@@ -25,8 +25,9 @@ std::string label_text(std::string_view value) {
 }
 
 std::string judged_as(const ChosenVersion& chosen) {
-  return chosen.others.empty() ? "judged as Tempo " + std::string(tempo::to_string(chosen.version))
-                               : "judged as every Tempo that may run";
+  return chosen.other_versions.empty()
+             ? "judged as Tempo " + std::string(tempo::to_string(chosen.version))
+             : "judged as every Tempo that may run";
 }
 
 Diagnostic unreadable_label(std::string_view value, const ChosenVersion& chosen) {

@@ -342,10 +342,10 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   // The setup has no stored side, so in an update every old finding would look new.
   if (!file.is_present() || config_map.was_selected) return {};
   const Text* text = file.of_setup->text;
-  tempo::ConfigSettings settings{review.terms.work.given_to(version.process())};
+  tempo::ConfigSettings settings{review.terms.budget_and_cache.given_to(version.process())};
   settings.expand_env = config_map.readings.after.expands_variables();
   settings.keeps_defaults = review.terms.keeps_defaults && file.may_be_quoted();
-  ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
+  ReadConfig config{{}, config_contents(text->bytes, settings, version.other_versions)};
   config.as_tenant.fields = std::move(config.contents.fields);
   config.as_tenant.placeholders = std::move(config.contents.placeholders);
   const BuiltInDefaults built_in(config_map, config, text);
@@ -363,7 +363,8 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   const bool needs_judging = review.terms.asker != Asker::rollout || !config.contents.is_decoded;
   if (text->is_whole &&
       (!needs_judging ||
-       tempo::judge_config_of_any(text->bytes, settings, version.others).tempo_accepts != false))
+       tempo::judge_config_of_any(text->bytes, settings, version.other_versions).tempo_accepts !=
+           false))
     return check_both_files(files, effort);
   files.defaults = nullptr;  // The part that is not known may set any of them.
   Diagnostics found;

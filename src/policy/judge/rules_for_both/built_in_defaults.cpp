@@ -65,9 +65,8 @@ tempo::Setting BuiltInDefaults::value_of(std::string_view path) const {
   const auto differs = [&](tempo::Version version) {
     return has_other_built_in_default(version, path, setting);
   };
-  // If the version of Tempo is unknown, `others` has the further candidates.
   const auto& chosen = config_map_.new_version;
-  if (differs(chosen.version) || std::ranges::any_of(chosen.others, differs))
+  if (differs(chosen.version) || std::ranges::any_of(chosen.other_versions, differs))
     setting.missing = "the version is not known";
   return setting;
 }

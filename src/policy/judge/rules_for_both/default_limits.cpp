@@ -239,7 +239,7 @@ class DefaultsJudge {
   [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
     if (!limit.max || written_.settings().value(field).origin != tempo::Setting::Origin::builtin)
       return false;
-    return std::ranges::any_of(config_map_.new_version.others, [&](tempo::Version version) {
+    return std::ranges::any_of(config_map_.new_version.other_versions, [&](tempo::Version version) {
       const auto built_in = tempo::config_default(field, version);
       // A default of 0 means "unlimited", which meets no maximum.
       return config_map_.verdict.loaded_by.contains(version) && built_in &&

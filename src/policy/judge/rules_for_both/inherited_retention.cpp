@@ -100,10 +100,8 @@ class InheritedRetention {
   bool add_finding(Mode mode, RetentionFinding violation) {
     // A rule with a ratchet tolerates a violation that was there before this write.
     if (violation.is_old && evaluation_.has_ratchet_in(mode)) return true;
-    // The evidence says what the finding rests on, from which the collector derives its severity.
     EvidenceSet evidence{Evidence::retention_limit, Evidence::inherited};
-    constexpr Evidence rests_on_fetched_file = Evidence::stored_file;
-    if (fetched_format_) evidence.add(rests_on_fetched_file);
+    if (fetched_format_) evidence.add(Evidence::fetched_file);
     if (is_restored_by_undo(evaluation_, violation.diagnostic, RetentionFrom::both_files))
       evidence.add(Evidence::undo);
     violation.diagnostic.tenant_name = violation.tenant;

@@ -58,18 +58,6 @@ bool names_tenant_absent_from(const RetentionAndStorage& state, const LossCause&
   return !cause.tenant.empty() && state.block_of(cause.tenant) == nullptr;
 }
 
-// A policy is "strict" if it has the option strictUpdates, and "lenient" otherwise. This makes a
-// strict policy treat an uncertain loss as certain. It is for changes that no review can verify.
-void treat_as_certain_if_strict(LossCause& cause) {
-  cause.evidence.add(Evidence::unverifiable);
-}
-
-// This makes a lenient policy only warn of the loss. It is for changes that the write of another
-// object may make harmless.
-void only_warn_if_lenient(LossCause& cause) {
-  cause.evidence.add(Evidence::incomplete);
-}
-
 // A budget of work bounds each review. This charges it the estimated cost of comparing the files,
 // and returns false if the budget does not suffice.
 bool pay_for_loss_search(const FilePair& before, const FilePair& after, const Model& model,
@@ -83,8 +71,8 @@ bool pay_for_loss_search(const FilePair& before, const FilePair& after, const Mo
 LossCause cause_for_removed_config() {
   static const Setting unknown{.missing = "the next tempo.yaml cannot be compared with this one"};
   LossCause cause = unknown_cause(LossCause::Kind::config_file, unknown);
-  treat_as_certain_if_strict(cause);
-  only_warn_if_lenient(cause);
+  cause.evidence.add(Evidence::certain_if_strict);
+  cause.evidence.add(Evidence::incomplete);
   return cause;
 }
 
@@ -143,9 +131,9 @@ class UpdateComparison {
                            .before = &old_path,
                            .after = &new_path,
                            .missing = "the tenants may get shorter retentions"};
-    treat_as_certain_if_strict(changed_path);
+    changed_path.evidence.add(Evidence::certain_if_strict);
     // A move from /a/overrides.yaml to /b/overrides.yaml is harmless if the mount moves too.
-    if (means_own_file) only_warn_if_lenient(changed_path);
+    if (means_own_file) changed_path.evidence.add(Evidence::incomplete);
     // The changed path tells the user more than the cause about unseen entries, and replaces it.
     std::erase_if(causes, is_about_unseen_entries);
     causes.push_back(std::move(changed_path));
@@ -207,15 +195,11 @@ class UpdateComparison {
                       names_tenant_absent_from(object_alone_.before, cause)};
   }
 
-  // A deployment tool can try an update by creating a preflight copy of the ConfigMap. The webhook
-  // then fetches the real ConfigMap, and uses it as the stored object.
-  [[nodiscard]] bool is_stored_object_fetched() const { return review_.is_of_copy; }
-
   // The user may have no right to read a fetched ConfigMap, so no message may show its contents.
   [[nodiscard]] LossCause::Hidden parts_to_hide(const LossCause& cause) const {
     const LossCause::Hidden from_neighbour = parts_from_neighbour(cause);
-    if (!is_stored_object_fetched()) return from_neighbour;
-    // Only the new object comes from the user.
+    if (!review_.is_of_copy) return from_neighbour;
+    // The stored object of a preflight copy is fetched too.
     return {.before = true,
             .after = from_neighbour.after,
             .tenant = names_tenant_absent_from(object_alone_.after, cause)};
@@ -224,8 +208,7 @@ class UpdateComparison {
   // A strict policy treats it as a certain loss if an unknown retention replaces a known retention.
   // The evidence is named after the usual reason: the new retention is in an unread neighbour.
   void mark_if_known_retention_is_replaced(LossCause& cause) const {
-    const bool may_fetch_config_maps = review_.fetched.is_allowed;
-    if (!may_fetch_config_maps) return;  // The new retention could then never be looked up.
+    if (!review_.fetched.is_allowed) return;  // The new retention could then never be looked up.
     if (cause.kind == LossCause::Kind::retention && cause.before->is_known())
       cause.evidence.add(Evidence::unread_neighbour);
   }
@@ -268,9 +251,8 @@ class UpdateComparison {
          loss_causes_between(object_alone_.before, until_restart_.emplace(mixture.state()))) {
       if (!is_worse_than_lasting_loss(interim)) continue;
       interim.lasts_until_restart = true;
-      only_warn_if_lenient(interim);
-      if (is_stored_object_fetched())
-        interim.hidden = {.before = true, .after = true, .tenant = true};
+      interim.evidence.add(Evidence::incomplete);
+      if (review_.is_of_copy) interim.hidden = {.before = true, .after = true, .tenant = true};
       causes.push_back(interim);
     }
   }
@@ -417,7 +399,6 @@ void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& config_map) {
 void note_lost_traces(const FilesOfWrite& files) {
   ConfigMapUnderRule* under_config_rule = if_comparable(files.evaluation_of(TextFormat::config));
   ConfigMapUnderRule* under_tenant_rule = if_comparable(files.evaluation_of(TextFormat::overrides));
-  // Either evaluation gives access to the request and to the policy (`model`).
   ConfigMapUnderRule* primary =
       under_config_rule != nullptr ? under_config_rule : under_tenant_rule;
   if (primary == nullptr || primary->request.operation != kube::Operation::update ||

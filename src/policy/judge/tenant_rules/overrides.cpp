@@ -163,7 +163,8 @@ class OverridesJudge {
     const Review& review = config_map_.review;
     EvidenceSet evidence{Evidence::outage};
     if (review.history != nullptr && review.history->is_undo()) evidence.add(Evidence::undo);
-    if (findings_.collector().enforcement_of(evidence) != Enforcement::confirm) return {};
+    if (findings_.collector().enforcement_of(evidence) != Enforcement::refused_until_confirmed)
+      return {};
     auto lost = tenants_that_lose_their_rate(before, after);
     std::erase_if(lost, [&](const tempo::Tenant* one) {
       Diagnostic what = lost_rate(*one);
