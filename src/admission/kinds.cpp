@@ -1,6 +1,5 @@
 // Hands each reviewed object to the checks for its kind. A `question` holds the admission request
-// and the ConfigMaps that were fetched for it. A rollout is the review of an object that runs
-// Tempo: a workload such as a Deployment, or a resource of tempo-operator.
+// and the ConfigMaps that were fetched for it.
 #include "tempo_admission/admission/kinds.hpp"
 
 #include <cstdint>

@@ -2,8 +2,6 @@
 // Tempo would not start with the stored tempo.yaml. The findings are sorted into a verdict with
 // three groups: faults that stop Tempo, breaches of the policy's limits (such as a minimum
 // retention), and the rest.
-//
-// Throughout, `rollout` is the review of the workload.
 #include "admission/mounted_files.hpp"
 
 #include <algorithm>
@@ -244,8 +242,8 @@ std::string MountedFinding::place() const {
          (file.empty() ? "" : " (" + std::string(file) + line_suffix + ")");
 }
 
-// An Effort is a budget of work. `comparison_effort_` pays for the caller's later comparison of the
-// old and the new workload. The files are parsed by then, so a third of the usual budget is enough.
+// `comparison_effort_` pays for the caller's later comparison of the old and the new workload. The
+// files are parsed by then, so a third of the usual budget is enough.
 MountedFiles::MountedFiles(const Rollout& rollout)
     : rollout_(rollout), comparison_effort_(policy::budget_of(rollout.policy).steps / 3) {}
 

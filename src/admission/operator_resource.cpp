@@ -2,8 +2,6 @@
 // resource is turned into a manifest and gets the findings of the offline command `check`, such as
 // a typo in `extraConfig`. An update is also compared with the stored resource, to find changes
 // that lose traces, such as a shorter retention.
-//
-// Throughout, `rollout` is the review, and an Effort is a budget of work, counted in steps.
 #include <algorithm>
 #include <array>
 #include <cstddef>

@@ -72,7 +72,6 @@ discovery::FileFacts examine_workload_manifest(std::string_view manifest) {
 
 }  // namespace
 
-// Returns whether an update keeps the pod's volumes, and each container's command line and mounts.
 bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
   const kube::JsonValue before = pod_of(request.old_object)["spec"];
   const kube::JsonValue after = pod_of(request.object)["spec"];
@@ -87,7 +86,6 @@ bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
   return old_container == old_containers.end() && are_equal(before["volumes"], after["volumes"]);
 }
 
-// Returns "a" for "ConfigMap/a" and for "ConfigMap/a/KEY", and "" for any other reference.
 std::string config_map_in(std::string_view reference) {
   constexpr std::string_view config_map_prefix = "ConfigMap/";
   if (!reference.starts_with(config_map_prefix)) return {};
@@ -115,9 +113,6 @@ bool Workload::runs_like(const Workload& other) const {
   return std::ranges::equal(containers(), other.containers(), run_alike);
 }
 
-// Reads the old or the new object of the review `rollout`. Returns nullopt if the object is too
-// large. An absent object, such as the old object of a creation, gives a workload without
-// containers.
 std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
   if (!object.present()) return Workload();
   Effort effort(max_pod_steps);

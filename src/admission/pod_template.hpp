@@ -65,8 +65,8 @@ struct Workload {
   [[nodiscard]] bool runs_like(const Workload& other) const;
 };
 
-// Reads the old or the new object of `rollout`, the review in progress. Returns nullopt if the
-// object is too large. The missing old object of a creation gives a Workload without containers.
+// Reads the old or the new object of `rollout`. Returns nullopt if the object is too large. The
+// missing old object of a creation gives a Workload without containers.
 [[nodiscard]] std::optional<Workload> read_workload(const Rollout& rollout,
                                                     const kube::Object& object);
 

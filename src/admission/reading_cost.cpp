@@ -1,9 +1,5 @@
-// Protects the webhook from a YAML bomb: a small text whose aliases expand to a huge document.
-//
-// The webhook passes untrusted manifests to the code of the offline command `check`. That code has
-// no limit on its work, and may parse any string in a manifest as YAML too. So this file first does
-// the same parsing as a trial, which stops when its budget of work (an Effort) runs out. The parsed
-// values are discarded, because only their cost matters.
+// The parsing is done as a trial, which stops when its budget runs out. The parsed values are
+// discarded, because only their cost matters.
 #include "admission/reading_cost.hpp"
 
 #include <string_view>

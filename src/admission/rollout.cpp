@@ -89,8 +89,8 @@ void Rollout::add_possible_loss(std::string_view field) {
     add(field, std::move(loss.finding), loss.handling);
 }
 
-// Warns that an object is too large to be checked at all. A possible loss of traces is added only
-// if it is an error, because a second warning would say nothing new.
+// A possible loss of traces is added only if it is an error, because a second warning would say
+// nothing new.
 void Rollout::add_object_too_large(std::string_view field, bool may_lose_traces) {
   if (may_lose_traces) {
     for (policy::Loss& loss : losses_if_too_large(policy, question))

@@ -1,8 +1,3 @@
-// Helm writes a new tempo.yaml to its ConfigMap, and then puts the file's checksum on the
-// workload's pods to restart them. If the ConfigMap is refused, the new file stays "unstored", and
-// the pods would restart on the old file. This code notices that the checksum does not fit the
-// stored file.
-//
 // Throughout, `rollout` is the review of the workload, and `config_map` is the ConfigMap with
 // tempo.yaml as the cluster has it now.
 #include "admission/unstored_config.hpp"
@@ -107,8 +102,8 @@ void check_update_for_unstored_config(Rollout& rollout, const kube::Object& conf
               evidence);
 }
 
-// If other checks have refused the creation of a workload, an unstored tempo.yaml may be the real
-// cause. A creation has no old checksum to prove that, so this only changes the first error's hint.
+// A creation has no old checksum that could prove the cause, so only the first error's hint
+// changes.
 void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);

@@ -9,8 +9,7 @@
 
 namespace tempo_admission::admission {
 
-// In both functions, `rollout` is the review of the workload. `config_map` is the ConfigMap with
-// tempo.yaml, as the cluster has it now.
+// `config_map` is the ConfigMap with tempo.yaml, as the cluster has it now.
 
 // Reports the update of a workload if its new tempo.yaml is provably unstored. The policy decides
 // whether that finding refuses the update or only warns.

@@ -1,9 +1,9 @@
 // Reviews a Deployment, StatefulSet or DaemonSet. If its new pods would not start with the mounted
 // ConfigMaps, or would lose traces, the write is refused, so that the old pods keep running.
 //
-// Throughout, `rollout` is the review. `old_verdict` and `new_verdict` are the results of checking
-// the stored and the new workload with the ConfigMaps that are in the cluster now. A finding's
-// evidence is the set of facts that decides whether it refuses the write or only warns.
+// `old_verdict` and `new_verdict` are the results of checking the stored and the new workload with
+// the ConfigMaps that are in the cluster now. A finding's evidence is the set of facts that decides
+// whether it refuses the write or only warns.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

@@ -1,9 +1,5 @@
-// A policy can limit Tempo's settings, such as the retention. A workload can break such a limit
-// although no file changes: a flag overrides tempo.yaml, and a new image may have a higher default.
-// This file reports those breaches.
-//
 // Throughout, `old_verdict` and `new_verdict` are the results of checking the stored and the new
-// workload with their mounted files. `rollout` is the review in progress.
+// workload with their mounted files.
 #include "admission/workload_limits.hpp"
 
 #include <algorithm>

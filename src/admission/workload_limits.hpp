@@ -12,9 +12,9 @@ namespace tempo_admission::admission {
 // Finds the limits that are newly broken. The two verdicts are the results of checking the old and
 // the new workload with their mounted files.
 //
-// If the workload's flags or image break a limit, the finding is added to `rollout`, the review in
-// progress. If a mounted file breaks a limit, the workload is not at fault. Such findings are only
-// returned, so that the caller can warn of them.
+// If the workload's flags or image break a limit, the finding is added to `rollout`. If a mounted
+// file breaks a limit, the workload is not at fault. Such findings are only returned, so that the
+// caller can warn of them.
 [[nodiscard]] std::set<MountedFinding> check_workload_limits(Rollout& rollout,
                                                              const MountedVerdict& old_verdict,
                                                              const MountedVerdict& new_verdict);

@@ -46,7 +46,6 @@ std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& se
   return choices;
 }
 
-// Returns whether Tempo runs with -config.expand-env, or nullopt if that is not known.
 std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const Terms& terms) {
   return expands_env(policy.model(), setup, terms);
 }
@@ -59,8 +58,6 @@ bool requires_wildcard_tenant(const Policy& policy) {
   });
 }
 
-// Returns the main ConfigMap key, such as "overrides.yaml", of each active rule for this kind of
-// file. If a rule lists several keys, the first is its main key.
 std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format) {
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts)

@@ -36,8 +36,8 @@ class ParsedSetup {
   // still run with it, so older versions are tried too. A `planned` setup gets no such second try.
   enum class Is : bool { running, planned };
 
-  // `model` is the loaded policy. `work` may have a cache of parsed files, and a budget
-  // (`effort`) that bounds the CPU time of one admission request.
+  // `work` may have a cache of parsed files, and a budget (`effort`) that bounds the CPU time of
+  // one admission request.
   ParsedSetup(const Model& model, const Setup& setup, Is stage, SharedWork work = {})
       : setup_(setup), stage_(stage) {
     const ChosenVersion& chosen = setup.version.value();

@@ -1,8 +1,3 @@
-// A rollout is the write of an object that runs Tempo: a workload, or a resource of tempo-operator.
-// These functions tell the review of a rollout what the policy asks for.
-//
-// A Model is the contents of a policy. It has rules for Services (`services`), for Tempo's files
-// (`texts`) and for rollouts (`rollouts`).
 #include "tempo_admission/policy/rollouts.hpp"
 
 #include <algorithm>

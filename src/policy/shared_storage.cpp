@@ -1,7 +1,3 @@
-// Two Tempos may share one bucket. Each applies its own retention to all traces there, so a Tempo
-// that keeps 7 days deletes the traces of a Tempo that keeps 30. This file finds such pairs.
-//
-// A Setup has the files, containers and version of one Tempo. A Model is the contents of a policy.
 #include "tempo_admission/policy/shared_storage.hpp"
 
 #include <algorithm>

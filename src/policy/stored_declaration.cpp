@@ -1,7 +1,3 @@
-// Users list the tenants, access policies and tokens that they want in a ConfigMap. That list is a
-// declaration, and its items are the declared objects. Before the command `provision` creates the
-// objects, this file checks the ConfigMap against the policy, as if it were created now, and reads
-// the declaration.
 #include "tempo_admission/policy/stored_declaration.hpp"
 
 #include <algorithm>

@@ -84,8 +84,6 @@ std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field) {
   return {};
 }
 
-// Some files cannot be evaluated at all, such as the templates of a user's own Helm chart. Returns
-// whether a line of such a file may be about a setting that can lose traces.
 bool may_affect_stored_traces(std::string_view line) {
   // The added space lets " prefix:" match at the start of the line too.
   const std::string words = ' ' + lower_case(line);

@@ -5,8 +5,8 @@
 // only for a retention that its pods would not read.
 //
 // A LossCause is one setting whose change may lose traces. A Loss is the finding that the user
-// sees. This file only records facts about each cause, as "evidence"; the policy (`Model`) decides
-// whether to refuse. A setup is "too large" if reading it exceeds a request's budget of work.
+// sees. This file only records facts about each cause, as "evidence"; the policy decides whether to
+// refuse. A setup is "too large" if reading it exceeds a request's budget of work.
 #include "tempo_admission/policy/workload_change.hpp"
 
 #include <algorithm>

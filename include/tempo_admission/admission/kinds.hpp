@@ -1,8 +1,6 @@
 // The webhook reviews Services, ConfigMaps, Secrets, workloads and the resources of tempo-operator.
 // These two functions pass a request to the checks for its kind of object. They do no I/O, so the
 // caller first asks which ConfigMaps to fetch, fetches them, and then asks for the decision.
-//
-// A Question holds the admission request and the ConfigMaps that were fetched so far.
 #pragma once
 
 #include <string>

@@ -4,9 +4,8 @@
 //  - the evidence, which is what the rule knows about its finding. For example, an error only warns
 //    if the evidence says that the stored object already had the same fault.
 //
-// A finding also has a mode: off < audit < warn < enforce. Only an error in the mode enforce
-// refuses a write. A fault that stops Tempo is an error whatever the severities and suppressions
-// say.
+// A finding also has a mode. Only an error in the mode enforce refuses a write. A fault that stops
+// Tempo is an error whatever the severities and suppressions say.
 #pragma once
 
 #include <chrono>
@@ -53,10 +52,10 @@ class FindingCollector {
   // A result lists this many suppressed findings, and only counts the rest.
   static constexpr std::size_t max_listed_suppressed = 100;
 
-  // Borrows `model`, which is the loaded policy, and the name of the checked object's namespace. If
-  // `now` is nullopt, every suppression with an end date counts as expired. `write` says whether
-  // the request is a dry run. A dry run has not stored the other objects of the same change, so
-  // some findings that depend on those objects only warn.
+  // Borrows `model` and the name of the checked object's namespace. If `now` is nullopt, every
+  // suppression with an end date counts as expired. `write` says whether the request is a dry run.
+  // A dry run has not stored the other objects of the same change, so some findings that depend on
+  // those objects only warn.
   FindingCollector(const Model& model, std::optional<std::chrono::sys_seconds> now,
                    std::string_view namespace_name = {}, Write write = Write::stored)
       : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}

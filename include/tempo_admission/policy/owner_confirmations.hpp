@@ -24,7 +24,7 @@ namespace tempo_admission::policy {
 inline constexpr const char* confirmations_config_map = "tempo-admission-confirmations";
 
 // Returns whether the policy lets owners confirm, and the webhook may read the confirmations
-// ConfigMap. A Question holds an admission request and the ConfigMaps that were fetched for it.
+// ConfigMap.
 [[nodiscard]] bool owners_may_confirm(const Policy& policy, const Question& question);
 
 // Returns a policy for the request's namespace that also allows the confirmed losses. Returns

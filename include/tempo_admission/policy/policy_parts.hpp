@@ -17,7 +17,7 @@ namespace tempo_admission::policy {
 // A part is one thing that a policy asks for, such as a rule, an annotation or the max of a limit.
 struct PolicyPart {
   std::string name;  // The report of untested parts prints this name.
-  // Removes the part from a Model, which holds the rules and settings of a loaded policy.
+  // Removes the part from a Model.
   std::function<void(Model&)> remove;
   // If this is true, the part is covered only if a test fails without it. Some parts cannot make a
   // test fail: a limit may only warn, and a test cannot expect a warning. Such a part is covered if

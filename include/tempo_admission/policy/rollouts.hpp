@@ -1,8 +1,6 @@
 // A rollout is the write of an object that runs Tempo: a workload, or a resource of tempo-operator.
 // The webhook reviews rollouts, for example to catch a Tempo that would not start. These functions
 // tell that review what the policy asks for.
-//
-// A Question is an admission request together with its phase and the caller's options.
 #pragma once
 
 #include <array>
@@ -73,7 +71,7 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 [[nodiscard]] Decision concluded(const Policy& policy, const Question& question, Decision decision);
 
 // Returns whether the webhook reads the ConfigMaps that a workload mounts, and tells the workload's
-// writer of their faults. `model` is the contents of the policy.
+// writer of their faults.
 [[nodiscard]] bool reviews_mounted_files(const Model& model, const Question& question);
 
 // Returns whether the finding's rule has a ratchet, which means that the rule tolerates an error

@@ -1,6 +1,5 @@
 // Several rules of the policy may check the same object. This file merges their findings into one
-// decision, and prepares the findings for printing. Each finding has the mode of its rule. From the
-// mildest to the strictest, the modes are off, audit, warn and enforce.
+// decision, and prepares the findings for printing. Each finding has the mode of its rule.
 #include "policy/answer/conclusion.hpp"
 
 #include <algorithm>

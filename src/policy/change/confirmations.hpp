@@ -5,7 +5,7 @@
 //
 // These functions find and write such entries. A LossCause is one way in which the change loses
 // traces, such as one tenant's shorter retention. The ChangeContext says where and when the change
-// is made, and the Model is the loaded policy.
+// is made.
 #pragma once
 
 #include <cstddef>

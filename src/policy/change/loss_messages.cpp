@@ -338,7 +338,6 @@ std::string new_value_of_setting(const LossCause& cause) {
          short_digest(std::string(after.field) + after.text);
 }
 
-// Returns the `newValue` that the finding suggests to the user.
 std::string suggested_new_value(const LossCause& cause) {
   const bool storage_moves = !cause.new_place.empty();
   if (!storage_moves) return new_value_of_setting(cause);

@@ -159,8 +159,7 @@ Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context)
              : describe_loss(group.causes, context.writer);
 }
 
-// A group gets the evidence of its
-// strictest cause, so that grouping never weakens the verdict.
+// A group gets the evidence of its strictest cause, so that grouping never weakens the verdict.
 EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& collector) {
   const auto strictness = [&](const LossCause& cause) {
     const Enforcement enforcement = collector.enforcement_of(cause.evidence);

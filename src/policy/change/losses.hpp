@@ -39,7 +39,7 @@ struct ChangeContext {
 
 // Groups similar causes, and returns one Loss for each group. A Loss is a finding with its place in
 // a file. Certain losses come before uncertain losses. The caller must fill in each finding's rule
-// name and ConfigMap key. `model` is the loaded policy.
+// name and ConfigMap key.
 [[nodiscard]] std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
                                           std::vector<LossCause> causes);
 

@@ -95,9 +95,7 @@ tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup&
   return tempo::EffectiveConfig(std::move(files));
 }
 
-// Estimates the CPU instructions for finding and comparing all tenants' retentions. Callers charge
-// the estimate to the request's budget of work beforehand, so that a huge file cannot stall the
-// webhook. The constants are upper bounds. `tenants` is the parsed overrides file, or null.
+// The constants are upper bounds.
 std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
                                           const Setup& setup) {
   constexpr std::uint64_t for_tempo_yaml = 2'000'000;

@@ -6,8 +6,7 @@
 // A Model is the loaded policy. Its service rules annotate Services. Its text rules (`texts`) check
 // a file in a ConfigMap, and may set limits on the file's fields.
 //
-// The modes, from the weakest, are off, audit, warn and enforce. A "ceiling" caps a mode, and
-// under_ceiling() returns the weaker of the two.
+// A "ceiling" caps a mode, and under_ceiling() returns the weaker of the two.
 #include <algorithm>
 #include <array>
 #include <chrono>

@@ -158,8 +158,8 @@ std::optional<Mode> mode_in(const PolicyTree& mapping, std::string_view key = "m
   return std::nullopt;
 }
 
-// Lowers the preset's modes to at most the file's `mode`, in the order off < audit < warn <
-// enforce. A rule without a mode needs no change, because it takes the file's `mode` anyway.
+// Lowers the preset's modes to at most the file's `mode`. A rule without a mode needs no change,
+// because it takes the file's `mode` anyway.
 void cap_modes(PolicyTree& preset, const PolicyTree& file) {
   const auto ceiling = mode_in(file);
   if (!ceiling) return;

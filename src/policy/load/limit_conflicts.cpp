@@ -52,7 +52,7 @@ struct PlacedLimit {
   const TextRule* rule;  // This is null for a limit in the policy's section `retention`.
   Location location;
 
-  // Returns the weaker of the limit's mode and its rule's mode: off < audit < warn < enforce.
+  // Returns the weaker of the limit's mode and its rule's mode.
   [[nodiscard]] Mode mode() const {
     return rule == nullptr ? limit.mode : under_ceiling(limit.mode, rule->mode);
   }
@@ -386,8 +386,8 @@ PeersByField group_into_peers(const std::vector<PlacedLimit>& placed_limits) {
 
 }  // namespace
 
-// `model` is the loaded policy. `rules[i]` is where the policy file has the rule model.texts[i],
-// and `retention[i]` is where it has the limit model.retention[i].
+// `rules[i]` is where the policy file has the rule model.texts[i], and `retention[i]` is where it
+// has the limit model.retention[i].
 void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& rules,
                              const std::vector<Location>& retention) {
   std::vector<PlacedLimit> placed_limits;

@@ -1,5 +1,4 @@
-// A limit in a policy restricts one of Tempo's settings, and names the setting by its path. Tempo
-// sometimes moves a setting:
+// Tempo sometimes moves a setting:
 //
 //   compactor.compaction.block_retention       in Tempo 2
 //   backend_worker.compaction.block_retention  in Tempo 3

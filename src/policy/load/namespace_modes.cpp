@@ -4,8 +4,8 @@
 //   - {namespaces: [staging], mode: enforce}
 //   - {namespaces: ["*"], mode: audit}
 //
-// The first entry that matches a namespace decides. The modes are off < audit < warn < enforce. An
-// entry can only lower the policy's mode, so under_ceiling() takes the weaker of the two.
+// The first entry that matches a namespace decides. An entry can only lower the policy's mode, so
+// under_ceiling() takes the weaker of the two.
 #include <algorithm>
 #include <cstddef>
 #include <span>

@@ -1,5 +1,3 @@
-// Builds the two "rollout" rules, for which a policy file sets only the mode. One checks the
-// workloads that run Tempo, and the other checks the Tempo Operator's resources.
 #include "policy/load/rollout_rules.hpp"
 
 #include <algorithm>

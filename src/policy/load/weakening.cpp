@@ -73,7 +73,7 @@ std::string part_suppressed(const Suppression& suppression, const RefusalScope& 
 }  // namespace
 
 // A suppression of the whole scope turns the refusal off. Narrower suppressions leave the mode as
-// it is, and are only mentioned. `model` is the loaded policy.
+// it is, and are only mentioned.
 Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
                                     const Model& model, std::chrono::sys_seconds now) {
   const std::string code(finding.code);

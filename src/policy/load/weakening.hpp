@@ -26,7 +26,7 @@ namespace tempo_admission::policy {
 
 // Says what is left of a refusal. A default-constructed Weakening leaves all of it.
 struct Weakening {
-  // The refusal can have at most this mode, in the order off < audit < warn < enforce.
+  // The refusal can have at most this mode.
   Mode ceiling = Mode::enforce;
   // These words explain the weakening at the end of the row, as ", only on CREATE" does.
   std::string words = {};
@@ -51,9 +51,9 @@ struct RefusalScope {
 [[nodiscard]] Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable,
                                                 const ObjectFilter& rule_filter);
 
-// Looks at the suppressions of `model`, the loaded policy, that have not expired by `now`. If one
-// hides the finding in the whole scope, the ceiling is off. Otherwise the words name any parts of
-// the scope in which the finding is hidden.
+// Looks at the suppressions of `model` that have not expired by `now`. If one hides the finding in
+// the whole scope, the ceiling is off. Otherwise the words name any parts of the scope in which the
+// finding is hidden.
 [[nodiscard]] Weakening weakening_by_suppressions(const FindingInfo& finding,
                                                   const RefusalScope& scope, const Model& model,
                                                   std::chrono::sys_seconds now);

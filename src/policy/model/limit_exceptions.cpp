@@ -80,7 +80,6 @@ void apply_exceptions(Bound min_or_max, std::vector<Limit>& limits) {
 
 }  // namespace
 
-// Returns whether `exception` may replace the bounds of `general`.
 bool takes_precedence(const Limit& exception, const Limit& general) {
   // An exception that only warns must not replace an enforced limit. Its tenants would be left
   // without any enforced bound.
@@ -89,8 +88,7 @@ bool takes_precedence(const Limit& exception, const Limit& general) {
          is_mode_as_strict;
 }
 
-// Returns the limits that hold in the namespace at this time, with the exceptions applied. If the
-// time is unknown, every last day counts as past.
+// If the time is unknown, every last day counts as past.
 std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
                              std::optional<std::chrono::sys_seconds> now,
                              std::vector<Limit> limits) {
@@ -112,9 +110,8 @@ std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
   return limits;
 }
 
-// Estimates the CPU instructions for matching one tenant's name against all globs of the limit.
-// Callers use the estimate to cap the work of an admission request. The cost has a fixed part for
-// each name (`for_text`), and a part for each byte of the name (`for_byte`).
+// The cost has a fixed part for each name (`for_text`), and a part for each byte of the name
+// (`for_byte`).
 GlobCost cost_of_names(const Limit& limit) {
   GlobCost sum;
   const auto add = [&sum](const Globs& globs) {

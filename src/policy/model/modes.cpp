@@ -1,6 +1,5 @@
-// Works out the mode of a policy in each namespace. The modes are off < audit < warn < enforce. The
-// policy's `namespaceModes` gives a namespace a "ceiling": the strictest mode that a rule can have
-// there. A Policy is a shared handle to a Model, which holds the loaded rules.
+// Works out the mode of a policy in each namespace. The policy's `namespaceModes` gives a namespace
+// a "ceiling": the strictest mode that a rule can have there.
 #include <algorithm>
 #include <cstddef>
 #include <functional>
@@ -89,8 +88,7 @@ const Policy& in_namespace(const Policy& policy, std::string_view namespace_name
                          : lowered[static_cast<std::size_t>(ceiling_in(policy, namespace_name))];
 }
 
-// A Question is a request to check. Its `holder` describes the object that holds the checked files.
-// If that object's namespace is only a guess, no ceiling is applied.
+// If the request's namespace is only a guess, no ceiling is applied.
 const Policy& in_namespace(const Policy& policy, const Question& question) {
   return in_namespace(policy, question.holder.has_namespace ? question.request.namespace_name : "");
 }

@@ -2,8 +2,7 @@
 // Service, but must leave the values of other webhooks alone. To tell them apart, it keeps a record
 // in one more annotation, with a line "KEY RULE DIGEST" for each value that it has added.
 //
-// This file reads and writes that record. A claim is one annotation that one rule wants on the
-// Service.
+// This file reads and writes that record.
 #include "policy/services/added_annotations.hpp"
 
 #include <cstddef>
@@ -35,9 +34,8 @@ std::string digest_of_value(std::string_view value) {
 
 }  // namespace
 
-// The program ships with built-in rules, whose fixed values the webhook recognizes without a
-// record. Returns the built-in value for the claim's rule name and key, if there is one. The values
-// are repeated here from presets/default.yaml, because the loaded policy may have overridden them.
+// Returns the built-in value for the claim's rule name and key, if there is one. The values are
+// repeated here from presets/default.yaml, because the loaded policy may have overridden them.
 std::optional<std::string_view> value_of_built_in_rule(const Claim& claim) {
   const std::string& key = claim.annotation->key;
   const std::string& rule = claim.rule->name;
@@ -51,7 +49,6 @@ std::optional<std::string_view> value_of_built_in_rule(const Claim& claim) {
   return std::nullopt;
 }
 
-// Returns whether the webhook needs an entry in the record to recognize the claim's value later.
 // A value is read from a file, filled in from the Service as "{{ namespace }}" is, or fixed text.
 bool needs_record_entry(const Claim& claim) {
   const auto& [key, source] = *claim.annotation;

@@ -2,8 +2,6 @@
 // Service. It must leave the values of other webhooks alone, but managedFields do not say which
 // webhook added a value. So the webhook keeps its own record, in one more annotation of the
 // Service.
-//
-// A Claim is one annotation that one rule wants on the Service.
 #pragma once
 
 #include <functional>

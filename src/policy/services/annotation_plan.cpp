@@ -1,9 +1,7 @@
-// Plans the patch that gives a Service the annotations which the policy's rules want. A claim is
-// one annotation that one rule wants. The plan has two lists: the additions are the values to
-// write, and the deviations are the annotations that will still differ from their claim afterwards.
+// The plan has two lists: the additions are the values to write, and the deviations are the
+// annotations that will still differ from their claim afterwards.
 //
-// Only the additions of enforced rules are sent to the API server. Rules that warn or audit are
-// planned too, to show what they would do.
+// Only the additions of enforced rules are sent to the API server.
 #include "policy/services/annotation_plan.hpp"
 
 #include <algorithm>
@@ -84,7 +82,6 @@ void AnnotationPlan::plan(const Claim& claim) {
     deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
 }
 
-// An update drops an annotation. Returns whether to give the Service its `stored` value again.
 bool AnnotationPlan::should_put_back(const Claim& claim, std::string_view stored,
                                      std::string_view wanted) const {
   // Usually the rule just adds its `wanted` value anew. But a rule with `operations: [CREATE]` may

@@ -1,8 +1,8 @@
 // Plans the patch that gives a Service the annotations which the policy's rules want.
 //
-// A Claim is one annotation that one rule wants on the Service. The rule's value may be a template,
-// such as {{ label "team" }}, which is filled in from the Service. Only enforced rules really
-// patch. Rules that warn or audit are planned too, to show what they would do.
+// The rule's value may be a template, such as {{ label "team" }}, which is filled in from the
+// Service. Only enforced rules really patch. Rules that warn or audit are planned too, to show what
+// they would do.
 #pragma once
 
 #include <cstddef>

@@ -1,9 +1,9 @@
 // Decides which findings the creation or update of a Service gets: for annotations that are not as
 // the policy's rules want them, and for mistakes in well-known annotations such as Prometheus's.
 //
-// A claim is one annotation that one rule wants on the Service. An enforced rule patches its claims
-// in, while a rule that warns or audits only reports them. Each write is judged twice: in the
-// mutating phase before the patch, and in the validating phase after it.
+// An enforced rule patches its claims in, while a rule that warns or audits only reports them. Each
+// write is judged twice: in the mutating phase before the patch, and in the validating phase after
+// it.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

@@ -1,5 +1,3 @@
-// The policy has rules that add annotations to Services. This file answers questions about those
-// rules for other parts of the program, such as the command `scan`, which inspects a cluster.
 #include "tempo_admission/policy/service_annotations.hpp"
 
 #include <algorithm>
@@ -32,8 +30,7 @@ bool asks_for_scrapes(const AnnotationRule& annotation) {
          value->literal() == "true";
 }
 
-// Returns whether some webhook has added the annotation, and no rule wants the key now. A claim is
-// one annotation that one rule wants on the Service.
+// Returns whether some webhook has added the annotation, and no rule wants the key now.
 bool is_left_by_some_webhook(const kube::Object& service, std::string_view key,
                              const WantedAnnotations& wanted) {
   const bool is_wanted = std::ranges::any_of(
@@ -69,8 +66,6 @@ bool is_recorded(std::string_view record, std::string_view key, std::string_view
   return !AddedAnnotations(record).rule_of(key, value).empty();
 }
 
-// The webhook never removes an annotation. Returns the keys that it once added to the request's
-// Service, and that no rule wants any more.
 std::vector<std::string> leftover_annotations(const Policy& policy, const Question& question) {
   const kube::Object& service = question.request.object;
   std::vector<std::string> keys;
@@ -92,9 +87,6 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   return keys;
 }
 
-// A rule can read an annotation's value from a file, usually of a mounted Secret. With the option
-// `exact`, the rule refuses any other value, so a Service cannot be checked without that file.
-// Returns the names of all such files, so that a command knows whether to fetch the Secret.
 std::vector<std::string> files_of_exact_values(const Policy& policy) {
   std::vector<std::string> files;
   for (const ServiceRule& rule : policy.model().services)
@@ -106,8 +98,6 @@ std::vector<std::string> files_of_exact_values(const Policy& policy) {
   return files;
 }
 
-// Returns whether the rules are likely to tell Prometheus to scrape the Service of this workload.
-// The workload stands in for its Service, because charts give both the same name and labels.
 bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload) {
   bool is_scraped = false;
   for (const ServiceRule& rule : policy.model().services) {

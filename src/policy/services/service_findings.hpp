@@ -1,10 +1,10 @@
 // Words the findings about a Service's annotations. Each finding has a message, and a hint on what
 // to do. The caller decides which finding applies.
 //
-// A Claim is one annotation that one rule wants on the Service. An Addition is a value that the
-// webhook plans to write for a claim. A Deviation is a claim that stays unmet: the Service keeps
-// another value, or the rule's value is a template, such as {{ label "team" }}, that cannot be
-// filled in. A ServiceWrite is the creation or update of the Service that is under review.
+// An Addition is a value that the webhook plans to write for a claim. A Deviation is a claim that
+// stays unmet: the Service keeps another value, or the rule's value is a template, such as {{ label
+// "team" }}, that cannot be filled in. A ServiceWrite is the creation or update of the Service that
+// is under review.
 #pragma once
 
 #include <string>

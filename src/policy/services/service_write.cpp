@@ -1,8 +1,4 @@
-// An annotation of a Service may differ from what a rule of the policy wants. This file decides
-// whether the webhook may replace the value, and whether the difference is older than this write.
-//
-// A claim is one annotation that one rule wants on the Service. service() is the object of the
-// request, and stored() is the object before an update.
+// service() is the object of the request, and stored() is the object before an update.
 #include "policy/services/service_write.hpp"
 
 #include <algorithm>
@@ -33,8 +29,8 @@ bool ServiceWrite::is_only_inspected() const {
          service().metadata()["resourceVersion"].string();
 }
 
-// Returns whether the Service has a load balancer already. A cloud may replace or expose a load
-// balancer whose annotations change, so an edited rule must not change them.
+// A cloud may replace or expose a load balancer whose annotations change, so an edited rule must
+// not change them.
 bool ServiceWrite::is_live_load_balancer() const {
   return is_load_balancer(service()) &&
          (is_only_inspected() || !becomes_load_balancer(review_.request));
@@ -48,8 +44,7 @@ AddedAnnotations ServiceWrite::record() const {
       written_record.value_or(stored().annotations().find(added_annotation).value_or("")));
 }
 
-// Tells from managedFields whether a client, such as Helm, or some webhook wrote the annotation. A
-// client is the author if it owns the key in the stored or in the new Service.
+// A client is the author if it owns the key in the stored or in the new Service.
 kube::Author ServiceWrite::author_of(std::string_view key) const {
   const auto stored_author = kube::author_of_annotation(stored(), key);
   return stored_author == kube::Author::client ? stored_author
@@ -63,8 +58,7 @@ WantedAnnotations& ServiceWrite::wanted_of_stored() {
 }
 
 // A rule's value can be a template, such as {{ port "http-metrics" }}. Returns whether the stored
-// annotation has `value`, and looks filled in from a template. For example, the annotation is
-// "3200", and so is the stored Service's port http-metrics.
+// annotation has `value`, and looks filled in from a template.
 bool ServiceWrite::was_filled_in_as(const Claim& claim, std::string_view value) {
   const auto& key = claim.annotation->key;
   if (!claim.depends_on_service() || stored().annotations().find(key) != value) return false;
@@ -101,8 +95,8 @@ bool ServiceWrite::may_trust_record(const Claim& claim) const {
   return next_update_may_patch && author_of(claim.annotation->key) != kube::Author::client;
 }
 
-// A value that the webhook has added can get outdated in three ways. Each of the next functions
-// returns whether the webhook may replace `present`, the Service's value, with the claim's value.
+// Each of the next functions returns whether the webhook may replace `present`, the Service's
+// value, with the claim's value.
 
 // 1. The value came from a template, and the Service has changed, for example its port.
 bool ServiceWrite::may_replace_after_service_change(const Claim& claim, std::string_view present) {

@@ -2,8 +2,8 @@
 // replace a value that it once added itself. A value that a user has chosen must stay. This header
 // tells the two apart.
 //
-// A claim is one annotation that one rule wants on the Service. Its value may be a template of the
-// policy, such as {{ port "http-metrics" }}, which is filled in from the Service.
+// A claim's value may be a template of the policy, such as {{ port "http-metrics" }}, which is
+// filled in from the Service.
 #pragma once
 
 #include <optional>

@@ -1,9 +1,8 @@
-// Finds the rules of the policy that select a Service, and collects their claims. A claim is one
-// annotation that one rule wants on the Service. If several rules claim the same key, this file
-// settles which rule decides the value.
+// Finds the rules of the policy that select a Service, and collects their claims. If several rules
+// claim the same key, this file settles which rule decides the value.
 //
-// By default, a rule only adds what is missing. Two options make its annotations mandatory: `exact`
-// refuses any other value, and `required` refuses a Service that ends up without the annotation.
+// Two options make a rule's annotations mandatory: `exact` refuses any other value, and `required`
+// refuses a Service that ends up without the annotation.
 #include "policy/services/wanted_annotations.hpp"
 
 #include <algorithm>
@@ -25,7 +24,6 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether the value is a template that reads the Service, such as "{{ namespace }}".
 bool Claim::depends_on_service() const {
   const auto* value = std::get_if<ValueTemplate>(&annotation->value);
   return value != nullptr && !value->literal();

@@ -1,5 +1,3 @@
-// A limit of the policy can give a field of Tempo a min and a max, which are called its "bounds".
-// These functions write parts of the message for a team whose value breaks a bound.
 #include "policy/tenants/bound_words.hpp"
 
 #include <algorithm>
@@ -63,8 +61,6 @@ std::string in_unit_of(const tempo::FieldValue& bound, long double number,
          after_number;
 }
 
-// Returns a value of the policy as a user must write it in a tenant's entry in Tempo's overrides
-// file. Sizes have no unit there, so "5MB" becomes "5000000". Durations keep their unit.
 std::string as_in_entry(const tempo::FieldValue& value) {
   const auto* integer = std::get_if<std::int64_t>(&value.value);
   return integer == nullptr || value.unit == tempo::FieldValue::Unit::duration

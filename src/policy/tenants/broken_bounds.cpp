@@ -1,6 +1,3 @@
-// A limit of the policy can give a tenant's field a min and a max, which are called its "bounds".
-// One value can break several bounds: a rate of 50MB is above both a max of 20MB and a max of 10MB.
-// Only the strictest bound is reported, because a correction to 20MB would be refused again.
 #include "policy/tenants/broken_bounds.hpp"
 
 #include <algorithm>

@@ -142,7 +142,6 @@ std::string hint_for_refused_change(const MaximumChange& max_change,
 
 }  // namespace
 
-// Returns whether the field changes by more than the percentage, without regard to any limit.
 bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                         const TenantFields& after) {
   const auto old_amount = amount_at(max_change.path, before);

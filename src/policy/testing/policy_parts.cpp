@@ -182,8 +182,8 @@ bool is_outside_operations(const TextRule& rule, const FindingInfo& breach) {
 
 // Collects the parts of one policy, each with a function that removes it.
 //
-// Each part has a mode: off < audit < warn < enforce. Parts that are off are left out. A "ceiling"
-// is a cap on a mode. For example, a namespace can cap all rules at warn.
+// Each part has a mode. Parts that are off are left out. A "ceiling" is a cap on a mode. For
+// example, a namespace can cap all rules at warn.
 class PartList {
  public:
   PartList(const Policy& policy, const Model& preset, std::chrono::sys_seconds now)

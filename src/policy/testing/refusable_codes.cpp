@@ -1,6 +1,3 @@
-// A policy can raise a warning to an error. This file decides whether the webhook could then refuse
-// a write, so that `policy test` does not ask a user for an impossible test. A refusal needs a rule
-// that can report the warning and has the mode enforce.
 #include "policy/testing/refusable_codes.hpp"
 
 #include <algorithm>
@@ -32,8 +29,8 @@ bool is_enforced(const Rule& rule) {
   return rule.mode == Mode::enforce;
 }
 
-// Returns whether the policy (`model`) enforces a rule for this kind of file. `texts` has its rules
-// for files in ConfigMaps, and TextFormat::config stands for tempo.yaml.
+// Returns whether the policy enforces a rule for this kind of file. `texts` has its rules for files
+// in ConfigMaps, and TextFormat::config stands for tempo.yaml.
 bool enforces_format(const Model& model, TextFormat format) {
   return std::ranges::any_of(model.texts, [format](const TextRule& rule) {
     return rule.format == format && is_enforced(rule);

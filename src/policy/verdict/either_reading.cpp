@@ -43,8 +43,7 @@ std::vector<Finding*> only_in(Decision& reading, const Decision& other) {
   return exclusive;
 }
 
-// A finding has the mode of its rule: off < audit < warn < enforce. Returns the strictest mode of
-// any error, or Mode::off if there is no error.
+// Returns the strictest mode of any error, or Mode::off if there is no error.
 Mode strictest_error_mode(const std::vector<Finding*>& findings) {
   Mode mode = Mode::off;
   for (const auto* finding : findings)

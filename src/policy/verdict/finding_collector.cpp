@@ -189,7 +189,6 @@ bool FindingCollector::is_unwanted_notice(EvidenceSet evidence) const {
   return Outcomes(evidence, model_, write_).has(Outcome::dropped);
 }
 
-// Returns whether the code that `info` describes is an error under this policy.
 bool FindingCollector::is_error(const FindingInfo& info) const {
   return is_error_in_policy(model_, diagnostic(info, Position(), /*message=*/""));
 }
@@ -264,7 +263,6 @@ bool FindingCollector::suppresses(const tempo::UnlistedFinding& problem,
          find_suppression(model_.suppressions, problem.code, concern, now_) != nullptr;
 }
 
-// Returns whether the code is an error, and is not suppressed for the tenant's field at `path`.
 bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view tenant,
                                     std::string_view path) const {
   const Concern concern{.tenant = tenant, .path = path, .namespace_name = namespace_name_};
@@ -285,8 +283,6 @@ bool FindingCollector::follows_from_name(const Diagnostic& problem) const {
                           now_) == nullptr;
 }
 
-// Returns at most how many CPU instructions it takes to look for the suppression of one finding.
-// Callers charge this cost to the request's budget of work.
 std::uint64_t FindingCollector::instructions() const {
   return cost_of(model_.suppressions);
 }

@@ -1,5 +1,3 @@
-// A limit of the policy, such as "ingestion.rate_limit_bytes is at most 20MB", is checked on each
-// tenant's entry in the overrides file. This file checks the defaults against the same limit.
 // A tenant without an entry gets all defaults. A tenant with an entry inherits only a few of them.
 // A default comes from a flag, else from overrides.defaults of tempo.yaml, else it is built in.
 //

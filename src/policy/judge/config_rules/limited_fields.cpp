@@ -1,7 +1,6 @@
-// The policy can limit a field or a section of tempo.yaml, for example to allow only "s3" as
-// storage.trace.backend. The function that checks limits, check_limits(), takes a tenant's entry of
-// the overrides file (tempo::Tenant). To reuse that function, this file picks the limited fields of
-// tempo.yaml, and presents them as such an entry.
+// The function that checks limits, check_limits(), takes a tenant's entry of the overrides file
+// (tempo::Tenant). To reuse that function, this file picks the limited fields of tempo.yaml, and
+// presents them as such an entry.
 //
 // A placeholder is a ${VARIABLE}, whose value only Tempo's environment knows. It may be the value
 // of one field. It may also be an "open place", where it can expand to any fields of a section, as

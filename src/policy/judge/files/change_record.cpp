@@ -1,12 +1,6 @@
-// A write that loses traces, such as a shorter retention, normally needs a confirmation. An undo of
-// the last change within an hour needs none, so that `helm rollback` works. To recognize an undo,
-// the webhook's mutating phase records each change of a ConfigMap in an annotation. A user could
-// forge that record to pass a loss off as an undo, so the validating phase verifies it.
-//
-// If tempo.yaml and the overrides file are in two ConfigMaps, each is the other's "neighbour". A
-// tenant's retention can depend on both. So a record has three digests: of the files before the
-// change, of the files after it, and of the neighbour's files. The neighbour's digest cannot be
-// verified, because the neighbour may change between the two phases.
+// A record has three digests: of the files before the change, of the files after it, and of the
+// neighbour's files. The neighbour's digest cannot be verified, because the neighbour may change
+// between the two phases.
 #include "policy/judge/files/change_record.hpp"
 
 #include <charconv>

@@ -1,7 +1,3 @@
-// A rule of the policy can select ConfigMaps by the version of their Helm chart. For example, one
-// rule may be for "tempo-distributed <2" and another for "tempo-distributed >=2". An upgrade of the
-// chart then moves a ConfigMap from the first rule to the second. This file detects such a move, so
-// that the update is not mistaken for an escape from the first rule.
 #include "policy/judge/files/chart_upgrade.hpp"
 
 #include <algorithm>

@@ -1,6 +1,3 @@
-// An upgrade that is refused halfway leaves some objects changed. To fail early, a deployment tool
-// can first create a "preflight copy": a second ConfigMap with the planned contents. The webhook
-// checks the copy as if it were a write of the real ConfigMap, the "original".
 // The copy's "mark" is an annotation with the name of the original.
 #include "policy/judge/files/copies.hpp"
 

@@ -1,6 +1,3 @@
-// A rule of the policy normally finds Tempo's files by a ConfigMap's labels and data keys. But a
-// file may be known to be Tempo's anyway, as when Tempo mounts the key "limits.yaml" of a ConfigMap
-// without labels. This file rewrites a copy of the rules (`model.texts`) so that they check it.
 #include "policy/judge/files/held_files.hpp"
 
 #include <cstddef>
@@ -120,8 +117,8 @@ TextRule fallback_rule_for(TextFormat format, const std::string& key) {
   return rule;
 }
 
-// Adapts the rules to a file that is in no object yet. Only the rules from rules_selecting() stay
-// on. If none of them covers the request's operation, the fallback rule is added.
+// Adapts the rules to a file that is in no object yet. If no selecting rule covers the request's
+// operation, the fallback rule is added.
 void adapt_to_lone_file(const Model& model, const Question& question,
                         std::vector<TextRule>& rules) {
   const Holder& holder = question.holder;

@@ -56,9 +56,8 @@ bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
 }
 
-// Returns whether the setting gets the benefit of the doubt. The neighbour is the separate
-// ConfigMap with tempo.yaml, which the webhook fetches. The neighbour's new contents may not be
-// stored yet: Helm creates the overrides first, and a dry run stores nothing.
+// Returns whether the setting gets the benefit of the doubt. The neighbour's new contents may not
+// be stored yet: Helm creates the overrides first, and a dry run stores nothing.
 bool may_assume_legacy_setting(const Neighbour& neighbour, const kube::AdmissionRequest& request) {
   // Only the review of the workload catches a wrong assumption, so with `workloadMode: off`
   // nothing does.

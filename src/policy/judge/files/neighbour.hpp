@@ -37,8 +37,7 @@ struct NeighbourName {
   PairedBy paired_by = PairedBy::policy;
 };
 
-// Returns whether a rule of the policy checks a file of this kind in the new object. A Review is
-// one admission request together with the policy.
+// Returns whether a rule of the policy checks a file of this kind in the new object.
 [[nodiscard]] bool has_selected_file(const Review& review, TextFormat format);
 
 // Returns which ConfigMap to fetch, or nullopt if the review needs no neighbour or none is known.

@@ -21,7 +21,7 @@ namespace tempo_admission::policy {
                                            const kube::AdmissionRequest& request);
 
 // Returns a whole sentence, such as "rule 'tenants' is for other namespaces", or nullopt if the
-// rule selects the reviewed object. A Review is one admission request together with the policy.
+// rule selects the reviewed object.
 [[nodiscard]] std::optional<std::string> why_not_selected(const Review& review,
                                                           const TextRule& rule);
 

@@ -1,7 +1,3 @@
-// A tenant rule of the policy limits the values in Tempo's overrides file, such as the ingestion
-// rate. A tenant without overrides gets the defaults of tempo.yaml, so those defaults must meet the
-// same limits, even if tempo.yaml is in another ConfigMap. This file finds the tenant rules that a
-// tempo.yaml must meet.
 #include "policy/judge/files/rules_of_tempo.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // Decides whether a rule of the policy applies to an admission request. A TextRule selects
 // ConfigMaps or Secrets, for example by their labels, and checks the files under data keys such as
-// "tempo.yaml". A Review is the request together with the policy.
+// "tempo.yaml".
 #pragma once
 
 #include <optional>

@@ -25,9 +25,9 @@ namespace tempo_admission::policy {
 // Tempo is often called tempo.yaml, like Tempo's own configuration.
 [[nodiscard]] bool holds_data_source(const kube::Object& object, std::string_view key);
 
-// Returns whether the rule also checks unlabelled ConfigMaps. The policy (`model`) must have the
-// option `recognize.unlabelled`. The rule must ask for Tempo's label, and must be for tempo.yaml or
-// for the overrides file.
+// Returns whether the rule also checks unlabelled ConfigMaps. The policy must have the option
+// `recognize.unlabelled`. The rule must ask for Tempo's label, and must be for tempo.yaml or for
+// the overrides file.
 [[nodiscard]] bool takes_unlabelled(const Model& model, const TextRule& rule);
 
 // Returns whether the rule checks the request's new ConfigMap although Tempo's label is missing.

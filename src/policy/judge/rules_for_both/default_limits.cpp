@@ -247,8 +247,8 @@ class DefaultsJudge {
     });
   }
 
-  // A budget bounds the work of a review. A check that cannot refuse the write gets a spare budget,
-  // so that it does not use up the main budget.
+  // A check that cannot refuse the write gets a spare budget, so that it does not use up the main
+  // budget.
   Effort& budget_for(Mode mode) {
     return is_breach_an_error_ && mode == Mode::enforce ? config_map_.readings.after.effort()
                                                         : spare_budget_;

@@ -58,8 +58,8 @@ bool names_tenant_absent_from(const RetentionAndStorage& state, const LossCause&
   return !cause.tenant.empty() && state.block_of(cause.tenant) == nullptr;
 }
 
-// A budget of work bounds each review. This charges it the estimated cost of comparing the files,
-// and returns false if the budget does not suffice.
+// Charges the estimated cost of comparing the files, and returns false if the budget does not
+// suffice.
 bool pay_for_loss_search(const FilePair& before, const FilePair& after, const Model& model,
                          Effort& budget) {
   const std::uint64_t cpu_instructions = before.instructions(model) + after.instructions(model);
@@ -345,7 +345,7 @@ void drop_refused_values(const std::vector<const Diagnostic*>& errors,
 
 // A rule can forbid a namespace to have foreign entries, which are for other teams' tenants.
 // Removing such an entry obeys the policy, so its uncertain losses are dropped. A rule in a weaker
-// mode than the check of losses (audit < warn < enforce) excuses nothing.
+// mode than the check of losses excuses nothing.
 void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> evaluations,
                                        std::vector<LossCause>& causes) {
   for (const ConfigMapUnderRule* evaluation : evaluations) {

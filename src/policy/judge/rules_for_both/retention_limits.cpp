@@ -150,7 +150,7 @@ bool has_min_above_max_of(const Limit& limit, const Limit& other) {
 // rest. In such a conflict with `others`, this narrows the pattern to the tenants with an entry.
 void narrow_conflicting_patterns(const std::vector<Limit>& others, std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
-    // A limit never gives way to a limit in a weaker mode (audit < warn < enforce).
+    // A limit never gives way to a limit in a weaker mode.
     const auto gives_way_to = [&](const Limit& other) {
       return other.mode >= limit.mode &&
              (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
@@ -215,7 +215,6 @@ RetentionReport with_scope_of(const Limit& limit, const RetentionReport& report)
 }
 
 // Checks either tempo.yaml or the overrides file against one limit. The other file may be unknown.
-// `stored` has the retentions before the write, or is null.
 class RetentionCheck {
  public:
   RetentionCheck(const Limit& limit, const tempo::Retentions& retentions,
@@ -508,9 +507,9 @@ void check_inherited_retention(const Limit& limit, const RetentionChange& change
   InheritanceCheck(limit, change, report).run();
 }
 
-// A budget of work keeps a huge file from stalling the webhook. This charges it for the worst case
-// of one check, in which every tenant under the limit gets a finding, and returns whether the
-// budget suffices. The costs are estimates in CPU instructions, which steps_of() converts.
+// Charges the budget for the worst case of one check, in which every tenant under the limit gets a
+// finding, and returns whether the budget suffices. The costs are estimates in CPU instructions,
+// which steps_of() converts.
 bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions, const Model& model,
                    Effort& budget) {
   constexpr std::uint64_t cost_per_limit = 30'000;

@@ -57,11 +57,11 @@ struct RetentionChange {
 void check_inherited_retention(const Limit& limit, const RetentionChange& change,
                                const RetentionReport& report);
 
-// A review has a budget of work (Effort). If that runs out here, these words name the activity.
+// If the budget runs out here, these words name the activity.
 inline constexpr std::string_view checking_retention = "checking the retention";
 
 // Charges the budget for checking all entries against the limit with one of the functions above.
-// Returns false if the budget does not suffice. `model` is the loaded policy.
+// Returns false if the budget does not suffice.
 [[nodiscard]] bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions,
                                  const Model& model, Effort& budget);
 

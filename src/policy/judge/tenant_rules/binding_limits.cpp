@@ -98,8 +98,8 @@ class LimitSearchBudget {
 // Returns the limits of all rules that check the current rule's file, and the limits on retention.
 //
 // A limit that only warns must not lift an enforced `maxChange`, so the limits in a weaker mode
-// than the current rule's are left out (audit < warn < enforce). A limit has a mode of its own,
-// which the mode of its rule caps, so both modes are tested.
+// than the current rule's are left out. A limit has a mode of its own, which the mode of its rule
+// caps, so both modes are tested.
 std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   const TextRule& current_rule = config_map_.rule;
   const auto is_key_of_current_rule = [&](const std::string& key) {

@@ -17,7 +17,7 @@
 namespace tempo_admission::policy {
 
 // A limit is binding if it applies to the file that `config_map.rule` checks, and its mode is at
-// least as strict as the mode of that rule (audit < warn < enforce). `config_map` is borrowed.
+// least as strict as the mode of that rule. `config_map` is borrowed.
 class BindingLimits {
  public:
   explicit BindingLimits(const ConfigMapUnderRule& config_map) : config_map_(config_map) {}

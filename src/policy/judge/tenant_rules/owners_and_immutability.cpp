@@ -1,6 +1,5 @@
 // Checks two updates that could get around a rule's protection of tenants without touching a file:
-// a new ownerReference, and `immutable: true`. A ConfigMapUnderRule is one rule's check of one
-// request. Its `findings` collect problems during the check, and its `decision` is the result.
+// a new ownerReference, and `immutable: true`.
 #include "policy/judge/tenant_rules/owners_and_immutability.hpp"
 
 #include <algorithm>
