@@ -20,10 +20,10 @@ namespace {
 // The webhook never refuses for these findings. They depend on a pod as well as on the file, or are
 // about the handling of the request itself.
 constexpr std::array only_advised = {
-    code::config_closed_port.code,         code::config_unkept_path.code,
-    code::config_unwritable_path.code,     code::config_kafka_partitions.code,
-    code::service_malformed_metadata.code, code::service_would_patch.code,
-    code::tenants_more_findings.code};
+    code::config_closed_port.code,      code::config_unexpanded_env.code,
+    code::config_unkept_path.code,      code::config_unwritable_path.code,
+    code::config_kafka_partitions.code, code::service_malformed_metadata.code,
+    code::service_would_patch.code,     code::tenants_more_findings.code};
 
 bool is_enforced(const Rule& rule) {
   return rule.mode == Mode::enforce;
@@ -59,8 +59,6 @@ std::optional<bool> can_refuse_by_code(std::string_view name, const Model& model
   if (name == code::manifest_version_differs.code)
     return enforces_rollouts_of(workload_group, model);
   if (name == code::manifest_tenant_name.code) return enforces_rollouts_of(operator_group, model);
-  // The review of a ConfigMap sees no flag, so only the policy can say that nothing is expanded.
-  if (name == code::config_unexpanded_env.code && model.tempo.expand_env != false) return false;
   return std::nullopt;
 }
 

@@ -4,7 +4,7 @@ import json
 import random
 
 import pytest
-from support.objects import TEMPO, config_map, named, service, tempo_stack, with_labels, with_spec, workload
+from support.objects import TEMPO, named, service, tempo_stack, with_labels, with_spec, workload
 from support.program import run
 from support.writes import rate, tenants
 
@@ -64,8 +64,7 @@ REFUSED_IF_RAISED = {
     "manifest/version-differs": {"object": workload(with_labels({"app.kubernetes.io/version": "2.9.0"}))},
     "manifest/tenant-name": {"object": tempo_stack(with_spec(
         tenants={"mode": "static", "authentication": [{"tenantName": "mail", "tenantId": "17"}]},
-        retention={"perTenant": {"mail": {"traces": "72h"}}}))},
-    "config/unexpanded-env": {"object": config_map({"tempo.yaml": "storage: {trace: {backend: gcs, gcs: {bucket_name: '${B}'}}}"})},
+        template={"gateway": {"enabled": True}}, retention={"perTenant": {"mail": {"traces": "72h"}}}))},
     "configmap/not-read": {"oldObject": tenants({"mail": 5}, named("a-runtime")), "configMaps": [],
                            "object": tenants({"mail": rate(5, compaction={"block_retention": "9h"})}, named("a-runtime"))},
 }
@@ -73,7 +72,7 @@ REFUSED_IF_RAISED = {
 
 @pytest.mark.parametrize("code", REFUSED_IF_RAISED)
 def test_a_severity_that_can_refuse_needs_its_test(tmp_path, code):
-    policy = {"severity": {code: "error"}, "tempo": {"expandEnv": False}}
+    policy = {"severity": {code: "error"}}
     assert [code in line for line in unexercised(tmp_path, policy, IDLE)] == [True]
     assert unexercised(tmp_path, policy, [REFUSED_IF_RAISED[code] | {"denied": [code]}]) == []
 
