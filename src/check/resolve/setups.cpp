@@ -131,9 +131,6 @@ Setups::Setups(const CheckOptions& options) {
 }
 
 void Setups::add(const Installation& installation, const CheckOptions& options) {
-  const Place& place = installation.place;
-  if (installation.files.empty() && installation.readers.empty())
-    unmounted_[{place.file, place.line, installation.name}].insert(place.namespace_name);
   std::map<Name, InputGroup> uses;
   for (const discovery::TempoFile& file : installation.files) {
     const bool takes_default = !file.object.empty() && file.namespace_name.empty();
@@ -148,7 +145,7 @@ void Setups::add(const Installation& installation, const CheckOptions& options) 
       std::string label = std::move(input.setup.version_label);
       input.setup = setup;
       input.setup.version_label = std::move(label);
-      input.namespace_name = place.namespace_name;
+      input.namespace_name = installation.place.namespace_name;
       const bool is_object = input.holder.is == policy::Holder::Is::object;
       if (is_object) input.seen_by_webhook.emplace();
       if (is_object && installation.readers.empty()) forget_container(group);
@@ -157,28 +154,12 @@ void Setups::add(const Installation& installation, const CheckOptions& options) 
   }
 }
 
-std::vector<InputGroup> Setups::groups_without_reader(const Subject& subject) const {
-  const auto* creation = std::get_if<Creation>(&subject.asked);
-  const auto found = creation != nullptr
-                         ? unmounted_.find({subject.file, subject.line, creation->name})
-                         : unmounted_.end();
-  // A List on one line may have namesakes, of which each stays in the namespace that it names.
-  if (creation == nullptr || found == unmounted_.end() ||
-      (!creation->lacked_namespace && found->second.contains(creation->namespace_name)))
-    return {InputGroup{.inputs = {{.subject = &subject}}}};
-  std::vector<InputGroup> groups;
-  groups.reserve(found->second.size());
-  for (const std::string& namespace_name : found->second)
-    groups.push_back({.inputs = {{.subject = &subject, .namespace_name = namespace_name}}});
-  return groups;
-}
-
 std::vector<InputGroup> Setups::groups_of(const Subject& subject) const {
   Name name{subject.file, {}, {}};
   if (const auto* creation = std::get_if<Creation>(&subject.asked))
     name = {subject.file, creation->kind + '/' + creation->name, creation->namespace_name};
   const auto found = groups_.find(name);
-  if (found == groups_.end()) return groups_without_reader(subject);
+  if (found == groups_.end()) return {InputGroup{.inputs = {{.subject = &subject}}}};
   std::vector<InputGroup> groups = found->second;
   for (InputGroup& group : groups) group.inputs.front().subject = &subject;
   std::ranges::stable_sort(groups, std::greater(), [&](const InputGroup& group) {

@@ -2,9 +2,7 @@
 // say who reads what.
 #pragma once
 
-#include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -26,7 +24,7 @@ class Setups {
   explicit Setups(const CheckOptions& options);
 
   // Each group has one input of the subject, and that of the nearest installation is first.
-  // Without an installation that reads it, only its namespaces are known.
+  // Without an installation that reads it, there is one group in which nothing is known.
   [[nodiscard]] std::vector<InputGroup> groups_of(const Subject& subject) const;
 
  private:
@@ -34,11 +32,8 @@ class Setups {
   using Name = std::tuple<std::string, std::string, std::string>;
 
   void add(const discovery::Installation& installation, const CheckOptions& options);
-  [[nodiscard]] std::vector<InputGroup> groups_without_reader(const Subject& subject) const;
 
   std::map<Name, std::vector<InputGroup>> groups_;
-  // These are the namespaces of each ConfigMap that nothing mounts, by its file, line and name.
-  std::map<std::tuple<std::string, std::uint32_t, std::string>, std::set<std::string>> unmounted_;
 };
 
 }  // namespace tempo_admission::check

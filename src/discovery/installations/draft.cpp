@@ -119,6 +119,8 @@ void finish(std::vector<InstallationDraft>& found, const Repository& repository,
     one.declared = installation.place;
     if (scopes[installation.place.text()].size() > 1 && one.scope && one.scope->root)
       installation.place = *one.scope->root;
+    // A release has its namespace in its recipe.
+    if (!installation.release) installation.place.namespace_name = one.declared.namespace_name;
     describe_chart(installation);
   }
 }

@@ -386,6 +386,8 @@ class ReaderSurvey {
                         .scope = &scope,
                         .is_tempos = store.tempo_version.has_value(),
                         .unmounted = &store}});
+    // The object is checked in the namespace that kustomize gives it.
+    if (scope.root && store.tempo_version) add_store(store, tempos_.back().found.installation);
   }
 
   [[nodiscard]] std::string_view text_of(const std::string& file) const {

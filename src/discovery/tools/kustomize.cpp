@@ -59,7 +59,9 @@ bool is_in_path(char c) {
 
 bool is_relevant(const FileFacts& facts) {
   const Declarations& declared = facts.declared;
-  return !declared.releases.empty() || !declared.containers.empty() || !declared.resources.empty();
+  const auto is_tempos = [](const auto& store) { return store.tempo_version.has_value(); };
+  return !declared.releases.empty() || !declared.containers.empty() ||
+         !declared.resources.empty() || std::ranges::any_of(declared.stores, is_tempos);
 }
 
 // Null unless all its keys are words, as a no-break space is not.
@@ -361,7 +363,7 @@ class Builder {
   Repository& repository_;
   Documents& documents_;
   std::map<std::string, std::vector<std::string>> includers_;
-  std::set<std::string> relevant_;  // the files that lead to a release or a container
+  std::set<std::string> relevant_;  // the files that lead to a Tempo or its ConfigMaps
   std::set<std::string> deploying_itself_;
   std::set<std::string> roots_;
   std::set<std::string> stopped_roots_;  // the places of those that have a gap in `unfollowed`

@@ -5,12 +5,12 @@ import random
 from dataclasses import dataclass, field, replace
 
 import pytest
-from changed_installations import PullRequest, printed_suppressions, s3
+from changed_installations import PullRequest, below, printed_suppressions, s3
 from guarded_cluster import GuardedCluster
-from repositories import flux, text
+from repositories import flux, text, write
 from support.draws import draws
 from support.objects import config_map, in_namespace, modified, mounting, named, with_labels, workload
-from support.program import ROOT
+from support.program import ROOT, run
 from support.writes import rate
 
 RATE = "ingestion.rate_limit_bytes"
@@ -144,6 +144,15 @@ def test_a_confirmation_does_not_lift_a_minimum(certs, tmp_path):
 def test_a_typo_hides_no_retention(certs, tmp_path):
     after = edits(random.Random(0), State())["longer beside a typo"]
     assert refusing_ways(certs, tmp_path / "typo", limited(mode="audit") | {"retention": TIERS}, State(), after)[0] == WRITES | set(FORMS)
+
+
+@pytest.mark.parametrize("objects_of", [State.objects, State.config_maps, State.one_config_map])
+@pytest.mark.parametrize(("namespace", "exit_code"), [("east", 1), ("west", 1), ("north", 0)])
+def test_each_overlay_of_a_base_has_its_namespace(tmp_path, policy, objects_of, namespace, exit_code):
+    overlays = {f"{name}/kustomization.yaml": {"namespace": name, "resources": ["../base"]} for name in ("east", "west")}
+    write(tmp_path / "tree", below("base", kustomized(objects_of(State()))) | overlays)
+    rules = {"extends": "recommended"} | limited({"path": RATE, "max": "3MB", "namespaces": [namespace]})
+    assert run("check", tmp_path / "tree", "--policy", policy(text(rules))).returncode == exit_code
 
 
 def intended_differences():
