@@ -25,7 +25,7 @@ policy::Policy default_policy() {
 }
 
 policy::Fetched fetch_beside(const Input& review, const std::vector<std::string>& wanted) {
-  policy::Fetched fetched{.is_allowed = true};
+  policy::Fetched fetched{.may_read_config_maps = true};
   for (const std::string& name : wanted) {
     const Input stored(std::filesystem::path(review.path()).replace_filename(name + ".json"));
     fetched.config_maps[name].json = stored.bytes();

@@ -32,7 +32,7 @@ void measure_alone(benchmark::State& state, const Input& review) {
 // Both calls, as the server makes them.
 void measure_reading(benchmark::State& state, const Input& review) {
   admission::Admitter admitter;
-  const policy::Fetched none_yet{.is_allowed = true};
+  const policy::Fetched none_yet{.may_read_config_maps = true};
   const auto fetched = bench::fetch_beside(review, admit(admitter, review, none_yet).wanted);
   for (auto _ : state) {
     auto admission = admit(admitter, review, none_yet);

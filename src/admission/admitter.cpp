@@ -59,7 +59,7 @@ std::string encode(const kube::AdmissionRequest& request, policy::Decision& deci
 std::vector<std::string> still_wanted(const policy::Policy& policy,
                                       const policy::Question& question) {
   std::vector<std::string> fit;
-  if (!question.fetched.is_allowed || !question.fetched.config_maps.empty() ||
+  if (!question.fetched.may_read_config_maps || !question.fetched.config_maps.empty() ||
       !kube::is_dns_subdomain(question.request.namespace_name))
     return fit;
   for (std::string& name : config_maps_wanted_for(policy, question))

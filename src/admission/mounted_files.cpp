@@ -261,7 +261,7 @@ Result<kube::Object> MountedFiles::read(const std::string& name) {
 
 // Checks the workload, with its files if the webhook has the right to read ConfigMaps.
 MountedVerdict MountedFiles::judge(const Workload& workload) {
-  MountedVerdict verdict = rollout_.question.fetched.is_allowed
+  MountedVerdict verdict = rollout_.question.fetched.may_read_config_maps
                                ? judge_with_files(workload)
                                : MountedVerdict{.setups = setups_without_files(rollout_, workload)};
   // If no tempo.yaml was read, the flags can still be checked against the policy's limits.

@@ -139,7 +139,7 @@ class TestRun {
                  {"kind", "AdmissionReview"},
                  {"request", request}}
                 .dump();
-    policy::Fetched fetched{.is_allowed = test_.config_maps.has_value()};
+    policy::Fetched fetched{.may_read_config_maps = test_.config_maps.has_value()};
     Admission admission = admitter_.admit(policy_, phase, {body_}, nullptr, now_, fetched);
     if (!test_.config_maps || admission.wanted.empty()) return admission;
     for (const std::string& name : admission.wanted)

@@ -85,7 +85,8 @@ bool deletes_volume_claims(const kube::AdmissionRequest& request) {
 // files that are stored now. The check needs the policy's option `strictUpdates`, and the right to
 // fetch ConfigMaps.
 bool checks_restarts(const Rollout& rollout) {
-  return policy::has_strict_updates(rollout.policy) && rollout.question.fetched.is_allowed;
+  return policy::has_strict_updates(rollout.policy) &&
+         rollout.question.fetched.may_read_config_maps;
 }
 
 // Returns whether the write needs a check. The API server filters writes by the same test, in the
@@ -383,7 +384,7 @@ bool check_with_files(Rollout& rollout, const Change& change) {
     hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
   // This reports the warnings that the user has not seen yet.
   add_new_warnings(rollout, files, after, old_verdict, new_verdict);
-  return rollout.question.fetched.is_allowed && new_verdict.loads_all_files();
+  return rollout.question.fetched.may_read_config_maps && new_verdict.loads_all_files();
 }
 
 // Warns if the pods newly ask Prometheus to scrape them, while the policy asks the same for their

@@ -138,7 +138,7 @@ std::string key_for_entry(std::string_view entry) {
 
 // Returns whether the policy lets owners confirm, and the webhook may fetch their ConfigMap.
 bool owners_may_confirm(const Policy& policy, const Question& question) {
-  return policy.model().owners_confirm && question.fetched.is_allowed &&
+  return policy.model().owners_confirm && question.fetched.may_read_config_maps &&
          kube::is_dns_subdomain(question.request.namespace_name) &&
          !is_exempt(policy.model().exempt, question.request);
 }

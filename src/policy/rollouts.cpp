@@ -52,7 +52,8 @@ std::string_view release_of(const kube::AdmissionRequest& request) {
 // Returns whether the writer of a workload is told of faults in the ConfigMaps that the workload
 // mounts. The webhook must be allowed to fetch them, and a rule for workloads must warn or enforce.
 bool reviews_mounted_files(const Model& model, const Question& question) {
-  return question.fetched.is_allowed && std::ranges::any_of(model.rollouts, [](const auto& rule) {
+  return question.fetched.may_read_config_maps &&
+         std::ranges::any_of(model.rollouts, [](const auto& rule) {
            return rule.group == workload_group && rule.mode >= Mode::warn;
          });
 }

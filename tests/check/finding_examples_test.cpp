@@ -109,7 +109,7 @@ std::string input_of(const FindingExample& example) {
 std::string codes_of_review(const policy::Policy& policy, const FindingExample& example) {
   const std::string text = manifest_of(example);
   const auto subjects = read_manifests(text, LineIndex(text), "default");
-  policy::Fetched fetched{.is_allowed = true};
+  policy::Fetched fetched{.may_read_config_maps = true};
   for (const Subject& subject : *subjects) {
     const auto& object = std::get<Creation>(subject.asked);
     fetched.config_maps[object.name] = {.json = object.object};

@@ -22,7 +22,7 @@ struct FetchedConfigMap {
 
 // Holds all ConfigMaps that were fetched for one review.
 struct Fetched {
-  bool is_allowed = false;  // This is false if the webhook may not read any ConfigMap.
+  bool may_read_config_maps = false;
   // The keys are the names of ConfigMaps in the namespace of the request.
   std::map<std::string, FetchedConfigMap, std::less<>> config_maps = {};
 };

@@ -62,7 +62,7 @@ AdmissionEndpoint::AdmissionEndpoint(std::size_t worker, policy::Policy policy, 
       decision_log_(std::move(decision_log)),
       reader_(reader),
       events_(events),
-      nothing_read_yet_{.is_allowed = reader != nullptr} {}
+      nothing_read_yet_{.may_read_config_maps = reader != nullptr} {}
 
 bool AdmissionEndpoint::has_route(std::string_view path) const {
   return path == mutate_path || path == validate_path;

@@ -120,7 +120,7 @@ policy::Fetched ConfigMapReader::collect(const Wanted& wanted, Order* order) {
   const bool has_begun = order != nullptr && order->has_begun();
   reads.resize(wanted.names.size(), {has_begun ? ReadResult::late : ReadResult::busy});
 
-  policy::Fetched fetched{.is_allowed = true};
+  policy::Fetched fetched{.may_read_config_maps = true};
   for (std::size_t index = 0; index < reads.size(); ++index) {
     const ReadResult result = reads[index].result;
     counters_.count(result);

@@ -215,7 +215,7 @@ void keep_record(const Review& review, Decision& decision) {
 
 void check_write(Review review, TextEffort& effort, Decision& decision) {
   std::optional<Neighbour> neighbour;
-  if (const auto named = review.fetched.is_allowed ? neighbour_of(review) : std::nullopt)
+  if (const auto named = review.fetched.may_read_config_maps ? neighbour_of(review) : std::nullopt)
     review.neighbour = &neighbour.emplace(review, *named);
   std::optional<ChangeHistory> history;
   if (records_changes(review)) review.history = &history.emplace(review);

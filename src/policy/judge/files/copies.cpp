@@ -84,7 +84,7 @@ Diagnostic original_not_read(const Review& review, const std::string& why) {
       code::configmap_not_read, Position(),
       "this preflight copy was not compared with '" +
           std::string(original_of(review, review.request.object)) + "': " + why,
-      review.fetched.is_allowed
+      review.fetched.may_read_config_maps
           ? "lost traces are reported only when that ConfigMap is updated"
           : "to catch lost traces early, set readConfigMaps.enabled in the webhook's chart");
 }

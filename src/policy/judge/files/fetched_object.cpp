@@ -16,7 +16,8 @@ namespace tempo_admission::policy {
 FetchedObject::FetchedObject(const Fetched& fetched, std::string_view name) {
   const auto entry = fetched.config_maps.find(name);
   if (entry == fetched.config_maps.end()) {
-    failure_ = fetched.is_allowed ? "it was not fetched" : "the webhook may not read ConfigMaps";
+    failure_ =
+        fetched.may_read_config_maps ? "it was not fetched" : "the webhook may not read ConfigMaps";
     return;
   }
   const FetchedConfigMap& stored = entry->second;

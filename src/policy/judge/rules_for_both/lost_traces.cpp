@@ -208,7 +208,8 @@ class UpdateComparison {
   // A strict policy treats it as a certain loss if an unknown retention replaces a known retention.
   // The evidence is named after the usual reason: the new retention is in an unread neighbour.
   void mark_if_known_retention_is_replaced(LossCause& cause) const {
-    if (!review_.fetched.is_allowed) return;  // The new retention could then never be looked up.
+    if (!review_.fetched.may_read_config_maps)
+      return;  // The new retention could then never be looked up.
     if (cause.kind == LossCause::Kind::retention && cause.before->is_known())
       cause.evidence.add(Evidence::unread_neighbour);
   }
