@@ -53,8 +53,7 @@ struct RetentionAndStorage : tempo::Retentions {
 [[nodiscard]] tempo::EffectiveConfig effective_config(tempo::ConfigSources files,
                                                       const Setup& setup);
 
-// Estimates the CPU instructions for finding and comparing all tenants' retentions. Callers charge
-// the estimate to the request's budget of work, so that a huge file cannot stall the webhook.
+// Estimates the CPU instructions for finding and comparing all tenants' retentions.
 // `tenants` is the parsed overrides file, or null if there is none.
 [[nodiscard]] std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
                                                         const Setup& setup);

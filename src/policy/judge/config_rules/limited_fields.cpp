@@ -94,9 +94,7 @@ tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables
   return part;
 }
 
-// Returns the cost of checking this part against the limit. Each request has a budget of work, so
-// that a huge file cannot stall the webhook. Its unit is a step, a fixed number of CPU
-// instructions.
+// Returns the cost of checking this part against the limit.
 std::uint64_t steps_for_config_limit(const Limit& limit, const tempo::Tenant& part) {
   constexpr std::uint64_t instructions_per_limit = 50'000;  // This is an upper bound.
   return steps_of(instructions_per_limit) + steps_for_limits({limit}, {&part, 1});

@@ -3,8 +3,6 @@
 //
 // A rule lists the ConfigMap keys of its files. Each file can be there in two forms: plain under
 // the listed key, such as "overrides.yaml", and gzipped under "overrides.yaml.gz".
-//
-// A review has a budget of work, so that a huge file cannot stall the webhook.
 #pragma once
 
 #include <cstdint>
