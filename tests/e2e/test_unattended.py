@@ -2,7 +2,7 @@
 
 from harness.processes import Process, free_port, wait_until
 from harness.server import Server
-from harness.tools import binary, make_certs
+from harness.tools import binary, make_certs, tool
 
 
 def test_log_lines_that_standard_error_does_not_take_are_counted(tmp_path):
@@ -18,7 +18,8 @@ def test_log_lines_that_standard_error_does_not_take_are_counted(tmp_path):
 
 def test_a_daily_scan_that_fails_is_repeated_within_minutes(tmp_path):
     """The scanner's clock runs so fast that five minutes take a second, and a day longer than this test waits."""
-    scanner = Process(["faketime", "-f", "+0 x300", binary(), "scan", "--every=24h", "--health-listen=127.0.0.1:0",
+    fast_clock = [tool("faketime"), "-m", "--exclude-monotonic", "-f", "+0 x300"]
+    scanner = Process([*fast_clock, binary(), "scan", "--every=24h", "--health-listen=127.0.0.1:0",
                        f"--kube-url=http://127.0.0.1:{free_port()}", "--allow-plain-http"], tmp_path / "log")
     try:
         wait_until(lambda: scanner.log.read_text().count("scan failed") >= 2, "a second scan")
