@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/report/report.hpp"
@@ -35,15 +36,12 @@ class DenialRecap {
     return part;
   }
 
-  // Writes nothing if the whole report fits on a screen.
-  void put(TerminalText& text) const {
+  // Writes nothing if the whole report fits on a screen. Each line begins with `label`.
+  void put(TerminalText& text, std::string_view label) const {
     if (lines_ <= lines_of_screen) return;
-    for (const std::string& denial : named_)
-      text.put("denied: ", Style::red).put(denial).end_line();
+    for (const std::string& denial : named_) text.put(label, Style::red).put(denial).end_line();
     if (denied_ > max_named)
-      text.put("denied: ", Style::red)
-          .put(std::to_string(denied_ - max_named) + " more")
-          .end_line();
+      text.put(label, Style::red).put(std::to_string(denied_ - max_named) + " more").end_line();
   }
 
  private:

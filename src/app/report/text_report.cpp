@@ -327,7 +327,7 @@ class TextWriter : public ReportWriter {
     put_unselected(text, unselected_);
     put_not_judged(text, not_judged_);
     const std::string rest = recap_.printed(text.take());
-    if (listed_ == Listed::all) recap_.put(text);
+    if (listed_ == Listed::all) recap_.put(text, "denied: ");
     const bool has_answers = has_objects_ || listed_ == Listed::of_cluster;
     if (listed_ != Listed::quiet)
       put_counts(text, has_answers ? answers_of(summary_) : counted(summary_.files, "file") + ": ",
@@ -408,7 +408,7 @@ class SearchWriter : public ReportWriter {
     put_unselected(text, unselected_);
     put_not_judged(text, not_judged_);
     report = recap_.printed(report + text.take());
-    recap_.put(text);
+    recap_.put(text, "failed: ");  // A repository's Tempo may never meet a webhook.
     put_counts(text, subject_of_counts(installations_.size(), summary_), summary_);
     return report + text.take() + failures_as_text(failures());
   }

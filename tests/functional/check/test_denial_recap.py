@@ -17,10 +17,10 @@ def test_a_denial_above_many_services_is_named_before_the_counts(tmp_path):
     assert lines[-2].startswith("denied: ConfigMap tempo/tempo-runtime at all.yaml:1") and lines[-2].endswith("[overrides/unknown-field]")
 
 
-@pytest.mark.parametrize("target", ["all.yaml", "."])
-def test_many_denials_fit_on_the_last_screen(tmp_path, target):
+@pytest.mark.parametrize(("target", "label"), [("all.yaml", "denied: "), (".", "failed: ")])
+def test_many_denials_fit_on_the_last_screen(tmp_path, target, label):
     lines = lines_of(tmp_path, target, [overrides(TYPO, f"runtime-{number}") for number in range(30)])
-    assert sum(line.startswith("denied: ") for line in lines[-13:]) == 11 and "denied: 20 more" in lines
+    assert sum(line.startswith(label) for line in lines[-13:]) == 11 and label + "20 more" in lines
 
 
 def test_a_short_report_repeats_nothing(tmp_path):
