@@ -13,14 +13,15 @@
 
 namespace tempo_admission::app {
 
+constexpr std::size_t help_columns = 100;
+
 std::string wrapped_and_indented(const std::string& description) {
-  constexpr std::size_t columns = 100;
   const std::string indent(5, ' ');
   std::string text;
   std::string line = indent;
   std::istringstream words(description);
   for (std::string word; words >> word; line += ' ' + word) {
-    if (line.size() + 1 + word.size() <= columns) continue;
+    if (line.size() + 1 + word.size() <= help_columns) continue;
     text += line + '\n';
     line = indent;
   }
@@ -67,14 +68,18 @@ class HelpFormatter : public CLI::Formatter {
     std::string head = "  " + make_option_name(option, is_positional);
     if (option->get_type_size() != 0 && !option->get_type_name().empty())
       head += ' ' + option->get_type_name();
-    if (!option->get_default_str().empty()) head += " (default " + option->get_default_str() + ')';
-    if (option->get_required()) head += " (required)";
-    if (!option->get_envname().empty()) head += " [" + option->get_envname() + ']';
+    std::string tail = option->get_required() ? " (required)" : "";
+    if (!option->get_envname().empty()) tail += " [" + option->get_envname() + ']';
+    std::string description = option->get_description();
+    if (!option->get_default_str().empty()) {
+      const std::string note = " (default " + option->get_default_str() + ')';
+      const bool fits_in_head = head.size() + note.size() + tail.size() <= help_columns;
+      (fits_in_head ? head : description) += note;
+    }
     std::set<std::string> excluded;  // CLI11 has them in the order of their addresses
     for (const CLI::Option* other : option->get_excludes()) excluded.insert(other->get_name());
-    std::string description = option->get_description();
     if (!excluded.empty()) description += " (not with " + joined(excluded, " or ") + ')';
-    return head + '\n' + wrapped_and_indented(description);
+    return head + tail + '\n' + wrapped_and_indented(description);
   }
 };
 
