@@ -56,16 +56,15 @@ TEST(Decide, OrdersFindingsByRule) {
 
 TEST(Decide, NotesWhichRulesWouldDeny) {
   const auto policy = policy_of(policy_text(
-      "services:\n- {name: a, mode: audit, required: true, selector: {}, annotations: {a: x}}\n"
-      "- {name: b, mode: audit, selector: {matchLabels: {app.kubernetes.io/name: "
-      "tempo}}, annotations: {b: x}}\n"));
-  auto with_b = service("x");
-  with_b["metadata"]["annotations"] = {{"b", "x"}};
-  const auto decision = validate(policy, create(with_b));
+      "services:\n- {name: a, mode: audit, exact: true, selector: {}, annotations: {a: x}}\n"
+      "- {name: b, mode: audit, required: true, selector: {}, annotations: {b: x}}\n"));
+  auto with_other_value = service("x");
+  with_other_value["metadata"]["annotations"] = {{"a", "y"}};
+  const auto decision = validate(policy, create(with_other_value));
   ASSERT_EQ(decision.rules.size(), 2U);
   EXPECT_TRUE(decision.allowed);
   EXPECT_TRUE(decision.rules[0].would_deny);
-  EXPECT_FALSE(decision.rules[1].would_deny);
+  EXPECT_FALSE(decision.rules[1].would_deny) << "enforcing would add the missing annotation";
 }
 
 // Every field that text can be written in, under every rule that repeats values.
