@@ -52,6 +52,12 @@ bool is_of_tempo(const ResolvedInstallation& part) {
          one.tool == discovery::Tool::tempo_operator;
 }
 
+bool are_in_different_namespaces(const discovery::Installation& first,
+                                 const discovery::Installation& second) {
+  return !first.place.namespace_name.empty() && !second.place.namespace_name.empty() &&
+         first.place.namespace_name != second.place.namespace_name;
+}
+
 void add_new(auto& all, const auto& more) {
   for (const auto& one : more)
     if (std::ranges::find(all, one) == all.end()) all.push_back(one);
@@ -276,9 +282,13 @@ ResolvedInstallations join_parts(const policy::Policy& policy, const policy::Ter
     if (has(part, TextFormat::declared_tenants)) all.declarations.push_back(part);
     if (!is_of_tempo(part)) continue;
     const discovery::Installation& one = part.installation;
-    const std::string place =
-        one.place.text() + (one.readers.empty() ? part.config_map() : one.name);
+    std::string place = one.place.text() + (one.readers.empty() ? part.config_map() : one.name);
     auto whole = by_place.find(place);
+    // Overlays may put one ConfigMap, which nothing mounts, into several namespaces.
+    if (whole != by_place.end() && are_in_different_namespaces(whole->second.installation, one)) {
+      place += ' ' + one.place.namespace_name;
+      whole = by_place.find(place);
+    }
     if (whole == by_place.end()) whole = by_place.emplace(place, ResolvedInstallation{one}).first;
     merge_part(std::move(part), whole->second);
   }

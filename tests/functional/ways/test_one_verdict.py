@@ -53,6 +53,11 @@ def kustomized(objects):
             "kustomization.yaml": {"namespace": "tempo", "resources": ["all.yaml"]}}
 
 
+def in_east_and_west(objects):
+    overlays = {f"{name}/kustomization.yaml": {"namespace": name, "resources": ["../base"]} for name in ("east", "west")}
+    return below("base", kustomized(objects)) | overlays
+
+
 def values(state):
     return {"release.yaml": flux("2.26.2", "mill", "tempo", values={
         "multitenancyEnabled": True, "storage": {"trace": s3()}, "compactor": {"config": kept(state.days)},
@@ -149,10 +154,19 @@ def test_a_typo_hides_no_retention(certs, tmp_path):
 @pytest.mark.parametrize("objects_of", [State.objects, State.config_maps, State.one_config_map])
 @pytest.mark.parametrize(("namespace", "exit_code"), [("east", 1), ("west", 1), ("north", 0)])
 def test_each_overlay_of_a_base_has_its_namespace(tmp_path, policy, objects_of, namespace, exit_code):
-    overlays = {f"{name}/kustomization.yaml": {"namespace": name, "resources": ["../base"]} for name in ("east", "west")}
-    write(tmp_path / "tree", below("base", kustomized(objects_of(State()))) | overlays)
+    write(tmp_path / "tree", in_east_and_west(objects_of(State())))
     rules = {"extends": "recommended"} | limited({"path": RATE, "max": "3MB", "namespaces": [namespace]})
     assert run("check", tmp_path / "tree", "--policy", policy(text(rules))).returncode == exit_code
+
+
+@pytest.mark.parametrize("objects_of", [State.objects, State.config_maps, State.one_config_map])
+@pytest.mark.parametrize(("namespace", "breaches"), [("east", 1), ("west", 1), ("north", 0)])
+def test_a_change_of_a_base_is_compared_in_each_namespace(tmp_path, policy, objects_of, namespace, breaches):
+    states = State(), State().with_entry("vault-a", None)
+    change = PullRequest(tmp_path / "change", *(in_east_and_west(objects_of(state)) for state in states))
+    rules = {"extends": "recommended", "retention": [limit | {"namespaces": [namespace]} for limit in TIERS]}
+    results = change.report("check", ".", "--policy", policy(text(rules)))["results"]
+    assert [finding["code"] for result in results for finding in result["findings"]].count("tenants/below-minimum") == breaches
 
 
 def intended_differences():
