@@ -185,7 +185,7 @@ def test_a_secret_that_helm_deletes_cannot_be_ones_own(suffix):
 
 @pytest.mark.parametrize("mode,does", [
     ("off", "judges no object and reports nothing."),
-    ("audit", "changes and refuses nothing. What it would have done is in the log:"),
+    ("audit", "changes and refuses nothing. To see whether it is on, who would be blocked and what would change:"),
     ("warn", "changes and refuses nothing, but warns whoever writes an object with findings."),
     ("enforce", "adds missing annotations to Services and refuses bad tenant ConfigMaps."),
 ])

@@ -101,7 +101,7 @@ def test_the_certificate_and_its_alert_follow_the_values_and_the_ca_stays(wanted
     ca, leaf = (one["spec"] for one in found if one["kind"] == "Certificate")
     assert {name: leaf.get(name) for name in fields} == fields
     assert (ca["commonName"], ca["duration"], ca["privateKey"]) == ("tempo-admission CA", "87600h", {"algorithm": "ECDSA", "size": 256})
-    assert f'time() < {alert_below}"' in json.dumps(found)
+    assert rf'time() < {alert_below}\n"' in json.dumps(found)
 
 
 @pytest.mark.parametrize(("field", "value"), [("renewBefore", "2160h"), ("duration", "30d"), ("commonName", "a" * 65)])

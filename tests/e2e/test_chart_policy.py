@@ -95,7 +95,7 @@ def test_the_notes_say_what_a_file_that_stands_alone_leaves_out():
     text = yaml.safe_dump({**HEAD, "exempt": {"namespaces": ["a"]}, "tenants": [rule]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
     for words in ("It changes and refuses nothing.", "has no `extends`", "services: no rule", "tenants in audit: mine",
-                  "exempt namespaces: a, tempo-admission\n", "charts that count as Tempo: none\n"):
+                  "exempt namespaces: a, kube-node-lease, tempo-admission\n", "charts that count as Tempo: none\n"):
         assert words in said
 
 

@@ -99,9 +99,9 @@ def test_service_budget_and_network_policy_are_about_the_pods(cluster, deploymen
     for selector in (service["spec"]["selector"], budget["spec"]["selector"]["matchLabels"],
                      network_policy["spec"]["podSelector"]["matchLabels"]):
         assert selector.items() <= labels
-    ports = {port["name"] for port in deployment["spec"]["containers"][0]["ports"]}
-    assert {port["targetPort"] for port in service["spec"]["ports"]} == ports
-    assert {port["port"] for rule in network_policy["spec"]["ingress"] for port in rule["ports"]} == ports
+    ports = {port["name"]: port["containerPort"] for port in deployment["spec"]["containers"][0]["ports"]}
+    assert {port["targetPort"] for port in service["spec"]["ports"]} == set(ports)
+    assert {port["port"] for rule in network_policy["spec"]["ingress"] for port in rule["ports"]} == set(ports.values())
 
 
 def test_network_policy_lets_nothing_out_and_metrics_only_to_the_monitoring(cluster):

@@ -55,7 +55,8 @@ def test_the_role_lists_and_creates_events_and_the_webhook_has_none(cluster, rel
         return {(line.split()[0], line.split()[-1]) for line in listed.splitlines()}
     kinds = ("configmaps", "services", "daemonsets.apps", "deployments.apps", "statefulsets.apps",
              "servicemonitors.monitoring.coreos.com")
-    assert permissions(SCANNER) - permissions("nobody") == {("events", "[create]"), *((kind, "[list]") for kind in kinds)}
+    registration = {(f"{phase}webhookconfigurations.admissionregistration.k8s.io", "[get]") for phase in ("mutating", "validating")}
+    assert permissions(SCANNER) - permissions("nobody") == {("events", "[create]"), *((kind, "[list]") for kind in kinds), *registration}
     done = scan(*access_flags(cluster, release.folder / "webhook-token", token_of(release, NAME)))
     assert (done.returncode, done.stdout) == (2, "") and "cannot list configmaps: 403 Forbidden" in done.stderr
 

@@ -47,7 +47,7 @@ def test_the_first_policy_is_audited_enforced_and_reaches_existing_services(clus
     existing = cluster.create_namespace("existing-services")
     for component in ("distributor", "querier"):
         assert cluster.api.create(service(existing, f"tempo-{component}")).ok
-    install, look = shell_blocks(FIRST_POLICY["3. Audit"])
+    install, scan = shell_blocks(FIRST_POLICY["3. Audit"])
     with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
         reader.type(install)
     installation.run_pods()
@@ -56,9 +56,9 @@ def test_the_first_policy_is_audited_enforced_and_reaches_existing_services(clus
     namespace = cluster.create_namespace("first-policy")
     create = f"kubectl create --namespace {namespace} -f objects.yaml -o yaml"
     assert "example.com/owner" not in reader.type(create)
-    scan, events = look.splitlines()
     assert re.search(rf"{namespace} .* not ready", reader.type(scan, exit_codes=(1,)))
-    wait_until(lambda: "tenants/above-maximum" in reader.type(events), "an Event")
+    recent_write = rf"These writes were refused.*\n(.*\n)*.*{namespace}.* tenants/above-maximum"
+    wait_until(lambda: re.search(recent_write, reader.type(scan, exit_codes=(1,))), "the report to list the write")
     reader.type(f"kubectl delete --namespace {namespace} -f objects.yaml")
 
     follow(FIRST_POLICY["4. Enforce"], reader, installation)
