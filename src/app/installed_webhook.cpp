@@ -26,6 +26,7 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
+#include "tempo_admission/policy/webhooks.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::app {
@@ -72,7 +73,7 @@ CalledWebhooks called_webhooks(const kube::Object& configuration) {
 // The policy leaves these out itself, so the scan need not list namespaces for them.
 void drop_exempt_namespaces(const std::vector<std::string>& exempt, kube::LabelSelector& selector) {
   std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& one) {
-    return one.key == "kubernetes.io/metadata.name" && one.op == kube::SelectorOperator::not_in &&
+    return policy::excludes_namespaces_by_name(one) &&
            std::ranges::all_of(one.values,
                                [&](const std::string& name) { return is_one_of(name, exempt); });
   });

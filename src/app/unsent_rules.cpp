@@ -79,10 +79,6 @@ std::vector<kube::SelectorRequirement> requirements_on_namespaces(
   return requirements;
 }
 
-bool excludes_by_name(const kube::SelectorRequirement& requirement) {
-  return requirement.key == namespace_name_key && requirement.op == kube::SelectorOperator::not_in;
-}
-
 }  // namespace
 
 UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
@@ -97,10 +93,11 @@ UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installe
   if (validating.is_listed) unsent.registered.validating = validating.webhooks;
   unsent.is_complete = mutating.is_listed && validating.is_listed;
   unsent.lacks_mutating = mutating.is_listed && !mutating.exists;
-  unsent.lines = lines_of_unsent(policy, unsent.registered, excludes_by_name);
+  unsent.lines = lines_of_unsent(policy, unsent.registered, policy::excludes_namespaces_by_name);
   for (const kube::SelectorRequirement& requirement : requirements_on_namespaces(unsent.registered))
     for (const std::string& name : requirement.values)
-      if (excludes_by_name(requirement) && !policy::exempts_namespace(policy, name))
+      if (policy::excludes_namespaces_by_name(requirement) &&
+          !policy::exempts_namespace(policy, name))
         unsent.left_out.insert(name);
   return unsent;
 }
@@ -117,7 +114,7 @@ std::vector<std::string> unsent_in_namespace(const policy::Policy& policy,
 bool depends_on_labels(const UnsentRules& unsent) {
   return std::ranges::any_of(requirements_on_namespaces(unsent.registered),
                              [](const kube::SelectorRequirement& requirement) {
-                               return requirement.key != namespace_name_key;
+                               return requirement.key != policy::namespace_name_label;
                              });
 }
 

@@ -14,8 +14,6 @@
 
 namespace tempo_admission::app {
 
-inline constexpr const char* namespace_name_key = "kubernetes.io/metadata.name";
-
 struct UnsentRules {
   // One for each rule whose objects the API server does not send, apart from those of the
   // namespaces in `left_out`.

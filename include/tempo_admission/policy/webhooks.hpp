@@ -14,6 +14,14 @@
 
 namespace tempo_admission::policy {
 
+inline constexpr const char* namespace_name_label = "kubernetes.io/metadata.name";
+
+[[nodiscard]] inline bool excludes_namespaces_by_name(
+    const kube::SelectorRequirement& requirement) {
+  return requirement.key == namespace_name_label &&
+         requirement.op == kube::SelectorOperator::not_in;
+}
+
 // As a selector is written: "In", "NotIn", "Exists" or "DoesNotExist".
 [[nodiscard]] constexpr std::string_view operator_name(kube::SelectorOperator op) {
   constexpr std::array names{"In", "NotIn", "Exists", "DoesNotExist"};

@@ -23,6 +23,7 @@
 #include "tempo_admission/policy/effects.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/webhooks.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -58,7 +59,7 @@ bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed)
 Lines unsent_in(const std::string& name, const policy::Policy& installed, const UnsentRules& unsent,
                 ScanSetup& setup) {
   std::string json =
-      nlohmann::json{{"metadata", {{"labels", {{namespace_name_key, name}}}}}}.dump();
+      nlohmann::json{{"metadata", {{"labels", {{policy::namespace_name_label, name}}}}}}.dump();
   if (depends_on_labels(unsent)) {
     const auto answer =
         setup.api.send({.target = "/api/v1/namespaces/" + client::percent_encoded(name)},

@@ -19,8 +19,6 @@
 
 namespace tempo_admission::policy {
 
-inline constexpr const char* namespace_name_label = "kubernetes.io/metadata.name";
-
 using Operations = std::bitset<kube::operation_count>;
 
 // Selects objects of one resource. An empty list or string restricts nothing.
