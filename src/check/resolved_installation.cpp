@@ -253,6 +253,11 @@ void ResolvedInstallation::add(policy::Text text, TextSource source) {
   sources.push_back(std::move(source));
 }
 
+kube::PlannedObject ResolvedInstallation::holder_of(policy::TextFormat format) const {
+  const policy::Text* text = setup.text(format);
+  return text != nullptr ? sources[setup.number_of(*text)].holder.planned : kube::PlannedObject();
+}
+
 std::string ResolvedInstallation::namespace_name() const {
   return installation.recipe ? installation.recipe->namespace_name
                              : installation.place.namespace_name;
@@ -266,9 +271,7 @@ std::string_view ResolvedInstallation::writer() const {
 policy::Setup setup_with_version(const policy::Policy& policy, const policy::Terms& terms,
                                  const ResolvedInstallation& one) {
   policy::Setup setup = one.setup;
-  kube::PlannedObject object;
-  if (const policy::Text* config = one.setup.text(policy::TextFormat::config))
-    object = one.sources[one.setup.number_of(*config)].holder.planned;
+  const kube::PlannedObject object = one.holder_of(TextFormat::config);
   setup.version =
       policy::config_versions(policy, setup, terms, object, one.namespace_name()).front();
   return setup;

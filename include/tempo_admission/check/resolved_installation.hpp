@@ -13,9 +13,11 @@
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::check {
@@ -50,6 +52,8 @@ struct ResolvedInstallation {
   [[nodiscard]] std::string config_map() const {
     return sources.size() == 1 ? sources.front().config_map : "";
   }
+  // The object that holds its file of this format; empty if it has no such file.
+  [[nodiscard]] kube::PlannedObject holder_of(policy::TextFormat format) const;
   // The namespace that Tempo runs in; empty if nothing says it.
   [[nodiscard]] std::string namespace_name() const;
   // What makes its files: a chart's name, or the kind of the operator's resource; may be empty.

@@ -11,9 +11,7 @@
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
-#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/policy.hpp"
-#include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/tenant_bounds.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/retentions.hpp"
@@ -29,12 +27,6 @@ BoundedLimit with_number(std::string_view path, const Limit& limit) {
   if (limit.size == tempo::for_ever || (number <= 0 && policy::is_unlimited_at_zero(path)))
     return {"unlimited", std::numeric_limits<double>::infinity()};
   return {limit.text, number};
-}
-
-kube::PlannedObject holder_of_overrides(const ResolvedInstallation& tempo) {
-  const policy::Text* overrides = tempo.setup.text(policy::TextFormat::overrides);
-  if (overrides == nullptr) return {};
-  return tempo.sources[tempo.setup.number_of(*overrides)].holder.planned;
 }
 
 std::vector<std::string> fields_to_show(
@@ -53,8 +45,9 @@ BoundedTable bounded_table(const policy::Policy& policy, const CheckOptions& opt
   const TenantLimits limits = limits_of_installation(policy, options.tempo, tempo);
   std::vector<std::string> names;
   for (const auto& [name, block] : limits.tenants) names.push_back(name);
-  auto bounds = policy::bounds_of_tenants(policy, names, holder_of_overrides(tempo),
-                                          tempo.namespace_name(), options.now);
+  auto bounds =
+      policy::bounds_of_tenants(policy, names, tempo.holder_of(policy::TextFormat::overrides),
+                                tempo.namespace_name(), options.now);
   BoundedTable table{tempo.installation.place, limits.notes, fields_to_show(limits, bounds)};
   for (const std::string& name : names) {
     BoundedTenant& tenant = table.tenants.emplace_back(BoundedTenant{name});
