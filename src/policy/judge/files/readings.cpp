@@ -31,6 +31,12 @@ bool read_alike(const TextRule& a, const TextRule& b) {
 
 }  // namespace
 
+void ReadConfig::set_contents(tempo::ConfigContents parsed) {
+  contents = std::move(parsed);
+  as_tenant.fields = std::move(contents.fields);
+  as_tenant.placeholders = std::move(contents.placeholders);
+}
+
 tempo::TempoProcess lenient_process(const ChosenVersion& version, const Model& model) {
   tempo::TempoProcess process = version.process();
   process.expand_env = process.legacy_overrides = true;
@@ -164,10 +170,8 @@ const ReadConfig& Readings::config_contents(const ConfigMapText& text,
   contents.emplace();
   contents->as_tenant.name = text.key;
   if (text.fault) return *contents;
-  contents->contents =
-      tempo::config_contents(text.text(), config_settings(text, version), version.other_versions);
-  contents->as_tenant.fields = std::move(contents->contents.fields);
-  contents->as_tenant.placeholders = std::move(contents->contents.placeholders);
+  contents->set_contents(
+      tempo::config_contents(text.text(), config_settings(text, version), version.other_versions));
   return *contents;
 }
 

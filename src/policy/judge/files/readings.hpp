@@ -34,6 +34,8 @@ struct ReadConfig {
   tempo::Tenant as_tenant;         // called like the key, with fields and placeholders
   tempo::ConfigContents contents;  // the rest
 
+  void set_contents(tempo::ConfigContents parsed);
+
   // These borrow from it.
   [[nodiscard]] tempo::ConfigLayer layer() const {
     return {as_tenant.fields, contents.zeroed, as_tenant.placeholders};

@@ -22,10 +22,8 @@ namespace {
 const ReadConfig& parsed_config_of(SetupReading& reading) {
   if (reading.config) return *reading.config;
   ReadConfig& parsed = reading.config.emplace();
-  parsed.contents = tempo::config_contents(reading.text->bytes, {reading.process},
-                                           reading.version.other_versions);
-  parsed.as_tenant.fields = std::move(parsed.contents.fields);
-  parsed.as_tenant.placeholders = std::move(parsed.contents.placeholders);
+  parsed.set_contents(tempo::config_contents(reading.text->bytes, {reading.process},
+                                             reading.version.other_versions));
   return parsed;
 }
 

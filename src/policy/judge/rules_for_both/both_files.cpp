@@ -345,9 +345,8 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   tempo::ConfigSettings settings{review.terms.budget_and_cache.given_to(version.process())};
   settings.expand_env = config_map.readings.after.expands_variables();
   settings.keeps_defaults = review.terms.keeps_defaults && file.may_be_quoted();
-  ReadConfig config{{}, config_contents(text->bytes, settings, version.other_versions)};
-  config.as_tenant.fields = std::move(config.contents.fields);
-  config.as_tenant.placeholders = std::move(config.contents.placeholders);
+  ReadConfig config;
+  config.set_contents(config_contents(text->bytes, settings, version.other_versions));
   const BuiltInDefaults built_in(config_map, config, text);
   BothFiles files{.collector = config_map.findings.collector(),
                   .config = config,
