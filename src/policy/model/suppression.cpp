@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "policy/model/model.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
@@ -25,13 +26,8 @@ bool is_about(const Suppression& one, const Concern& concern) {
 }  // namespace
 
 std::string text_of_day(std::chrono::sys_days day) {
-  const std::chrono::year_month_day date(day);
-  const auto two_digits = [](unsigned number) {
-    return std::string(number < 10 ? "-0" : "-") + std::to_string(number);
-  };
-  return std::to_string(static_cast<int>(date.year())) +
-         two_digits(static_cast<unsigned>(date.month())) +
-         two_digits(static_cast<unsigned>(date.day()));
+  const std::string midnight = rfc3339_text(day);
+  return midnight.substr(0, midnight.find('T'));
 }
 
 bool Suppression::has_expired(std::optional<std::chrono::sys_seconds> now) const {
