@@ -23,6 +23,17 @@ constexpr auto fields_of_tempo_stack = std::to_array<std::string_view>(
      "read.max_bytes_per_tag_values_query", "read.max_search_duration",
      "compaction.block_retention"});
 
+// Returns the breach's path without the tenant's name in front.
+std::string_view path_in_entry(const Diagnostic& breach, const tempo::Tenant& tenant) {
+  return std::string_view(breach.path).substr(std::min(tenant.name.size() + 1, breach.path.size()));
+}
+
+bool can_tempo_stack_set(std::string_view path) {
+  return std::ranges::any_of(fields_of_tempo_stack, [path](std::string_view field) {
+    return is_at_or_below(field, path);
+  });
+}
+
 bool makes_no_metrics(const tempo::Tenant& tenant) {
   return tenant.placeholders.empty() && tenant.field("metrics_generator.processors") == nullptr;
 }
@@ -33,14 +44,11 @@ bool spare_operator_entry(ConfigMapUnderRule& config_map, Mode mode, const tempo
                           const Diagnostic& breach) {
   if (config_map.request.object.labels().find("app.kubernetes.io/managed-by") != "tempo-operator")
     return false;
-  const auto path =
-      std::string_view(breach.path).substr(std::min(tenant.name.size() + 1, breach.path.size()));
-  const auto is_meant = [path](std::string_view field) { return is_at_or_below(field, path); };
-  if (tenant.field(path) != nullptr || std::ranges::any_of(fields_of_tempo_stack, is_meant))
-    return false;
-  if (breach.code == code::tenants_unlimited.code && path.starts_with("metrics_generator.") &&
-      makes_no_metrics(tenant))
-    return true;
+  const std::string_view path = path_in_entry(breach, tenant);
+  if (tenant.field(path) != nullptr || can_tempo_stack_set(path)) return false;
+  const bool lacks_generator_cap =
+      breach.code == code::tenants_unlimited.code && path.starts_with("metrics_generator.");
+  if (lacks_generator_cap && makes_no_metrics(tenant)) return true;
   // Any writer can put the label on a real ConfigMap, so there it lifts no limit that matters.
   if (config_map.review.holder.is == Holder::Is::object) return false;
   Diagnostic warning = breach;
