@@ -17,7 +17,7 @@ namespace tempo_admission::app {
 
 // The writes that the webhook's Events record as refused, or as ones that it would refuse.
 struct RecentWrites {
-  // An Event from before 0.3.0 has no tenant, code or user.
+  // An Event that lacks the annotations of refusal_event_fields.hpp has no tenant, code or user.
   struct Group {
     std::string namespace_name, kind, name, tenant, code, user;
     std::string reason;  // of the Event

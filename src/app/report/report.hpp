@@ -94,7 +94,7 @@ enum class Listed : std::uint8_t { all, by_installation, of_cluster, quiet };
 // True for the findings that the text of a scan gathers in one line for each release.
 [[nodiscard]] bool is_told_by_release(const ReportedFinding& found);
 
-// "3 errors and 14 warnings in all, of which 12 ...", for a page that has listed `unannotated`
+// "3 errors and 14 warnings in all, including 12 ...", for a page that has listed `unannotated`
 // Services in place of their warnings.
 [[nodiscard]] std::string counts_of_findings(const Summary& summary, std::size_t unannotated);
 

@@ -35,7 +35,7 @@ class FilesOfWrite {
 
   [[nodiscard]] ReviewReadings& readings() const { return readings_; }
 
-  // Returns `text`, which is one of the rule's files on that side, or null for a missing file.
+  // Wraps `text`, which is one of the rule's files on that side. Pass null for a missing file.
   [[nodiscard]] TempoFile under(const ConfigMapUnderRule& config_map, Side side,
                                 const ConfigMapText* text) const;
   // Returns the file of the other format than the rule's: from the same object, even if no rule

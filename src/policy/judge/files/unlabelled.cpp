@@ -71,8 +71,6 @@ bool holds_data_source(const kube::Object& object, std::string_view key) {
          is_foreign_file(object.data().find(key).value_or(""), "datasources:");
 }
 
-// The policy must have the option `recognize.unlabelled`, and the rule must ask for the name label
-// and be for a recognizable file.
 bool takes_unlabelled(const Model& model, const TextRule& rule) {
   return model.recognizes_unlabelled && rule.filter.asks_for_tempo &&
          (rule.format == TextFormat::overrides || rule.format == TextFormat::config);
