@@ -9,9 +9,11 @@ tenants:
   limits:
   - {path: ingestion.rate_limit_bytes, max: 20MB}
   - {path: ingestion.rate_limit_bytes, max: 100MB, tenants: ["vip-*"], exception: true}
+  - {path: ingestion.burst_size_bytes, max: 30MB, reason: Tempo grants the burst on top of the rate}
+  - {path: ingestion.burst_size_bytes, max: 100MB, tenants: ["vip-*"], exception: true}
   - {path: metrics_generator.max_active_series, max: 50000}
 configs:
-- name: config
+- name: config  # If your tempo.yaml is in a Secret, add `secrets: true` to this rule, or the file is not checked.
   limits:
   - {path: overrides.defaults.ingestion.rate_strategy, allowed: [global], reason: else each distributor grants the whole rate}
   - {path: overrides.user_configurable_overrides.enabled, allowed: [false], reason: no webhook sees what that API stores}

@@ -9,11 +9,11 @@ tests:
       overrides.yaml: |
         overrides:
           team-a:
-            ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 20000000}
+            ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
             metrics_generator: {max_active_series: 50000}
             compaction: {block_retention: 720h}
           vip-a:
-            ingestion: {rate_limit_bytes: 100000000, burst_size_bytes: 20000000}
+            ingestion: {rate_limit_bytes: 100000000, burst_size_bytes: 100000000}
             metrics_generator: {max_active_series: 50000}
             compaction: {block_retention: 720h}
 
@@ -42,6 +42,24 @@ tests:
   - {code: tenants/above-maximum, path: team-a.metrics_generator.max_active_series}
   - {code: tenants/above-maximum, path: team-a}
   - {code: tenants/above-maximum, path: vip-a.ingestion.rate_limit_bytes}
+
+- name: a large burst does not lift the cap on the rate
+  object:
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: tempo, labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: 3.0.3}}
+    data:
+      overrides.yaml: |
+        overrides:
+          team-b:
+            ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 30000001}
+            metrics_generator: {max_active_series: 50000}
+          vip-b:
+            ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 100000001}
+            metrics_generator: {max_active_series: 50000}
+  denied:
+  - {code: tenants/above-maximum, path: team-b.ingestion.burst_size_bytes}
+  - {code: tenants/above-maximum, path: vip-b.ingestion.burst_size_bytes}
 
 - name: defaults within the caps pass
   object:
