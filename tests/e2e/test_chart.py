@@ -184,10 +184,10 @@ def test_a_secret_that_helm_deletes_cannot_be_ones_own(suffix):
 
 
 @pytest.mark.parametrize("mode,does", [
-    ("off", "judges no object and reports nothing."),
-    ("audit", "changes and refuses nothing. To see whether it is on, who would be blocked and what would change:"),
-    ("warn", "changes and refuses nothing, but warns whoever writes an object with findings."),
-    ("enforce", "adds missing annotations to Services and refuses bad tenant ConfigMaps."),
+    ("off", "checks no object and reports nothing."),
+    ("audit", "changes nothing and rejects nothing. To see whether it is on, who would be blocked and what would change:"),
+    ("warn", "changes nothing and rejects nothing, but warns the user of each violation."),
+    ("enforce", "adds missing annotations to Services and rejects bad tenant ConfigMaps."),
 ])
 def test_the_notes_say_what_the_mode_does(mode, does):
     assert notes("--set", f"mode={mode}").split("\n\n")[1].startswith(f"It {does}")
@@ -277,9 +277,9 @@ def test_the_notes_name_the_mode_of_unlisted_namespaces_and_the_entries_without_
 
 
 def test_the_notes_say_what_is_not_guarded():
-    assert f"A Tempo in the namespace {NAME} is NOT guarded" in notes()
+    assert f"Keep Tempo out of the namespace {NAME}." in notes()
     assert "set readConfigMaps.enabled=true" in notes()
-    assert "may get ConfigMaps in all namespaces" in notes("--set", "readConfigMaps.enabled=true")
+    assert "get ConfigMaps cluster-wide" in notes("--set", "readConfigMaps.enabled=true")
 
 
 def test_nothing_is_scraped_twice():

@@ -87,14 +87,14 @@ def test_a_mistake_fails_the_rendering(policy, why):
 def test_a_file_that_extends_needs_no_webhooks_either():
     text = yaml.safe_dump({**HEAD, "extends": "default", "mode": "audit", **CHANGES["limit"]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
-    assert "It changes and refuses nothing." in said and "configs in audit: config" in said
+    assert "It changes nothing and rejects nothing." in said and "configs in audit: config" in said
 
 
 def test_the_notes_say_what_a_file_that_stands_alone_leaves_out():
     rule = {"name": "mine", "selector": TEMPO, "key": "overrides.yaml", "format": "overrides"}
     text = yaml.safe_dump({**HEAD, "exempt": {"namespaces": ["a"]}, "tenants": [rule]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
-    for words in ("It changes and refuses nothing.", "has no `extends`", "services: no rule", "tenants in audit: mine",
+    for words in ("It changes nothing and rejects nothing.", "has no `extends`", "services: no rule", "tenants in audit: mine",
                   "exempt namespaces: a, kube-node-lease, tempo-admission\n", "charts that count as Tempo: none\n"):
         assert words in said
 
@@ -102,7 +102,7 @@ def test_the_notes_say_what_a_file_that_stands_alone_leaves_out():
 def test_the_notes_leave_the_reach_of_own_rules_to_the_program():
     said = notes(*values({"preset": "recommended", "recognize": {"charts": ["traces"]}, **CHANGES["narrower"]}), "--set", "mode=enforce")
     assert "charts that count as Tempo: traces\n" in said and "| tempo-admission policy validate -" in said
-    assert "refuses updates" not in said
+    assert "rejects updates" not in said
 
 
 LOSS = "change/loses-traces"
@@ -133,8 +133,8 @@ def test_refuse_losses_is_never_ignored(policy, why):
     assert why in refusal(*GIVEN, *values({**policy, "refuseLosses": True}))
 
 
-@pytest.mark.parametrize("mode, said", [("enforce", "refuses updates that lose stored traces"),
-                                        ("warn", "policy.refuseLosses refuses nothing in mode warn")])
+@pytest.mark.parametrize("mode, said", [("enforce", "rejects updates that lose stored traces"),
+                                        ("warn", "policy.refuseLosses rejects nothing in mode warn")])
 def test_the_notes_say_whether_losses_are_refused(mode, said):
     assert said in notes(*values({"refuseLosses": True}), "--set", f"mode={mode}")
 

@@ -167,13 +167,13 @@ def test_the_notes_of_an_upgrade_say_only_what_changes_or_needs_action(release):
     assert len(paragraphs("--values", CHART / "recommended-values.yaml")) > 8
     assert paragraphs("--set", "replicaCount=3") == []
     enforcing = "\n".join(paragraphs(*TO_ENFORCE))
-    assert "In force:" in enforcing and "the API server refuses" in enforcing and "kubectl delete" in enforcing
-    assert "certificate" not in enforcing and "NOT guarded" not in enforcing and "may get ConfigMaps" not in enforcing
+    assert "In force:" in enforcing and "the API server rejects" in enforcing and "kubectl delete" in enforcing
+    assert "certificate" not in enforcing and "Keep Tempo out" not in enforcing and "get ConfigMaps" not in enforcing
     limited = "\n".join(paragraphs(*GOOD, checks=1))
-    assert "In force:" in limited and "While no pod answers" not in limited
-    assert paragraphs("--set", "mode=audit")[-1].startswith("WARNING: an outage still refuses writes")
-    assert [text[:39] for text in paragraphs()] == ["WARNING: an outage still refuses writes"]
-    assert paragraphs("--set", "failurePolicy=Ignore") == ["While no pod answers, the API server now stores every write unchecked."]
+    assert "In force:" in limited and "While the webhook is down" not in limited
+    assert paragraphs("--set", "mode=audit")[-1].startswith("WARNING: an outage still rejects writes")
+    assert [text[:39] for text in paragraphs()] == ["WARNING: an outage still rejects writes"]
+    assert paragraphs("--set", "failurePolicy=Ignore") == ["While the webhook is down, the API server now stores every write unchecked."]
 
 
 def test_check_says_why_the_installed_policy_leaves_a_live_service_alone(cluster, release):

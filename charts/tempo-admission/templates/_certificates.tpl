@@ -46,7 +46,7 @@ caBundle. When a new CA is due, ca.crt trusts the old one too, which running pod
 */}}
 {{- define "tempo-admission.madeByHelm" -}}
 {{- if not (lookup "v1" "Service" "default" "kubernetes") }}
-{{- fail "certificates.source=helm needs a cluster to keep the certificate in, and found no Service default/kubernetes. With Argo CD, `helm template` or `helm diff` set certificates.source to cert-manager, secret or openshift; to try `helm template`, add --set certificates.source=cert-manager --api-versions cert-manager.io/v1, and for a dry run --dry-run=server. In a cluster, the installer needs the right to get that Service" }}
+{{- fail "certificates.source=helm needs a cluster to keep the certificate in, and found no Service default/kubernetes. With Argo CD, `helm template` or `helm diff` set certificates.source to cert-manager, secret or openshift; to try `helm template`, add --set certificates.source=cert-manager --api-versions cert-manager.io/v1, and for a dry run --dry-run=server. In a cluster, the installer needs the RBAC permission to get that Service" }}
 {{- end }}
 {{- $name := include "tempo-admission.fullname" . }}
 {{- $namespace := include "tempo-admission.namespace" . }}
