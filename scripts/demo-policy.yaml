@@ -1,7 +1,7 @@
 # The README's rules, which `make run` serves, and a namespace that only audits.
 policy:
   preset: recommended
-  severity: {configmap/defaults-above-limit: error}
+  severity: {configmap/defaults-above-limit: error}  # The cap also applies to Tempo's defaults.
   services:
   - name: owner
     selector: {matchLabels: {app.kubernetes.io/name: tempo}}
@@ -9,6 +9,6 @@ policy:
   tenants:
   - name: overrides
     limits:
-    - {path: ingestion.rate_limit_bytes, max: 20MB}
+    - {path: ingestion.rate_limit_bytes, max: 50MB}
   namespaceModes:
   - {namespaces: [staging], mode: audit}

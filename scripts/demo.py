@@ -25,7 +25,7 @@ LOG = ROOT / "build" / "demo.log"
 START_SECONDS = 10
 
 POLICY = os.path.relpath(ROOT / "scripts" / "demo-policy.yaml")
-FAST_TENANT = "overrides:\n  shop:\n    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}\n"
+FAST_TENANT = "overrides:\n  shop:\n    ingestion: {rate_limit_bytes: 60000000, burst_size_bytes: 60000000}\n"
 ABOUT_THE_GOSSIP_RING = "Port 7946 speaks memberlist, not HTTP. To scrape it anyway: make run DEMO='--policy preset:scrape-gossip-ring'"
 
 
@@ -46,7 +46,7 @@ def review_of_fast_tenant(namespace: str) -> dict:
 QUESTIONS = [
     ("Helm creates the distributor's Service", "mutate", recorded_review("component-gets-three-annotations"), ""),
     ("Helm creates the gossip-ring Service", "mutate", recorded_review("gossip-ring-opted-out"), ABOUT_THE_GOSSIP_RING),
-    ("Somebody gives a tenant 30 MB/s", "validate", review_of_fast_tenant("tempo"), ""),
+    ("Somebody gives a tenant 60 MB/s", "validate", review_of_fast_tenant("tempo"), ""),
     ("The same write in the namespace staging", "validate", review_of_fast_tenant("staging"), ""),
 ]
 
@@ -161,7 +161,7 @@ def show_how_to_try(webhook):
 
 
 def show_next_step(program, policy: str):
-    print("\n" + ink.bold("Try your own manifest; docs/first-policy.md goes on from there"))
+    print("\n" + ink.bold("Try your own manifest; docs/install.md goes on from there"))
     print("   " + shlex.join([program, "check", "--policy", policy, "YOUR-MANIFEST.yaml"]), flush=True)
 
 

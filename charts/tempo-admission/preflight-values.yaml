@@ -2,8 +2,8 @@
 #
 #   helm upgrade RELEASE grafana-community/tempo-distributed -f values.yaml -f preflight-values.yaml
 #
-# A hook creates a copy of each of Tempo's ConfigMaps, which the webhook judges in the place of the original. No pod mounts
-# the copies, and Helm deletes them again. See docs/preflight.md.
+# A hook creates a copy of each of Tempo's ConfigMaps, which the webhook checks in the place of the original. No pod mounts
+# the copies, and Helm deletes them again. See docs/enforcing.md#the-preflight-hook.
 #
 # Helm replaces lists, so if your values have extraObjects, add this item to them.
 # There is no hook before a rollback: if that failed, Helm 3 would lock the release.

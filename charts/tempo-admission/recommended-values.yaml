@@ -6,7 +6,7 @@ policy:
   # Whoever may write ConfigMaps in Tempo's namespace may confirm a loss of traces there.
   ownersConfirm: true
 
-# Grants the webhook `get` on ConfigMaps in all namespaces, so that it can judge a workload together with the files that it mounts.
+# Grants the webhook `get` on ConfigMaps in all namespaces, so that it can check a workload together with the files that it mounts.
 readConfigMaps:
   enabled: true
 
@@ -14,5 +14,5 @@ readConfigMaps:
 events:
   enabled: true
 
-# With failurePolicy=Fail, an outage of the webhook holds back Tempo's new workloads together with its ConfigMaps. It grants no right.
+# With failurePolicy=Fail, an outage of the webhook holds back Tempo's new workloads together with its ConfigMaps. It grants no RBAC permission.
 rolloutsFailClosed: true

@@ -12,7 +12,7 @@ rolloutsFailClosed: false
 # -- Seconds that the API server waits for a validation; at most 15 where it fails open, and 3 for a mutation. This and the CPU request [bound the burst of rollouts that a pod on a full node can check](../../docs/performance.md#a-burst-of-rollouts)
 timeoutSeconds: 10
 readConfigMaps:
-  # -- [Let the webhook read](../../docs/install.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can
+  # -- [Let the webhook read](README.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can
   # refuse a Tempo that would not start. Grants `get` on ConfigMaps in all namespaces
   enabled: false
   # -- The NetworkPolicy's egress rules for reaching the API server; empty: the ports 443, 6443 and 8443 of any address
@@ -30,7 +30,7 @@ policy:
   # -- [Let the owners of a namespace confirm a loss there](../../docs/keeping-traces.md#in-tempos-namespace); needs `readConfigMaps.enabled`.
   # A policy file that has the key `ownersConfirm` wins, and one in `existingConfigMap` needs that key
   ownersConfirm: false
-  # -- [A lower mode for some namespaces](../../docs/install.md#in-some-namespaces-only), such as
+  # -- [A lower mode for some namespaces](../../docs/audit-mode.md#enforce-in-some-namespaces-only), such as
   # `[{namespaces: [staging], mode: enforce}, {namespaces: ["*"], mode: audit}]`. The first match decides
   namespaceModes: []
   # -- Changes to the preset's rules for Services, by `name`, and new rules. This value and those up to `commonAnnotations` are

@@ -1,4 +1,4 @@
-# Annotations for Prometheus, and nothing else: no ConfigMap is judged, and no webhook sends one.
+# Annotations for Prometheus, and nothing else: no ConfigMap is checked, and no webhook sends one.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
 extends: recommended

@@ -1,5 +1,5 @@
 # Everything but the certificate: add the component that certs/make-certs.sh writes, or the one under
-# components/cert-manager. docs/install.md shows both.
+# components/cert-manager. docs/kustomize.md shows both.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: tempo-admission

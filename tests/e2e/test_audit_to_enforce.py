@@ -6,16 +6,16 @@ from dataclasses import replace
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import add_values, edit_values, follow, uninstall, upgrade
+from harness.documented_steps import UPGRADE, add_values, edit_values, follow, has_first_annotations, install_with_helm, uninstall, upgrade
 from harness.installation import NAME
-from harness.objects import BAD_OVERRIDES, SERVES_METRICS, service, tenants
+from harness.objects import BAD_OVERRIDES, service, tenants
 from harness.processes import wait_until
 from harness.release import Release
 from harness.reports import DEFINITIONS, report_api
 from harness.scanner import scan_as_installed
 from support.sequences.releases import START, objects_of, runtime_of
 
-INSTALL, AUDIT = sections("install.md"), sections("audit-mode.md")
+AUDIT, SCANNING = sections("audit-mode.md"), sections("scan.md")
 PROD, STAGING = "tempo-prod", "tempo-staging"
 ONLY_OURS = (f"--namespace={PROD}", f"--namespace={STAGING}")  # Other tests leave their objects.
 
@@ -54,7 +54,7 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
     def annotated_after_a_scan():
         done = scan_as_installed(installation, *ONLY_OURS)
         assert done.returncode == 1, done.stderr
-        return [name for name in (PROD, STAGING) if cluster.api.get("Service", name, "querier").annotations == SERVES_METRICS]
+        return [name for name in (PROD, STAGING) if has_first_annotations(cluster.api.get("Service", name, "querier"))]
 
     def report():
         return reader.type(" ".join([shell_blocks(AUDIT["Get the report"])[0].strip(), *ONLY_OURS]), exit_codes=(1,))
@@ -63,23 +63,22 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
         return json.loads(reader.type(f"kubectl get {reports} -A -o json"))["items"]
 
     reader = Reader(cluster, installation.folder / "reader", installation.port)
-    reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    install_with_helm(reader, installation)
     installation.run_pods()
 
     assert report().endswith(shown_output("Get the report"))
-    reader.type(shell_blocks(AUDIT["Hand it over"])[0].replace(">", " ".join([*ONLY_OURS, ">"])))
+    reader.type(shell_blocks(AUDIT["Share the report"])[0].replace(">", " ".join([*ONLY_OURS, ">"])))
     assert "Yes, in audit mode" in (reader.folder / "report.html").read_text()
-    add_values(AUDIT["Scan from inside the cluster"], reader)
-    reader.type(*shell_blocks(AUDIT["Scan from inside the cluster"]))
-    add_values(INSTALL["Existing Services"], reader)
-    reader.type(*shell_blocks(INSTALL["Existing Services"]))
+    for heading in ("Policy reports", "Annotating existing Services"):
+        add_values(SCANNING[heading], reader)
+        reader.type(UPGRADE)
     assert annotated_after_a_scan() == []
     assert [report["scope"]["name"] for report in stored_reports() if report["summary"]["fail"]] == ["old-tenants"]
     assert shorten(PROD, 60).ok
     without_time = re.sub(r"\S+ \S+ UTC\n", "", shown_output("Recent writes"))
     wait_until(lambda: without_time in report(), "an Event")
 
-    follow(INSTALL["In some namespaces only"], reader, installation)
+    follow(AUDIT["Enforce in some namespaces only"], reader, installation)
     assert (shorten(PROD, 50).ok, shorten(STAGING, 50).ok) == (True, False)
     assert annotated_after_a_scan() == [STAGING]
 
@@ -101,11 +100,11 @@ def test_services_are_annotated_while_all_else_is_only_audited(cluster, installa
                                              cluster.api.replace(shortened, dry_run=True))]
 
     reader = Reader(cluster, installation.folder / "reader", installation.port)
-    reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    install_with_helm(reader, installation)
     installation.run_pods()
-    recipe = INSTALL["Annotate now, and only audit the rest"]
+    recipe = sections("policy-modes.md")["Annotate now, and only audit the rest"]
     follow(recipe, reader, installation)
-    assert cluster.api.create(service(PROD), dry_run=True).annotations == SERVES_METRICS
+    assert has_first_annotations(cluster.api.create(service(PROD), dry_run=True))
     assert refused() == [False, False]
     summary = reader.type("tempo-admission policy validate policy-values.yaml")
     assert set(re.findall(r"(?m)^  ([a-z]+)\S*: enforce", summary)) == {"services"}, summary

@@ -18,7 +18,7 @@ from harness.processes import wait_until
 from harness.release import Release
 from harness.scanner import Scanner, access_flags, installed_arguments, scan
 
-WEEK_LATER = sections("audit-mode.md")["A week later"]
+WEEK_LATER = sections("policy-modes.md")["Violations of the last week"]
 COUNTER = "tempo_admission_refused_writes_total"
 TEAMS = [f"team-{number}" for number in range(12)]
 USERS = ["deployer", "on-call", "pipeline"]
@@ -37,7 +37,7 @@ class Write:
 
 
 def drawn_week():
-    """A team writes nothing after a stored fault, because docs/audit-mode.md lists that as a difference."""
+    """A team writes nothing after a stored fault, because docs/policy-modes.md lists that as a difference."""
     draw, teams = random.Random(7), list(TEAMS)
     for number in range(42):
         is_faulty = len(teams) > 3 and draw.random() < 0.3

@@ -3,8 +3,8 @@
 import re
 
 import pytest
-from harness.documented import Reader, shell_blocks
-from harness.documented_steps import INSTALL, apply_folder, edit_values, install_with_kustomize, uninstall, upgrade
+from harness.documented import Reader
+from harness.documented_steps import SCAN, apply_folder, edit_values, install_with_helm, install_with_kustomize, uninstall, upgrade
 from harness.installation import NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, service, tenants
 from harness.processes import wait_until
@@ -18,7 +18,7 @@ class HelmGuide:
     namespace = NAMESPACE
 
     def install(self, reader, installation):
-        reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+        install_with_helm(reader, installation)
         installation.run_pods()
 
     def change(self, reader, installation, mode, rules):
@@ -71,7 +71,7 @@ def test_audit_enforce_a_deleted_key_and_the_way_back(cluster, installation, gui
 
     step("audit", RULES | {"exempt": {"namespaces": [vendor]}}, set())
     assert cluster.api.create(tenants(home, BAD_OVERRIDES, "typo")).ok
-    scan = f"{shell_blocks(INSTALL['3. Read the findings'])[0].strip()} -n {home}"
+    scan = f"{SCAN} -n {home}"
     wait_until(lambda: re.search(rf"{home}/typo .* would refuse", reader.type(scan, exit_codes=(1,))), "an Event")
     step("enforce", {}, {home, "deletion", "annotation"})
     step("enforce", {"exempt": None}, {home, vendor, "deletion", "annotation"})

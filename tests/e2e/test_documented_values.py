@@ -5,7 +5,7 @@ import re
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import INSTALL, OPERATE, follow, uninstall
+from harness.documented_steps import INSTALL, OPERATE, follow, install_with_helm, uninstall
 from harness.installation import NAME, NAMESPACE
 from harness.objects import GOOD_OVERRIDES, monitoring_kind, tenants
 from harness.processes import wait_until
@@ -21,7 +21,7 @@ def installation(documented_installation):
 def reader(cluster, installation):
     """Has followed the numbered steps of docs/install.md until the webhook enforces."""
     reader = Reader(cluster, installation.folder / "reader", installation.port)
-    reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    install_with_helm(reader, installation)
     installation.run_pods()
     follow(INSTALL["4. Enforce"], reader, installation)
     return reader

@@ -1,29 +1,42 @@
-"""docs/install.md, docs/operations.md and the chart's page, typed in as they are: two stories, each in its order."""
+"""The guide, docs/kustomize.md and the chart's page, typed in as they are: two stories, each in its order."""
 
 import re
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import UPGRADE, apply_folder, edit_values, follow, install_with_kustomize
+from harness.documented_steps import (
+    HELM_UNINSTALL,
+    INSTALL,
+    KUSTOMIZE,
+    OPERATE,
+    TURN_OFF,
+    UPGRADE,
+    apply_folder,
+    edit_values,
+    follow,
+    has_first_annotations,
+    install_with_helm,
+    install_with_kustomize,
+)
 from harness.installation import CONFIGURATIONS, NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tenants
-from harness.policy_check import checking_policies
 from harness.processes import wait_until
 from harness.release import INSTALLED
 from harness.tools import DOCUMENTS
 
-INSTALL, OPERATE = sections("install.md"), sections("operations.md") | sections("troubleshooting.md")
-CHART_PAGE = sections("../charts/tempo-admission/README.md")
+TROUBLESHOOTING, CHART_PAGE = sections("troubleshooting.md"), sections("../charts/tempo-admission/README.md")
+PAGES = [INSTALL, OPERATE, KUSTOMIZE, TROUBLESHOOTING, CHART_PAGE,
+         *map(sections, ("audit-mode.md", "annotating-services.md", "validating-tenants.md"))]
 FOLDER = "my-tempo-admission"
-TYPED = {"1. An image", "2. Install in audit mode", "4. Enforce", "A certificate of your own",
-         "Start the pods", "Add your policy", "Apply each change", "Certificates", "Changing the policy",
-         "A policy of your own"}
-TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall", "Remove what is left"}
-TYPED_IN_TUTORIAL = {"Try it"}
+TYPED = {"1. Build the image", "2. Write your first policy", "3. Install in audit mode", "4. Enforce", "5. Go back or uninstall",
+         "A certificate of your own", "Start the pods", "Add your policy", "Apply each change", "Renew the certificate",
+         "Changing the policy", "A policy of your own", "Is the webhook called?", "If the webhook is down"}
+TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}
+TYPED_IN_TUTORIAL = {"Try it", "Annotate existing Services", "Why was my Service not patched?", "What the built-in rules reject",
+                     "Read a rejection", "Shorten a retention on purpose"}
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
 TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}
-TYPED_IN_AUDIT_TO_ENFORCE = {"3. Read the findings", "Existing Services", "In some namespaces only",
-                             "Annotate now, and only audit the rest"}
+TYPED_IN_AUDIT_TO_ENFORCE = {"Get the report", "Share the report", "Enforce in some namespaces only"}
 AGAIN = f"kubectl apply -k {FOLDER}"
 
 
@@ -49,23 +62,22 @@ def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, 
 
 
 def test_every_section_with_commands_is_typed_in_here():
-    found = {heading for page in (INSTALL, OPERATE, CHART_PAGE) for heading, text in page.items() if shell_blocks(text)}
+    found = {heading for page in PAGES for heading, text in page.items() if shell_blocks(text)}
     assert found == (TYPED | TYPED_IN_GITOPS | TYPED_IN_TUTORIAL | TYPED_IN_PROVISIONING | TYPED_IN_DOCUMENTED_VALUES
                      | TYPED_IN_AUDIT_TO_ENFORCE)
 
 
 def test_no_command_escapes_the_tests_in_a_block_without_a_language():
-    assert not [heading for page in (INSTALL, OPERATE, CHART_PAGE) for heading, text in page.items()
+    assert not [heading for page in PAGES for heading, text in page.items()
                 if re.search(r"(?m)^```\n(helm|kubectl|tempo-admission) ", text)]
 
 
 def install_to_look_first(cluster, reader, installation):
-    image, = shell_blocks(INSTALL["1. An image"])
+    image, = shell_blocks(INSTALL["1. Build the image"])
     reader.type(image)
-    install, probe = shell_blocks(INSTALL["2. Install in audit mode"])
-    reader.type(install)
+    install_with_helm(reader, installation)
     installation.run_pods()
-    reader.type(probe)
+    reader.type(*shell_blocks(TROUBLESHOOTING["Is the webhook called?"]))
     about_probe = wait_until(lambda: decisions_about("probe", "tempo", installation), "two lines in the log")
     assert sorted(record["phase"] for record in about_probe) == ["mutate", "validate"]
 
@@ -78,10 +90,7 @@ def decisions_about(name, namespace, installation):
 
 
 def enforce(cluster, reader, installation):
-    upgrade, = shell_blocks(INSTALL["4. Enforce"])
-    with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
-        reader.type(upgrade)
-    installation.roll_out()
+    follow(INSTALL["4. Enforce"], reader, installation)
     wait_until_refused(cluster)
 
 
@@ -95,12 +104,12 @@ def add_a_limit(cluster, reader, installation):
     assert "tenants in enforce: declared-tenants, overrides" in notes
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES), dry_run=True).ok
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES.replace("1000000", "50000001")), dry_run=True).code == 422
-    assert cluster.api.create(service("tempo"), dry_run=True).annotations == SERVES_METRICS
+    assert has_first_annotations(cluster.api.create(service("tempo"), dry_run=True))
 
 
 def use_a_policy_of_ones_own(cluster, reader, installation):
     text = reader.type("tempo-admission policy default").replace("prometheus.io/path: /metrics", "prometheus.io/path: /other")
-    edit_values(reader, {"policy": {"tenants": None, "preset": "default", "inline": text}})
+    edit_values(reader, {"policy": {"services": None, "tenants": None, "preset": "default", "inline": text}})
     follow(OPERATE["Changing the policy"], reader, installation)
     answer = cluster.api.create(service("tempo"), dry_run=True)
     assert answer.annotations.items() >= {**SERVES_METRICS, "prometheus.io/path": "/other"}.items()
@@ -114,14 +123,13 @@ def back_to_audit(cluster, reader, installation):
 
 
 def uninstall(cluster, reader, installation):
-    command, = re.findall(r"`(helm uninstall [^`]*)`", INSTALL["5. Go back or uninstall"])
-    reader.type(command)
+    reader.type(HELM_UNINSTALL)
     assert not cluster.kubectl("get", INSTALLED, "--namespace", NAMESPACE, "--output", "name").stdout
 
 
 def apply_audit_only(cluster, reader, installation):
     install_with_kustomize(reader, installation)
-    assert f"```yaml\n{(reader.folder / FOLDER / 'kustomization.yaml').read_text()}```" in INSTALL["Add your policy"]
+    assert f"```yaml\n{(reader.folder / FOLDER / 'kustomization.yaml').read_text()}```" in KUSTOMIZE["Add your policy"]
     assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).ok
 
 
@@ -133,7 +141,7 @@ def apply_enforce(cluster, reader, installation):
 
 
 def renew_the_certificate(cluster, reader, installation):
-    status, renew = shell_blocks(OPERATE["Certificates"])
+    status, renew = shell_blocks(KUSTOMIZE["Renew the certificate"])
     assert "bundle: 1 CA" in reader.type(status)
     serial = reader.type(f"openssl x509 -noout -serial -in {FOLDER}/certificates/tls.crt")
     reader.type(renew)
@@ -142,7 +150,7 @@ def renew_the_certificate(cluster, reader, installation):
 
 
 def rotate_the_ca_in_the_order_of_the_table(cluster, reader, installation):
-    steps = re.findall(r"`(certs/make-certs\.sh rotate \S+ \S+)`", OPERATE["Certificates"])
+    steps = re.findall(r"`(certs/make-certs\.sh rotate \S+ \S+)`", KUSTOMIZE["Renew the certificate"])
     assert [step.split()[-1] for step in steps] == ["add-ca", "swap-leaf", "drop-ca"]
     for step in steps:
         reader.type(step.replace("DIR", f"{FOLDER}/certificates"))
@@ -190,20 +198,20 @@ def apply_audit_again(cluster, reader, installation):
 
 def turn_it_off(cluster, reader, installation):
     out, = shell_blocks(sections("emergencies.md")["The webhook is down"])
-    assert f"`{out.strip()}`" in INSTALL["5. Go back or uninstall"]
+    assert out.strip() == TURN_OFF and shell_blocks(OPERATE["If the webhook is down"]) == [out]
     reader.type(out)
     assert all(cluster.api.get(kind, None, NAME).code == 404 for kind in CONFIGURATIONS)
 
 
 def remove_everything(cluster, reader, installation):
     command = f"kubectl delete -k {FOLDER} --ignore-not-found"
-    assert f"`{command}`" in INSTALL["Apply each change"]
+    assert f"`{command}`" in KUSTOMIZE["Apply each change"]
     reader.type(f"{command} --wait=false")  # a namespace is removed when its controller has emptied it
     assert cluster.api.get("Deployment", NAMESPACE, NAME).code == 404
     cluster.finalize_namespace(NAMESPACE)
 
 
 def test_pages_name_only_files_that_exist():
-    for page in ("install.md", "operations.md", "troubleshooting.md", "emergencies.md", "production.md"):
+    for page in ("install.md", "kustomize.md", "operations.md", "troubleshooting.md", "emergencies.md", "production.md"):
         for word in re.findall(r"\b(?:manifests|certs|charts)/[\w./-]+\w", (DOCUMENTS / page).read_text()):
             assert (DOCUMENTS.parent / word).exists(), f"{page} names {word}"

@@ -7,7 +7,7 @@ import pytest
 import yaml
 from harness import charts, provisioning
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import INSTALL, follow, merged, uninstall
+from harness.documented_steps import INSTALL, follow, install_with_helm, merged, uninstall
 from harness.gateway import Gateway
 from harness.installation import NAME, NAMESPACE, Installation
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, tenants, unique
@@ -35,7 +35,7 @@ def installation(cluster, folder):
 def reader(cluster, installation):
     reader = Reader(cluster, installation.folder / "reader", installation.port)
     (reader.folder / "charts" / "tempo-tenants").symlink_to(provisioning.CHART)
-    reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    install_with_helm(reader, installation)
     installation.run_pods()
     follow(INSTALL["4. Enforce"], reader, installation)
     return reader
@@ -88,7 +88,7 @@ class Engineer:
         (tempo.reader.folder / self.name).touch(mode=0o600)
         (tempo.reader.folder / self.name).write_text(yaml.safe_dump(config))
         assert "forbidden" in self.type("kubectl get configmaps --namespace tempo", exit_code=1)
-        self._grant(re.search(r"\*\*Rights:\*\* (.*)", PAGE[heading])[1])
+        self._grant(re.search(r"\*\*RBAC:\*\* (.*)", PAGE[heading])[1])
 
     def type(self, command, exit_code=0):
         command = re.sub(r"--namespace tempo(?!\S)", f"--namespace {self._tempo.namespace}", command)

@@ -5,13 +5,13 @@ import re
 import pytest
 import yaml
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import UPGRADE, add_values, edit_values, uninstall
+from harness.documented_steps import HELM_INSTALL, HELM_UNINSTALL, SCAN, TURN_OFF, UPGRADE, WRITE_POLICY, add_values, edit_values, uninstall
 from harness.installation import NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, tenants
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
 
-INSTALL, TESTING = sections("install.md"), sections("recipes/test-your-policy.md")
+AUDIT, TESTING = sections("audit-mode.md"), sections("recipes/test-your-policy.md")
 PROD, STAGING = "tempo-prod", "tempo-staging"
 
 
@@ -44,16 +44,16 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
         return [name for name in (PROD, STAGING) if not cluster.api.create(tenants(name, text, "probe"), dry_run=True).ok]
 
     def scan(exit_code):
-        return type_(f"{shell_blocks(INSTALL['3. Read the findings'])[0].strip()} -n {STAGING}", (exit_code,))
+        return type_(f"{SCAN} -n {STAGING}", (exit_code,))
 
     reader = Reader(cluster, installation.folder / "reader", installation.port)
-    type_(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    type_(WRITE_POLICY + HELM_INSTALL)
     installation.run_pods()
     assert cluster.api.create(tenants(STAGING, with_rate("shop"))).ok
     assert refusing(BAD_OVERRIDES) == [] and re.search(r"audit .*  ready", scan(0))
 
-    add_values(INSTALL["In some namespaces only"], reader)
-    upgrade(shell_blocks(INSTALL["In some namespaces only"])[0])
+    add_values(AUDIT["Enforce in some namespaces only"], reader)
+    upgrade(shell_blocks(AUDIT["Enforce in some namespaces only"])[0])
     assert refusing(BAD_OVERRIDES) == [STAGING]
 
     type_(shell_blocks(TESTING["1. Write the limit"])[0].split("\n", 1)[1])
@@ -76,12 +76,12 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
     assert [refusing(with_rate(name)) for name in ("shop", "ads")] == [[], [STAGING]] and re.search(r"enforce .*  ready", scan(0))
 
     type_(*shell_blocks(sections("upgrading.md")["If you installed with `--set`"]))
+    type_(WRITE_POLICY)  # It must keep the saved values.
     edit_values(reader, {"failurePolicy": "Fail", "policy": {"namespaceModes": None}})
     upgrade(UPGRADE)
     assert refusing(BAD_OVERRIDES) == [PROD, STAGING] and refusing(with_rate("ads")) == [STAGING]
 
-    last_step = INSTALL["5. Go back or uninstall"]
-    type_(re.search(r"`(kubectl delete .*?)`", last_step)[1])
+    type_(TURN_OFF)
     wait_until(lambda: refusing(BAD_OVERRIDES) == [], "the calls to stop")
-    type_(re.search(r"`(helm uninstall .*?)`", last_step)[1])
+    type_(HELM_UNINSTALL)
     assert not cluster.api.list("Deployment", NAMESPACE)

@@ -7,10 +7,10 @@ import subprocess
 
 import pytest
 import yaml
-from harness.documented import Reader, shell_blocks
-from harness.documented_steps import INSTALL, edit_values, uninstall, upgrade
+from harness.documented import Reader, sections
+from harness.documented_steps import INSTALL, SCAN, edit_values, follow, has_first_annotations, install_with_helm, uninstall
 from harness.installation import NAME, NAMESPACE
-from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tenants
+from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, service, tenants
 from harness.processes import wait_until
 from harness.release import CHART
 from harness.tools import DOCUMENTS
@@ -101,24 +101,24 @@ def installation(documented_installation):
 @pytest.mark.parametrize("platform", [autopilot, gardener, openshift])
 def test_the_guide_leads_from_audit_mode_to_enforcing(cluster, installation, platform):
     def is_ready_in(mode):
-        report = reader.type(f"{shell_blocks(INSTALL['3. Read the findings'])[0].strip()} -n {namespace}")
+        report = reader.type(f"{SCAN} -n {namespace}")
         return re.search(rf"{namespace} +{mode} .*  ready\n$", report) and "does not send" not in report
 
     namespace = cluster.create_namespace("managed")
     assert cluster.api.create(tenants(namespace, GOOD_OVERRIDES)).ok
     reader = Reader(cluster, installation.folder / "reader", installation.port)
     with platform(cluster) as act_on_release:
-        reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+        install_with_helm(reader, installation)
         act_on_release()
         installation.run_pods()
         assert is_ready_in("audit")
 
         edit_values(reader, {"scan": {"enabled": True}})
-        upgrade(reader, installation, *shell_blocks(INSTALL["4. Enforce"]))
+        follow(INSTALL["4. Enforce"], reader, installation)
         act_on_release()
         installation.wait_until_called()
         assert "overrides/unknown-field" in cluster.api.create(tenants(namespace, BAD_OVERRIDES)).message
-        assert cluster.api.create(service(namespace)).annotations == SERVES_METRICS
+        assert has_first_annotations(cluster.api.create(service(namespace)))
         assert is_ready_in("enforce")
 
 
@@ -140,5 +140,6 @@ def test_argo_cd_and_flux_ignore_autopilots_expression_and_nothing_else_of_the_s
 
 
 def test_the_pages_values_for_an_api_server_with_a_name_open_dns(cluster, tmp_path):
-    (tmp_path / "values.yaml").write_text(re.findall(r"(?s)```yaml\n(.*?)```", INSTALL["Let it read ConfigMaps"])[-1])
+    section = sections("../charts/tempo-admission/README.md")["Let it read ConfigMaps"]
+    (tmp_path / "values.yaml").write_text(re.findall(r"(?s)```yaml\n(.*?)```", section)[-1])
     assert may_use_dns(rendered(cluster, "NetworkPolicy", tmp_path / "values.yaml"))

@@ -1,15 +1,15 @@
 """The manual's commands leave the cluster as it was, and keep what users wrote."""
 
 import json
-import re
 
 from harness.documented import Reader, shell_blocks
-from harness.documented_steps import INSTALL
+from harness.documented_steps import HELM_UNINSTALL, TURN_OFF
 from harness.installation import NAME, NAMESPACE, Installation
 from harness.objects import GOOD_OVERRIDES, SERVES_METRICS, service, tenants
 from harness.processes import wait_until
 from harness.reports import report_api
 from harness.scanner import scan_as_installed
+from harness.tools import DOCUMENTS
 
 OWNER = "example.com/owner"
 RULE = {"name": "owner", "selector": {"matchLabels": {"app.kubernetes.io/name": "tempo"}}, "annotations": {OWNER: "tracing"}}
@@ -50,12 +50,13 @@ def test_uninstalling_as_the_page_says_leaves_nothing(whole_cluster, folder, req
                     f"--set scan.enabled=true,scan.reports=true --set-json 'policy.services={json.dumps([RULE])}' --wait")
         installation.run_pods()
         use(cluster, installation, namespace)
-        for command in re.findall(r"`((?:kubectl delete|helm uninstall) [^`]*)`", INSTALL["5. Go back or uninstall"]):
-            reader.type(command)
+        reader.type(TURN_OFF)
+        reader.type(HELM_UNINSTALL)
+        *clean_up, delete_namespace = shell_blocks((DOCUMENTS / "recipes/remove-what-is-left.md").read_text())
         for _ in range(2):  # The second time, there is nothing to remove.
-            for block in shell_blocks(INSTALL["Remove what is left"])[:-1]:
+            for block in clean_up:
                 reader.type(block)
-        reader.type(shell_blocks(INSTALL["Remove what is left"])[-1])
+        reader.type(delete_namespace)
 
         stored = cluster.api.list("Service", namespace) + [cluster.api.get("ConfigMap", namespace, "runtime").body]
         assert {one["metadata"]["name"]: one["metadata"].get("annotations", {}) for one in stored} == {

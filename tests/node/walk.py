@@ -85,13 +85,11 @@ def follow(section):
 
 
 def upgrade_with(page, heading):
-    """Adds the section's values, which are below one key, and types its command. Returns that command."""
-    key, lines, command = re.search(r"(?s)# Add to \S+\n(.*?\n)(.*?)```\n\n```sh\n(.*?)```", sections(page)[heading]).groups()
+    """Appends the section's values, whose keys must be new to the file, and types its command."""
+    values, command = re.search(r"(?s)# Add to \S+\n(.*?)```\n\n```sh\n(.*?)```", sections(page)[heading]).groups()
     file = Path("policy-values.yaml")
-    before, _, after = file.read_text().partition(key)
-    file.write_text(before + key + lines + after)
+    file.write_text(file.read_text() + values)
     typed(command)
-    return command
 
 
 def check_scan():
@@ -103,9 +101,10 @@ def check_scan():
 
 
 def check_reload():
-    upgrade = upgrade_with("charts/tempo-admission/README.md", "Changing the policy")
+    """The line `severity` is deleted, or the low cap would refuse each tempo.yaml of the later steps."""
+    upgrade = first_commands("docs/install.md", "3. Install in audit mode")
     before = {pod["metadata"]["uid"] for pod in settled_pods()}
-    typed(f"sed -i 's/max: 50000000/max: 1000/' policy-values.yaml\n{upgrade}")
+    typed(f"sed -i 's/max: 50MB/max: 1000/; /severity:/d' policy-values.yaml\n{upgrade}")
     raise_rate = "sed s/15000000/16000000/ tempo-runtime.yaml | kubectl replace --dry-run=server -f -"
     wait_until(lambda: "[tenants/" in run(raise_rate), "the kubelet's update of the policy has an effect")
     assert {pod["metadata"]["uid"] for pod in objects("pods")} == before
@@ -165,11 +164,15 @@ def check_restrictions():
 
 def main():
     typed("kubectl create namespace tempo\n")
-    for heading in ("2. Install in audit mode", "4. Enforce"):
+    for heading in ("2. Write your first policy", "3. Install in audit mode"):
         typed(first_commands("docs/install.md", heading))
-        settled_pods()
-        check_tokens()
+    settled_pods()
+    check_tokens()
+    upgrade_with("docs/install.md", "4. Enforce")
+    settled_pods()
+    check_tokens()
     follow(sections("docs/install.md")["Try it"])
+    follow(sections("docs/validating-tenants.md")["Shorten a retention on purpose"])
     check_scan()
     check_reload()
     check_rollout()

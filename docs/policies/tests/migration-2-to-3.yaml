@@ -1,6 +1,6 @@
 # In docs/policies: tempo-admission policy test --policy migration-2-to-3.yaml tests/migration-2-to-3.yaml
 tests:
-- name: the flat format still passes
+- name: the legacy format still passes
   object:
     apiVersion: v1
     kind: ConfigMap

@@ -1,5 +1,5 @@
 # The base without its webhook configurations. Add your policy, and those that `tempo-admission policy webhooks` prints
-# for it: docs/install.md has the whole folder.
+# for it: docs/kustomize.md has the whole folder.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

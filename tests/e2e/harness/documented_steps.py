@@ -1,4 +1,4 @@
-"""Follows a section of docs/install.md or docs/operations.md as a reader would."""
+"""Follows a section of the guide, or of docs/kustomize.md, as a reader would."""
 
 import re
 
@@ -6,12 +6,28 @@ import yaml
 
 from harness.documented import sections, shell_blocks
 from harness.installation import NAMESPACE
+from harness.objects import SERVES_METRICS
 from harness.policy_check import checking_policies
 
-INSTALL, OPERATE = sections("install.md"), sections("operations.md")
+INSTALL, OPERATE, KUSTOMIZE = sections("install.md"), sections("operations.md"), sections("kustomize.md")
 VALUES = "policy-values.yaml"
-UPGRADE = shell_blocks(INSTALL["Existing Services"])[0]
+WRITE_POLICY, = shell_blocks(INSTALL["2. Write your first policy"])
+HELM_INSTALL, SCAN = map(str.strip, shell_blocks(INSTALL["3. Install in audit mode"]))
+UPGRADE, = shell_blocks(INSTALL["4. Enforce"])
+TURN_OFF, HELM_UNINSTALL = shell_blocks(INSTALL["5. Go back or uninstall"])[0].splitlines()
+FIRST_ANNOTATIONS = SERVES_METRICS | {"example.com/owner": "tracing"}
 ADDED_VALUES = re.compile(r"^```yaml\n# Add to policy-values\.yaml\n(.*?)^```$", re.DOTALL | re.MULTILINE)
+
+
+def install_with_helm(reader, installation):
+    """Installs the first policy in audit mode. The caller starts the pods."""
+    with checking_policies(installation.cluster, NAMESPACE, reader.folder / "hook"):
+        reader.type(WRITE_POLICY + HELM_INSTALL)
+
+
+def has_first_annotations(answer):
+    """Whether the Service has all that the first policy adds."""
+    return (answer.annotations or {}).items() >= FIRST_ANNOTATIONS.items()
 
 
 def uninstall(installation):
@@ -55,12 +71,12 @@ def in_own_namespace(commands, installation):
 
 def apply_folder(reader, installation):
     """Types the page's commands for each change with kustomize, with the port of the test."""
-    commands, = shell_blocks(INSTALL["Apply each change"])
+    commands, = shell_blocks(KUSTOMIZE["Apply each change"])
     return reader.type(in_own_namespace(commands, installation).replace("> ", f"| sed 's/port: 443/port: {installation.port}/' > "))
 
 
 def install_with_kustomize(reader, installation):
     for heading in ("A certificate of your own", "Start the pods", "Add your policy"):
-        reader.type(in_own_namespace(*shell_blocks(INSTALL[heading]), installation))
+        reader.type(in_own_namespace(*shell_blocks(KUSTOMIZE[heading]), installation))
     apply_folder(reader, installation)
     installation.run_pods()

@@ -1,4 +1,4 @@
-"""tempo-admission as docs/install.md installs it: an overlay, a certificate, two replicas of a Service."""
+"""tempo-admission as docs/kustomize.md installs it: an overlay, a certificate, two replicas of a Service."""
 
 import contextlib
 import copy

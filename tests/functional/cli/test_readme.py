@@ -10,8 +10,8 @@ from reviews import annotations_added, overrides, review
 TENANTS = """overrides:
   shop:
     ingestion:
-      rate_limit_bytes: 30000000
-      burst_size_bytes: 30000000
+      rate_limit_bytes: 60000000
+      burst_size_bytes: 60000000
       max_trace_per_user: 10000
 """
 
@@ -20,9 +20,10 @@ def block(language):
     return re.search(rf"```{language}\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)[1]
 
 
-def answer(folder, obj):
-    (folder / "policy.yaml").write_text(block("yaml"))
-    printed = run("review", "--phase", "mutate", "--policy", folder / "policy.yaml", "-", stdin=review(obj)).stdout
+def answer(folder, obj, cap="50MB"):
+    (folder / "policy.yaml").write_text(block("yaml").replace("50MB", cap))
+    phase = "mutate" if obj["kind"] == "Service" else "validate"
+    printed = run("review", "--phase", phase, "--policy", folder / "policy.yaml", "-", stdin=review(obj)).stdout
     return json.loads(printed)["response"]
 
 
@@ -39,9 +40,18 @@ def test_the_policy_gives_the_refusal_beside_it(tmp_path):
     assert answer(tmp_path, overrides(TENANTS))["status"]["message"] == block("text").rstrip()
 
 
-def test_the_three_commands_are_those_that_the_tests_of_the_install_page_type():
+def test_the_policy_admits_the_defaults_of_tempo_3_and_a_lower_cap_does_not(tmp_path):
+    stock = overrides("") | {"data": {"tempo.yaml": "storage: {trace: {backend: local, local: {path: /var/tempo}}}"}}
+    assert answer(tmp_path, stock)["allowed"]
+    refusal = answer(tmp_path, stock, cap="20MB")["status"]["message"]
+    assert "Tempo 3.0" in refusal and "configmap/defaults-above-limit" in refusal
+    stock["data"]["tempo.yaml"] += "\noverrides: {defaults: {ingestion: {rate_limit_bytes: 20000000}}}"
+    assert answer(tmp_path, stock, cap="20MB")["allowed"]
+
+
+def test_the_commands_are_those_that_the_tests_of_the_install_page_type():
     page = (ROOT / "docs/install.md").read_text()
-    assert [command in page for command in re.split(r"(?m)^#.*\n", block("sh"))[1:]] == [True] * 3
+    assert [command in page for command in re.split(r"(?m)^#.*\n", block("sh"))[1:]] == [True] * 2
 
 
 def test_the_charts_page_installs_as_the_readme_does():
@@ -59,7 +69,7 @@ def test_only_an_emergency_installs_without_the_one_values_file():
 
 
 def test_the_first_policy_is_that_of_the_readme():
-    assert block("yaml") in (ROOT / "docs/first-policy.md").read_text()
+    assert block("yaml") in (ROOT / "docs/install.md").read_text()
 
 
 def test_the_readme_shows_what_check_prints_for_the_example():

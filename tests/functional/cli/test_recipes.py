@@ -23,10 +23,10 @@ import pytest
 from support.program import BINARY, ROOT, clean_environment
 
 DOCS = ROOT / "docs"
-OTHER_PAGES = ("first-run.md", "first-policy.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md",
+OTHER_PAGES = ("first-run.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md",
                "ignoring.md", "check.md")
-TYPED_IN_E2E = {DOCS / "recipes/native-policies.md"}
-PAGES = [*(DOCS / name for name in OTHER_PAGES), *sorted(set((DOCS / "recipes").glob("*.md")) - TYPED_IN_E2E)]
+TYPED_IN_A_CLUSTER = {DOCS / "recipes/native-policies.md", DOCS / "recipes/remove-what-is-left.md"}
+PAGES = [*(DOCS / name for name in OTHER_PAGES), *sorted(set((DOCS / "recipes").glob("*.md")) - TYPED_IN_A_CLUSTER)]
 NOW = "2026-12-27T00:00:00Z"  # the hint that confirms a loss has a date
 BLOCK = re.compile(r"^(?:<!-- (?P<note>[^\n]*) -->\n)?```(?P<language>\w*)\n(?P<body>.*?)^```$", re.DOTALL | re.MULTILINE)
 

@@ -157,7 +157,7 @@ class Release:
             del self.stored[name]  # it has no pod, and waits for a ConfigMap that was refused
 
     def is_beyond_any_review(self, new, old):
-        """The list in docs/enforcing.md."""
+        """The list in docs/keeping-traces.md."""
         deleters = {name: pod for name, pod in self.pods.items() if pod.deletes}
         has_flag = any(pod.days_of_flag for pod in deleters.values())
         if new["kind"] != "ConfigMap":

@@ -9,7 +9,8 @@ from support.objects import config_map, in_namespace, named, service, with_annot
 from support.program import ROOT
 from support.writes import Policy, rate, tenants
 
-PAGES = ["policy.md", "policy-services.md", "policy-tenants.md", "policy-modes.md", "ignoring.md"]
+PAGES = ["annotating-services.md", "validating-tenants.md",
+         "policy.md", "policy-services.md", "policy-tenants.md", "policy-modes.md", "ignoring.md"]
 SCHEME = "service.beta.kubernetes.io/aws-load-balancer-scheme"
 BALANCER = (with_labels({"app.kubernetes.io/component": "distributor"}),
             with_spec(type="LoadBalancer", ports=[{"name": "otlp", "port": 4317}]))
@@ -34,9 +35,11 @@ def examples():
 
 
 def as_policy(example):
-    """An example may be a rule for tenants, or keys of one."""
+    """An example may be the chart's values, a rule for tenants, or keys of one."""
     if isinstance(example, list):
         return {"tenants": example}
+    if "policy" in example:
+        return example["policy"]
     return {"tenants": [{"name": "overrides", **example}]} if {"limits", "allowedChangers", "tenantIds"} & example.keys() else example
 
 
@@ -65,6 +68,9 @@ TRACING = in_namespace("tracing")
 
 # The admitted write, the other one, and its code or "patched". A write is an object, or (object, stored object, user).
 WRITES = {
+    "annotating-services.md: Add your own annotations": (
+        service(with_labels({"app.kubernetes.io/name": "loki"})), service(*BALANCER), "patched"),
+    "validating-tenants.md: Set your own limits": (tenants({"shop": 50, "checkout": 100}), tenants({"shop": 60}), "tenants/above-maximum"),
     "policy.md: Extending a preset": (tenants({"a": 50}), tenants({"a": 51}), "tenants/above-maximum"),
     "policy.md: The whole file": (tenants({"a": keeping("30d")}), tenants({"a": keeping("31d")}), "tenants/above-maximum"),
     "policy.md: Exempting namespaces and users": (tenants(TYPO, in_namespace("sandbox")), tenants(TYPO), "overrides/unknown-field"),
@@ -74,7 +80,6 @@ WRITES = {
     "policy.md: Which Tempo it is checked for": (
         tenants({"a": 5}, OLD), tenants({"a": rate(5, metrics_generator={"max_cardinality_per_label": 1})}, OLD),
         "overrides/field-of-other-version"),
-    "policy-services.md: The policy: Services": (service(with_spec(ports=[{"name": "otlp", "port": 4317}])), service(), "patched"),
     "policy-services.md: Values that the webhook fills in": (
         service(with_spec(ports=[{"name": "otlp", "port": 4317}])), service(), "patched"),
     "policy-services.md: Insisting on a value": (
@@ -83,7 +88,6 @@ WRITES = {
         "service/different-value"),
     "policy-services.md: Releases with ServiceMonitors": (service(with_labels({"app.kubernetes.io/instance": "my-tempo"})), service(),
                                                           "patched"),
-    "policy-tenants.md: The policy: tenants and tempo.yaml": (tenants({"shop": 20}), tenants({"shop": 30}), "tenants/above-maximum"),
     "policy-tenants.md: Tenants": (tenants({"*": 5, "team-a": 5}), tenants({"*": 5, "team-test-a": 5}), "tenants/name-denied"),
     "policy-tenants.md: A team's own tenant": (tenants({"tempo": 5}), tenants({"shop": 5}), "tenants/name-not-allowed"),
     "policy-tenants.md: limits": (tenants({"shop": rate(100, **HEADER)}), tenants({"search": 51}), "tenants/above-maximum"),
@@ -97,6 +101,7 @@ WRITES = {
         "tenants/below-minimum"),
     "policy-tenants.md: tempo.yaml": (config("s3", "3.0.3"), config("local", "3.0.3"), "tenants/value-not-allowed"),
     "policy-modes.md: namespaceModes": (tenants(TYPO), tenants(TYPO, in_namespace("tempo-prod")), "overrides/unknown-field"),
+    "policy-modes.md: Annotate now, and only audit the rest": (tenants(TYPO), service(), "patched"),
     "ignoring.md: Change a severity": (tenants({"a": 5}), tenants({"a": SIZE}), "overrides/no-rate-limit"),
 }
 
