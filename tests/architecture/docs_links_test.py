@@ -1,5 +1,6 @@
-"""Every relative link in the documentation leads to a file, and every anchor to a heading of it."""
+"""Every link in the documentation, and every link that a release prints, leads to a file and to an anchor in it."""
 
+import os
 import re
 import unittest
 
@@ -9,19 +10,39 @@ LINK = re.compile(r"\]\(([^)\s]+)\)")
 PAGES = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md", "examples/README.md",
          "charts/tempo-admission/README.md", "charts/tempo-tenants/README.md",
          *(str(p.relative_to(ROOT)) for p in sorted((ROOT / "docs").rglob("*.md")))]
+PRINTED = [line for line in (ROOT / "tests/architecture/printed_links.txt").read_text(encoding="utf-8").splitlines()
+           if not line.startswith("#")]
 
 
 def without_code(markdown):
     return re.sub(r"^```.*?^```", "", markdown, flags=re.DOTALL | re.MULTILINE)
 
 
-def anchors(markdown):
+def heading_anchors(markdown):
     """As forges make them: lower case, spaces to hyphens, everything else but letters, digits, - and _ dropped."""
     headings = re.findall(r"^#+\s+(.*?)\s*$", without_code(markdown), re.MULTILINE)
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
-def broken_links(page, markdown):
+def all_anchors(markdown):
+    """Also those that a moved section has left behind."""
+    return heading_anchors(markdown) | set(re.findall(r'<a id="([^"]+)"></a>', without_code(markdown)))
+
+
+def links_printed_today():
+    """The places in the manual that the program, the charts and the manifests name. `--explain` prints docs/findings."""
+    links = set()
+    for folder in ("src", "include", "charts", "manifests", "templates"):
+        for file in filter(os.path.isfile, (ROOT / folder).rglob("*")):
+            text = re.sub(r"(?m)(^|\s)//.*", "", file.read_text(encoding="utf-8", errors="replace"))
+            links.update(re.findall(r"\bdocs/[\w/-]+\.md(?:#[\w-]+)?", text))
+    for page in (ROOT / "docs/findings").glob("*.md"):
+        links.update(os.path.normpath(f"docs/findings/{link}") for link in LINK.findall(page.read_text(encoding="utf-8"))
+                     if link.startswith("../"))
+    return links
+
+
+def broken_links(page, markdown, anchors=heading_anchors):
     broken = []
     for link in LINK.findall(without_code(markdown)):
         if re.match(r"[a-z]+:", link):
@@ -40,7 +61,7 @@ class DocsLinks(unittest.TestCase):
         broken = [b for page in PAGES for b in broken_links(page, (ROOT / page).read_text(encoding="utf-8"))]
         self.assertFalse(broken, "\n" + "\n".join(broken))
 
-    def test_every_page_can_be_reached_from_the_readme(self):
+    def test_the_readme_leads_to_every_page_that_has_not_moved(self):
         reached, queue = set(), ["README.md"]
         while queue:
             page = queue.pop()
@@ -51,7 +72,14 @@ class DocsLinks(unittest.TestCase):
                 target = ((ROOT / page).parent / link.partition("#")[0]).resolve()
                 if target.suffix == ".md" and target.exists() and ROOT in target.parents:
                     queue.append(str(target.relative_to(ROOT)))
-        self.assertEqual([], sorted(set(PAGES) - reached))
+        moved = {page for page in PAGES if (ROOT / page).read_text(encoding="utf-8").startswith("# Moved\n")}
+        self.assertEqual(moved, set(PAGES) - reached)
+
+    def test_every_link_that_a_release_prints_still_works(self):
+        self.assertEqual([], [b for link in PRINTED for b in broken_links("README.md", f"[x]({link})", all_anchors)])
+
+    def test_every_link_that_is_printed_today_is_recorded(self):
+        self.assertEqual([], sorted(links_printed_today() - set(PRINTED)), "add these to printed_links.txt")
 
 
 class TheCheckItself(unittest.TestCase):
