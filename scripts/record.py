@@ -31,7 +31,7 @@ ROOT = Path(__file__).resolve().parents[1]
 DATA = ROOT / "tests/tempo/data"
 # By the word that `tempo -help` prints after a flag's name.
 FLAG_TYPES = {"": "boolean", "int": "integer", "uint": "unsigned_integer", "float": "real", "duration": "duration"}
-FLAGS = ROOT / "src/tempo/config/running/tempo_flags.inc"
+FLAGS = ROOT / "include/tempo_admission/base/tempo_flags.inc"
 FIELD_TABLES = ROOT / "src/tempo/schema/tempo_fields.inc"
 LIMIT_SECONDS = 60
 ATTEMPTS = 10
@@ -158,7 +158,7 @@ def update_verdicts(cases: list[Any], version: str, before: str, ask: Callable[[
 def with_flags(table: str, version: str, flags: dict[str, str]) -> str:
     """The table of flags, in which the newest version has exactly these. Go lists them in the same order."""
     edge = "v" + version.replace(".", "_")
-    rows = {name: (sets, takes) for name, sets, takes in re.findall(r'^{"(.+?)", (.+?)(?:, (\w+))?},$', table, re.MULTILINE)}
+    rows = {name: (sets, takes) for name, sets, takes in re.findall(r'^FLAG\("(.+?)", (.+?)(?:, (\w+))?\)$', table, re.MULTILINE)}
     lines = [line for line in table.splitlines() if line.startswith("//")]
     for name in sorted({*rows, *flags}):
         sets, takes = rows.get(name, ("", ""))
@@ -167,7 +167,7 @@ def with_flags(table: str, version: str, flags: dict[str, str]) -> str:
         elif "since(" not in sets:
             sets = (sets and sets + " | ") + f"VersionSet::since({edge})"
         takes = flags.get(name, takes)
-        lines.append(f'{{"{name}", {sets}{takes and ", " + takes}}},')
+        lines.append(f'FLAG("{name}", {sets}{takes and ", " + takes})')
     return "".join(line + "\n" for line in lines)
 
 

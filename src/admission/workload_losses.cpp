@@ -16,6 +16,7 @@
 #include "admission/rollout.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/tempo_flags.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"

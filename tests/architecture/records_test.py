@@ -82,18 +82,18 @@ class Record(InFolder):
         self.assertEqual({"h": "boolean", "help": "boolean", "on": "boolean", "size": "integer"}, tempo.flags())
 
     def test_flags_come_go_and_return(self):
-        table = ('// About.\n{"back", VersionSet::between(v2_4, v2_6)},\n{"goes", VersionSet::since(v2_4), boolean},\n'
-                 '{"stays", VersionSet::since(v2_9)},\n')
+        table = ('// About.\nFLAG("back", VersionSet::between(v2_4, v2_6))\nFLAG("goes", VersionSet::since(v2_4), boolean)\n'
+                 'FLAG("stays", VersionSet::since(v2_9))\n')
         flags = {"back": "", "comes": "boolean", "stays": ""}
         written = record.with_flags(table, "4.0", flags)
-        self.assertEqual(["// About.", '{"back", VersionSet::between(v2_4, v2_6) | VersionSet::since(v4_0)},',
-                          '{"comes", VersionSet::since(v4_0), boolean},', '{"goes", VersionSet::between(v2_4, v4_0), boolean},',
-                          '{"stays", VersionSet::since(v2_9)},'], written.splitlines())
+        self.assertEqual(["// About.", 'FLAG("back", VersionSet::between(v2_4, v2_6) | VersionSet::since(v4_0))',
+                          'FLAG("comes", VersionSet::since(v4_0), boolean)', 'FLAG("goes", VersionSet::between(v2_4, v4_0), boolean)',
+                          'FLAG("stays", VersionSet::since(v2_9))'], written.splitlines())
         self.assertEqual(written, record.with_flags(written, "4.0", flags))
 
     def test_the_committed_flags_are_in_the_form_that_the_script_writes(self):
         table = record.FLAGS.read_text()
-        newest = dict(re.findall(r'{"(.+?)", .*since\(\w+\)(?:, (\w+))?}', table))
+        newest = dict(re.findall(r'FLAG\("(.+?)", .*since\(\w+\)(?:, (\w+))?\)', table))
         self.assertEqual(table, record.with_flags(table, "99.0", newest))
 
     def test_each_input_gets_a_verdict_and_only_a_changed_one_is_listed(self):

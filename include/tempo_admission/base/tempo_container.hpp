@@ -3,8 +3,6 @@
 #pragma once
 
 #include <algorithm>
-#include <array>
-#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -13,27 +11,9 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/base/tempo_flags.hpp"
+
 namespace tempo_admission {
-
-// Arguments are read as by Go's flag package.
-// "target" of "-target=all", "--target=all" and "--target"; empty if it is not a flag.
-[[nodiscard]] constexpr std::string_view go_flag_name(std::string_view argument) {
-  if (!argument.starts_with('-')) return {};
-  argument.remove_prefix(argument.starts_with("--") ? 2 : 1);
-  return argument.substr(0, argument.find('='));
-}
-
-// What the argument sets the boolean flag `name` to; nullopt if it is not that flag. A flag without
-// a value is true.
-[[nodiscard]] constexpr std::optional<bool> go_bool_flag(std::string_view argument,
-                                                         std::string_view name) {
-  constexpr std::array<std::string_view, 6> true_words = {"1", "t", "T", "true", "TRUE", "True"};
-  if (go_flag_name(argument) != name) return std::nullopt;
-  const auto equals = argument.find('=');
-  if (equals == std::string_view::npos) return true;
-  const auto value = argument.substr(equals + 1);
-  return std::ranges::find(true_words, value) != true_words.end();
-}
 
 // Variables that nobody has written: they stand for what tempo-operator fills in.
 inline constexpr std::string_view operator_variable_start = "${operator_";
@@ -104,31 +84,31 @@ struct TempoContainer {
   bool is_alone = false;  // its pod is known to have no other container
   // The paths of all that is mounted; nullopt if there may be more.
   std::optional<std::vector<std::string>> mount_paths = {};
+  std::optional<double> memory_limit_bytes = {};
 
-  // The last value of a flag, in the same argument or the next one; empty if it is not set.
-  [[nodiscard]] std::string_view value_of(std::string_view flag) const {
-    for (std::size_t i = arguments.size(); i-- > 0;) {
-      const std::string_view argument = arguments[i];
-      if (go_flag_name(argument) != flag) continue;
-      const auto equals = argument.find('=');
-      if (equals != std::string_view::npos) return argument.substr(equals + 1);
-      return i + 1 < arguments.size() ? std::string_view(arguments[i + 1]) : std::string_view();
-    }
-    return {};
-  }
-
-  // A boolean flag without a value is true; the next argument never is its value.
-  [[nodiscard]] bool enables(std::string_view flag) const {
-    bool last = false;
-    for (const auto& argument : arguments) last = go_bool_flag(argument, flag).value_or(last);
+  // Returns the last occurrence of the flag that takes effect.
+  [[nodiscard]] std::optional<PassedFlag> effective_flag(std::string_view name) const {
+    std::optional<PassedFlag> last;
+    if (name.empty() || std::ranges::count(arguments, name, go_flag_name) == 0) return last;
+    for (const PassedFlag& flag : flags_in(arguments))
+      if (flag.name == name && flag.takes_effect()) last = flag;
     return last;
   }
 
+  // It is empty if the flag is not set.
+  [[nodiscard]] std::string_view value_of(std::string_view name) const {
+    return effective_flag(name).value_or(PassedFlag()).value;
+  }
+
+  [[nodiscard]] bool enables(std::string_view name) const {
+    const auto flag = effective_flag(name);
+    return flag && flag->is_on();
+  }
+
   // True also if a variable in place of an argument may become the flag.
-  [[nodiscard]] bool may_set(std::string_view flag) const {
-    return std::ranges::any_of(arguments, [&](const std::string& argument) {
-      return go_flag_name(argument) == flag || argument.starts_with('$');
-    });
+  [[nodiscard]] bool may_set(std::string_view name) const {
+    const auto is_variable = [](const std::string& argument) { return argument.starts_with('$'); };
+    return effective_flag(name) || std::ranges::any_of(arguments, is_variable);
   }
 
   friend bool operator==(const TempoContainer&, const TempoContainer&) = default;

@@ -74,23 +74,18 @@ std::optional<Setting> EffectiveConfig::from_flag(const TempoContainer& process,
                                                   std::string_view field) const {
   const FieldFlag* row = flag_of_field(field);
   if (row == nullptr) return std::nullopt;
-  const auto& arguments = process.arguments;
-  const auto last =
-      std::find_if(arguments.rbegin(), arguments.rend(), [row](const std::string& argument) {
-        const std::string_view name = go_flag_name(argument);
-        return !name.empty() && (name == row->flag || name == row->flag_in_2_8);
-      });
-  if (last == arguments.rend()) return std::nullopt;
-  const std::string_view flag = go_flag_name(*last);
-  std::string_view text = process.value_of(flag);
-  if (is_boolean_field(field) && last->find('$') == std::string::npos)
-    text = process.enables(flag) ? "true" : "false";
+  auto flag = process.effective_flag(row->flag);
+  if (!flag) flag = process.effective_flag(row->flag_in_2_8);
+  if (!flag) return std::nullopt;
+  std::string_view text = flag->value;
+  if (is_boolean_field(field) && text.find('$') == std::string_view::npos)
+    text = flag->is_on() ? "true" : "false";
   const std::string filled = filled_argument(text, process).value_or(std::string(text));
   Setting setting = setting_of_argument(field, filled, sources_.containers);
   setting.is_from_literal = filled != text;
   setting.origin = Setting::Origin::flag;
   setting.field = field;
-  setting.flag = flag;
+  setting.flag = flag->name;
   return setting;
 }
 

@@ -1,8 +1,8 @@
-// Flags on a container's command line that its Tempo does not define, or cannot read.
+// Flags on a container's command line that its Tempo does not define, cannot read, or ignores.
 #include <algorithm>
-#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -19,6 +19,7 @@
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/tempo_flags.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
@@ -30,62 +31,28 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// The types of Go's flag package. A flag that takes text, or has its own parser, is `unchecked`.
-enum class FlagType : std::uint8_t {
-  unchecked,
-  boolean,
-  integer,
-  unsigned_integer,
-  real,
-  duration
-};
+using Parsing = PassedFlag::Parsing;
+using ValueFrom = PassedFlag::ValueFrom;
 
 struct TempoFlag {
   std::string_view name;
   VersionSet versions;
-  FlagType type = FlagType::unchecked;
-};
-
-struct PassedFlag : TempoFlag {
-  std::string_view value;  // empty if the command line ends before it
-  enum class From : std::uint8_t { own_argument, next_argument, nowhere } from = From::own_argument;
 };
 
 const std::vector<TempoFlag>& tempo_flags() {
-  using enum FlagType;
   using enum Version;
   static const std::vector<TempoFlag> flags = {
-#include "tempo/config/running/tempo_flags.inc"
+#define FLAG(name, releases, ...) {name, releases},
+#include "tempo_admission/base/tempo_flags.inc"
+#undef FLAG
   };
   return flags;
 }
 
 // A flag that no release has is in no version.
 TempoFlag flag_named(std::string_view name) {
-  const auto found = std::ranges::find(tempo_flags(), name, &TempoFlag::name);
-  return found == tempo_flags().end() ? TempoFlag{name, {}} : *found;
-}
-
-// Go's flag package stops at the first word that is neither a flag nor its value. So does this at a
-// variable, which may be such a word, and at a program that is not Tempo.
-std::vector<PassedFlag> flags_passed(const std::vector<std::string>& words) {
-  std::vector<PassedFlag> flags;
-  const bool has_program =
-      !words.empty() && !words[0].starts_with('-') && ('/' + words[0]).ends_with("/tempo");
-  for (std::size_t i = has_program ? 1 : 0; i < words.size(); ++i) {
-    const auto name = go_flag_name(words[i]);
-    if (name.empty() || name.find_first_of("${") != name.npos) break;
-    PassedFlag& flag = flags.emplace_back(PassedFlag{flag_named(name), {}});
-    if (const auto equals = words[i].find('='); equals != std::string::npos)
-      flag.value = std::string_view(words[i]).substr(equals + 1);
-    else if (flag.type == FlagType::boolean)
-      flag.value = "true";
-    else
-      flag.from =
-          i + 1 < words.size() ? PassedFlag::From::next_argument : PassedFlag::From::nowhere;
-    if (flag.from == PassedFlag::From::next_argument) flag.value = words[++i];
-  }
-  return flags;
+  const auto found = std::ranges::lower_bound(tempo_flags(), name, {}, &TempoFlag::name);
+  return found != tempo_flags().end() && found->name == name ? *found : TempoFlag{name, {}};
 }
 
 std::string advice_on(const TempoFlag& flag, Version version) {
@@ -126,6 +93,7 @@ bool can_read(FlagType type, std::string_view value) {
     case FlagType::duration:
       return parse_go_duration(value).has_value();
     case FlagType::unchecked:
+    case FlagType::unknown:
       break;
   }
   return true;
@@ -144,6 +112,7 @@ std::string wanted_by(FlagType type) {
     case FlagType::duration:
       return "a duration in h, m, s or ms, such as 48h";
     case FlagType::unchecked:
+    case FlagType::unknown:
       break;
   }
   return "a value";
@@ -155,33 +124,26 @@ bool only_looks_boolean(const PassedFlag& flag) {
   return is_one_of(flag.name, {"config.expand-env", "config.verify"});
 }
 
-// Tempo reads the three flags below in an earlier pass, so they work even as another flag's value.
-bool swallows_a_flag(const PassedFlag& flag, Version version) {
-  const std::string_view next = go_flag_name(flag.value);
-  return only_looks_boolean(flag) && flag.from == PassedFlag::From::next_argument &&
-         flag_named(next).versions.contains(version) &&
-         !is_one_of(next, {"config.file", "config.expand-env", "config.verify"});
-}
-
 // Only a number is shown: any other value may be a misplaced credential.
 std::string advice_on_value(const PassedFlag& flag) {
   if (only_looks_boolean(flag))
     return "write -" + std::string(flag.name) + "=true, or remove the flag";
-  const bool takes_whole =
-      flag.type == FlagType::integer || flag.type == FlagType::unsigned_integer;
+  const FlagType type = type_of_flag(flag.name);
+  const bool takes_whole = type == FlagType::integer || type == FlagType::unsigned_integer;
   const bool is_number = yaml::parse_go_float(flag.value).has_value();
   if (takes_whole && is_number && flag.value.find("e+") != std::string_view::npos)
     return "quote the number in the chart's values: Helm renders it as " +
            quoted_excerpt(flag.value);
   if (flag.value.empty() || (flag.value.starts_with('-') && !is_number))
     return "give it a value; quote a 0 in the chart's values, or the chart leaves it out";
-  return "write " + wanted_by(flag.type);
+  return "write " + wanted_by(type);
 }
 
 bool has_invalid_value(const PassedFlag& flag, Version version) {
   const bool has_variable = flag.value.find_first_of("${") != std::string_view::npos;
-  return flag.versions.contains(version) && !has_variable &&
-         (flag.from == PassedFlag::From::nowhere || !can_read(flag.type, flag.value));
+  return flag.parsing == Parsing::parsed && flag_named(flag.name).versions.contains(version) &&
+         !has_variable &&
+         (flag.value_from == ValueFrom::nowhere || !can_read(type_of_flag(flag.name), flag.value));
 }
 
 struct FlagError {
@@ -192,7 +154,7 @@ struct FlagError {
 std::vector<FlagError> value_errors(const ConfigSettings& settings) {
   std::map<std::pair<std::string_view, std::string>, std::vector<std::string_view>> passed_by;
   for (const TempoContainer& container : settings.containers)
-    for (const PassedFlag& flag : flags_passed(container.arguments))
+    for (const PassedFlag& flag : flags_in(container.arguments))
       if (!container.has_own_image && has_invalid_value(flag, settings.version))
         passed_by[{flag.name, advice_on_value(flag)}].emplace_back(container.name);
   std::vector<FlagError> errors;
@@ -225,33 +187,80 @@ std::vector<FlagError> flag_errors(const ConfigSettings& settings) {
   return errors;
 }
 
+// The stray word is shown only if it is a boolean, because it may be a misplaced credential.
+std::optional<FlagError> stray_word_error(const PassedFlag& before,
+                                          const std::vector<std::string>& ignored,
+                                          const TempoContainer& container) {
+  const bool is_value_of_switch =
+      before.value_from == ValueFrom::bare_switch && can_read(FlagType::boolean, before.stray_word);
+  const std::string flag = '-' + std::string(before.name);
+  const std::string hint =
+      is_value_of_switch
+          ? "write " + flag + '=' + std::string(before.stray_word) + " as one argument"
+          : "remove that argument, or write it as -NAME=VALUE";
+  const std::string place =
+      before.name.empty() ? "its first argument" : "the argument after " + flag;
+  if (!ignored.empty())
+    return FlagError{ignored.front(),
+                     {"Tempo ignores " + first_few(ignored, 3) + " in " + container.name +
+                          ": it stops reading flags at " + place + ", which is not a flag",
+                      hint}};
+  const PassedFlag meant{.name = before.name, .value = before.stray_word};
+  if (!is_value_of_switch || meant.is_on()) return std::nullopt;
+  return FlagError{flag,
+                   {"Tempo turns " + flag + " on in " + container.name +
+                        ": a switch ignores the argument after it",
+                    hint}};
+}
+
+// Where Tempo does not start because of a flag, what follows that flag is not reported.
+std::vector<FlagError> ignored_arguments(const TempoContainer& container, Version version) {
+  std::vector<FlagError> errors;
+  std::vector<std::string> after_stray_word;
+  PassedFlag last_parsed;
+  for (const PassedFlag& flag : flags_in(container.arguments)) {
+    const bool is_defined = flag_named(flag.name).versions.contains(version);
+    if (flag.parsing == Parsing::parsed) {
+      if (!is_defined || has_invalid_value(flag, version)) return errors;
+      last_parsed = flag;
+    }
+    if (flag.takes_effect() || !is_defined) continue;
+    const std::string shown = '-' + std::string(flag.name);
+    if (flag.parsing == Parsing::after_stray_word)
+      after_stray_word.push_back(shown);
+    else
+      errors.push_back({shown,
+                        {"Tempo ignores " + in_quotes(shown) + " in " + container.name +
+                             ": it is taken for the value of -" + std::string(last_parsed.name),
+                         advice_on_value(last_parsed)}});
+  }
+  if (auto error = stray_word_error(last_parsed, after_stray_word, container))
+    errors.push_back(*std::move(error));
+  return errors;
+}
+
 }  // namespace
 
 std::vector<std::string_view> unknown_flags(const std::vector<std::string>& words,
                                             Version version) {
   std::vector<std::string_view> names;
-  for (const TempoFlag& flag : flags_passed(words))
-    if (flag.versions.holds_for(version) == VersionSet::Holds::never) names.push_back(flag.name);
+  for (const PassedFlag& flag : flags_in(words))
+    if (flag.parsing == Parsing::parsed &&
+        flag_named(flag.name).versions.holds_for(version) == VersionSet::Holds::never)
+      names.push_back(flag.name);
   return names;
 }
 
 void check_flags(const StartReport& report) {
   for (const auto& [flag, message] : flag_errors(report.reading().settings()))
     report_at(code::manifest_unknown_flag, flag, message, report);
-  std::set<std::string_view> swallowed;
-  for (const TempoContainer& container : report.reading().settings().containers)
-    for (const PassedFlag& flag : flags_passed(container.arguments)) {
-      const std::string_view next = go_flag_name(flag.value);
-      if (container.has_own_image || !swallows_a_flag(flag, report.reading().version()) ||
-          !swallowed.insert(next).second)
-        continue;
-      const std::string shown = '-' + std::string(next);
-      report_at(code::manifest_swallowed_flag, shown,
-                {"Tempo ignores " + in_quotes(shown) + " in " + container.name +
-                     ": it is taken for the value of -" + std::string(flag.name),
-                 advice_on_value(flag)},
-                report);
-    }
+  std::set<std::string> reported;
+  for (const TempoContainer& container : report.reading().settings().containers) {
+    if (container.has_own_image) continue;
+    for (const auto& [flag, message] : ignored_arguments(container, report.reading().version()))
+      if (reported.insert(flag).second)
+        report_at(code::manifest_swallowed_flag, flag, message, report);
+  }
 }
 
 FileResult judge_flags(const ConfigSettings& settings) {
