@@ -62,7 +62,7 @@ bool speaks_for_release(const Workload& workload) {
 bool is_about_own_pod(std::string_view code) {
   return is_one_of(code, {code::config_unkept_path.code, code::config_unwritable_path.code,
                           code::config_closed_port.code, code::manifest_health_check.code,
-                          code::manifest_swallowed_flag.code});
+                          code::manifest_swallowed_flag.code, code::manifest_memory_ballast.code});
 }
 
 // Returns whether the container's probes look as a chart makes them for all components: the

@@ -196,6 +196,9 @@ void describe_pod(const ChartContainer& container, const Installation& installat
   pod.claims = tempo.replicas.value_or(default_replicas_of(container));
   const bool is_known = installation.label && installation.is_complete;
   if (is_known) tempo.user = pod.user;
+  if (is_known)
+    tempo.memory_limit_bytes = memory_limit_in_bytes(
+        text_at(values, path_below(container.own_block(), "resources.limits.memory")));
   if (is_known && pod.has_read_only_root)
     tempo.file_systems.push_back({.path = "/", .is = FileSystem::Is::read_only});
   add_mounts(pod, items_for(container, installation, "extraVolumeMounts"), tempo.file_systems);

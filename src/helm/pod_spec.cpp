@@ -19,6 +19,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/go_number.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
@@ -218,6 +219,17 @@ bool asks_for_injection(const yaml::Value& settings) {
   return std::ranges::any_of(settings.members, [](const yaml::Member& member) {
     return member.key.find("inject") != std::string::npos || asks_for_injection(member.value);
   });
+}
+
+std::optional<double> memory_limit_in_bytes(std::string_view quantity) {
+  static const std::map<std::string_view, double> factors = {
+      {"m", 1e-3}, {"", 1},        {"k", 1e3},     {"M", 1e6},     {"G", 1e9},
+      {"T", 1e12}, {"Ki", 0x1p10}, {"Mi", 0x1p20}, {"Gi", 0x1p30}, {"Ti", 0x1p40}};
+  const auto digits = quantity.substr(0, quantity.find_last_of("0123456789") + 1);
+  const double number = yaml::parse_go_float(digits).value_or(0);
+  const auto factor = factors.find(quantity.substr(digits.size()));
+  if (number <= 0 || factor == factors.end()) return std::nullopt;
+  return number * factor->second;
 }
 
 }  // namespace tempo_admission::helm

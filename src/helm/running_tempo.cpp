@@ -21,6 +21,7 @@ namespace tempo_admission::helm {
 namespace {
 
 constexpr std::string_view global_args = "global.extraArgs";
+constexpr std::string_view ballast_key = "tempo.memBallastSizeMbs";
 
 // What a template prints of a scalar: 3e+07 for the 30000000 of a values file.
 std::string as_printed(const Value& value, const Texts& texts) {
@@ -106,6 +107,25 @@ std::optional<std::int64_t> replicas_of(const ChartContainer& container, const V
   return number ? number_of(number) : 3;  // in every release
 }
 
+// Sources: statefulset.yaml of the chart tempo, and the workloads of tempo-distributed.
+void add_ballast(const ChartValues& values, const Texts& texts,
+                 std::vector<std::string>& arguments) {
+  const bool has_key = values.release->reads(ballast_key);
+  if (!has_key && !is_in_range(values.release->label(), "tempo-distributed <1.56.0")) return;
+  const Value* written = has_key ? find_path(*values.users, ballast_key) : nullptr;
+  arguments.push_back("-mem-ballast-size-mbs=" +
+                      (written != nullptr ? as_printed(*written, texts) : "1024"));
+}
+
+std::string how_to_drop_ballast(const ChartValues& values, const std::string& root) {
+  if (values.release->name != "tempo")
+    return "end the component's extraArgs with -mem-ballast-size-mbs=0";
+  constexpr std::string_view own_flag = "tempo.extraArgs.mem-ballast-size-mbs";
+  if (find_path(*values.users, own_flag) != nullptr)
+    return "set " + in_quotes(root + std::string(own_flag)) + " to \"0\"";
+  return "set " + in_quotes(root + std::string(ballast_key)) + " to 0";
+}
+
 TempoContainer described(const ChartContainer& container, const Installation& installation,
                          const ChartValues& values, const Texts& texts) {
   TempoContainer tempo{.name = "the chart's " + std::string(container.name),
@@ -120,10 +140,7 @@ TempoContainer described(const ChartContainer& container, const Installation& in
     add_own_services(container, installation, tempo.ports);
   }
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
-  // A chart with this key passes the flag, whatever the values say.
-  if (container.name == "tempo" && installation.label &&
-      values.release->reads("tempo.memBallastSizeMbs"))
-    tempo.arguments = {"-mem-ballast-size-mbs=1024"};
+  if (installation.label) add_ballast(values, texts, tempo.arguments);
   for (const std::string_view path : container.arguments) {
     const Value* written = find_path(*installation.values, path);
     if (path == global_args && installation.global_args != nullptr)
@@ -238,6 +255,7 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
                      .image_tag = installation.image_tag,
                      .expands_env = true,
                      .bundled_store = bundled_store_of(values)};
+  tempo.how_to_drop_ballast = how_to_drop_ballast(values, installation.root);
   const bool has_other_image = values.hold({"enterprise.enabled"});
   for (const ChartContainer& container : values.release->containers) {
     if (!values.hold(container.conditions) || is_doubtful(container, installation)) continue;

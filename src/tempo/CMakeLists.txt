@@ -24,6 +24,7 @@ add_room(tempo
     config/running/image.cpp
     config/running/listening.cpp
     config/running/live_stores.cpp
+    config/running/memory_ballast.cpp
     config/running/overrides_mount.cpp
     config/running/ports.cpp
     config/running/probes.cpp

@@ -206,7 +206,7 @@ FINDING(config_partition_assignment, "config/partition-assignment", warning,
 FINDING(config_ast_transformation, "config/ast-transformation", warning,
         "an unknown name in `query_frontend.skip_ast_transformations`")
 FINDING(config_legacy_overrides, "config/legacy-overrides", warning,
-        "overrides in the deprecated flat format")
+        "overrides in the deprecated legacy format")
 FINDING(config_too_many_dedicated_columns, "config/too-many-dedicated-columns", warning,
         "more dedicated columns in storage.trace than Tempo stores")
 FINDING(config_leaving_field, "config/leaving-field", warning,
@@ -479,7 +479,9 @@ FINDING(manifest_unfinished_fix, "manifest/unfinished-fix", warning,
 FINDING(manifest_unknown_flag, "manifest/unknown-flag", fatal_start,
         "a flag that the container's Tempo lacks, or whose value it cannot read")
 FINDING(manifest_swallowed_flag, "manifest/swallowed-flag", warning,
-        "a flag that Tempo ignores, because the flag before it lacks `=true`")
+        "a flag that Tempo ignores, because an argument before it lacks its `=`")
+FINDING(manifest_memory_ballast, "manifest/memory-ballast", warning,
+        "`-mem-ballast-size-mbs` is at least the memory limit: the container is killed under load")
 FINDING(manifest_read_only_path, "manifest/read-only-path", fatal_start,
         "`check`: a path that Tempo writes, and that no writable volume covers",
         .otherwise = "warning if Tempo may start without writing there")

@@ -90,4 +90,8 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 // does.
 [[nodiscard]] bool asks_for_injection(const yaml::Value& settings);
 
+// Reads a quantity of Kubernetes, such as "512Mi" or "1e9". Returns nullopt for any other text, and
+// for 0, which sets no limit.
+[[nodiscard]] std::optional<double> memory_limit_in_bytes(std::string_view quantity);
+
 }  // namespace tempo_admission::helm

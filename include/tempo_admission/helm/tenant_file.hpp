@@ -30,9 +30,10 @@ struct RunningTempo {
   std::string label = {};       // app.kubernetes.io/version of the chart's objects
   std::string image_tag = {};   // the first that the values set; empty: the chart's own
   Position tag_position = {};
-  bool expands_env = false;        // every process has -config.expand-env
-  bool some_expand_env = false;    // at least one has
-  std::string how_to_expand = {};  // a hint with the key, for a process that has not
+  bool expands_env = false;              // every process has -config.expand-env
+  bool some_expand_env = false;          // at least one has
+  std::string how_to_expand = {};        // a hint with the key, for a process that has not
+  std::string how_to_drop_ballast = {};  // a hint with the key
   std::vector<std::string> targets = {};
   std::vector<TempoContainer> containers = {};
   std::vector<Image> images = {};  // of each container

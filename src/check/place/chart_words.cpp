@@ -90,6 +90,8 @@ void adapt_hint(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
   if (what.code == code::config_unexpanded_env.code && !file.tempo.how_to_expand.empty())
     what.hint = file.tempo.how_to_expand + ", unless your deployment tool replaces the variable";
+  if (what.code == code::manifest_memory_ballast.code && !file.is_of_operator)
+    what.hint = file.tempo.how_to_drop_ballast;
   if (!file.key_of || what.detail == Detail::advises_replicas) return;
   if (what.code == code::config_dies_on_null.code) what.hint = "give this block its settings";
   if (!name_keys(what, file) &&
@@ -110,7 +112,7 @@ void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& ad
   if (!what.position.known()) what.position = file.position;
   if (is_rejection(found) || (stops_tempo && is_in_config(what.path)))
     what.message.insert(0, "in the tempo.yaml of " + maker_of(file) + ": ");
-  const bool is_charts_flag = file.tempo.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
+  const bool is_charts_flag = blames_tag && what.path == "-mem-ballast-size-mbs";
   if (is_rejection(found) || is_charts_flag) what.hint = std::exchange(advice, {});
 }
 

@@ -20,6 +20,8 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/tempo_flags.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
@@ -103,8 +105,9 @@ void add_patch_edits(const Subject& subject, CheckResult& result) {
 // the first workload or service that has it: to the line of the probe, if it is one.
 void move_to_container(const InputGroup& group, ReportedFinding& found) {
   const Diagnostic& what = found.finding.what;
-  const bool is_about_container = what.code == code::manifest_unknown_flag.code ||
-                                  what.code == code::manifest_health_check.code;
+  const bool is_about_container =
+      is_one_of(what.code, {code::manifest_unknown_flag.code, code::manifest_swallowed_flag.code,
+                            code::manifest_memory_ballast.code, code::manifest_health_check.code});
   if (!is_about_container || group.installations.empty()) return;
   const auto is_the_flag = [&](std::string_view argument) {
     const auto name = go_flag_name(argument);

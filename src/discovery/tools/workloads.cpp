@@ -16,6 +16,7 @@
 #include "discovery/text/variables.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/tempo_flags.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
@@ -184,6 +185,8 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
   container.release = release_label_of(*workload.tree);
   container.chart = chart_in_label(label_at(*workload.tree, "helm.sh/chart"));
   container.reader.process.directory = text_at(written, "workingDir");
+  container.reader.process.memory_limit_bytes =
+      helm::memory_limit_in_bytes(text_at(written, "resources.limits.memory"));
   container.reader.labels = pairs_at(owner, "metadata.labels");
   container.reader.process.is_alone = items_at(owner, "spec.containers").size() <= 1;
   container.reader.process.name = workload.kind + ' ' + in_quotes(workload.name);

@@ -82,6 +82,7 @@ void check_config_running(yaml::GoNode root, const ConfigReading& reading) {
       scene.runs(module::distributor) ? read_receivers(reading) : Receivers{{}, false};
   check_listeners(receivers, report);
   check_flags(report);
+  check_memory_ballast(report);
   check_probes(report);
   check_directories(report);
   check_overrides_mount(report);

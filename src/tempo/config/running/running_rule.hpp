@@ -45,6 +45,7 @@ void check_ring(const StartReport& report);
 void check_storage(const StartReport& report);
 void check_trace_size(const StartReport& report);
 void check_flags(const StartReport& report);
+void check_memory_ballast(const StartReport& report);
 void check_probes(const StartReport& report);
 void check_directories(const StartReport& report);
 void check_overrides_mount(const StartReport& report);

@@ -1,0 +1,46 @@
+// Tempo 2's ballast is memory that it allocates and never touches. Go counts it as live, and so
+// lets as much garbage gather before it collects. That garbage does use the container's memory.
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo/config/running/running_rule.hpp"
+#include "tempo/config/start/start_rule.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/go_number.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+constexpr double mebibyte = 1U << 20U;
+
+double ballast_bytes_of(const TempoContainer& container) {
+  return yaml::parse_go_float(container.value_of("mem-ballast-size-mbs")).value_or(0) * mebibyte;
+}
+
+// With either variable, Go may collect before the garbage reaches the limit.
+bool tunes_collector(const TempoContainer& container) {
+  return container.environment.contains("GOMEMLIMIT") || container.environment.contains("GOGC");
+}
+
+}  // namespace
+
+void check_memory_ballast(const StartReport& report) {
+  if (report.reading().version() >= Version::v3_0) return;
+  std::vector<std::string_view> names;
+  for (const TempoContainer& container : report.reading().settings().containers)
+    if (container.memory_limit_bytes && !tunes_collector(container) &&
+        ballast_bytes_of(container) >= *container.memory_limit_bytes)
+      names.emplace_back(container.name);
+  if (names.empty()) return;
+  report_at(
+      code::manifest_memory_ballast, "-mem-ballast-size-mbs",
+      {"the memory ballast of " + first_and_more(names) +
+           " is at least its memory limit: it is OOM-killed under load, before Go collects garbage",
+       "set the flag -mem-ballast-size-mbs to 0"},
+      report);
+}
+
+}  // namespace tempo_admission::tempo
