@@ -13,6 +13,7 @@ add_room(helm
     chart_data.cpp
     chart_pods.cpp
     charts.cpp
+    duplicate_keys.cpp
     extra_objects.cpp
     ignored_keys.cpp
     images.cpp

@@ -40,7 +40,7 @@ struct Installation {
 };
 
 // `chart` is used where nothing in a file says which one it is. The installations point into the
-// values. Adds to `result` the values of which nobody says whose they are, and duplicate keys.
+// values. Adds to `result` the values of which nobody says whose they are.
 [[nodiscard]] std::vector<Installation> installations_in(const ReleaseValues& values,
                                                          const ChartVersion& chart,
                                                          const Texts& texts, TenantFiles& result);

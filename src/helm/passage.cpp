@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <variant>
+#include "helm/duplicate_keys.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -21,7 +22,6 @@
 namespace tempo_admission::helm {
 namespace {
 
-using yaml::Loss;
 using yaml::Scalar;
 
 // A float as go-yaml reads it from JSON: a whole number where the digits are those of one. JSON has
@@ -123,7 +123,7 @@ bool Passage::pass_limits(Member& limits, const std::string& tenant) {
 
 bool Passage::pass_member(Member& member, const std::string& field, int depth) {
   compare_key(member);
-  compare_keys_of_one_name(member);
+  for (const yaml::LostEntry& lost : member.lost) add(describe_lost(member, lost, texts_));
   const std::string below = depth == 0 ? "" : field + (field.empty() ? "" : ".") + member.key;
   // In JSON it is a line break, and a key has to be on one line.
   const bool has_next_line = member.key.find("\xC2\x85") != std::string::npos;
@@ -179,19 +179,6 @@ void Passage::compare_key(const Member& member) {
   if (!member.written.is_alias())
     change.edits = {{begin, {begin.line, end}, in_quotes(written, '"')}};
   add(std::move(change));
-}
-
-void Passage::compare_keys_of_one_name(const Member& member) {
-  if (member.loss == Loss::none) return;
-  const auto place = [&](const yaml::Node& key) { return texts_.place(key, member.value.text); };
-  if (member.loss == Loss::merged)
-    return add(diagnostic(code::values_lost_value, place(member.lost),
-                          "Helm drops this '" + member.key + "': the '<<' below replaces it",
-                          "move the '<<' line above this key"));
-  const std::string which = member.loss == Loss::either ? "Helm keeps one of the two, at random"
-                                                        : "Helm drops the one above";
-  add(diagnostic(code::values_lost_value, place(member.written),
-                 "duplicate key '" + member.key + "': " + which, "remove one of them"));
 }
 
 // The value itself may be a credential, so only words are shown.

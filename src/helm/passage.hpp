@@ -42,7 +42,6 @@ class Passage {
   bool refuse(const yaml::Node& source, std::uint32_t number);
   void pass_number(yaml::Value& value);
   void compare_key(const yaml::Member& member);
-  void compare_keys_of_one_name(const yaml::Member& member);
   void compare_text(const yaml::Value& value, const std::string& field);
   void add(Diagnostic change);
 

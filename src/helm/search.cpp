@@ -124,14 +124,6 @@ bool is_of_other_database(std::string_view place) {
   return !has_any_word(place, {block_name}) && has_any_word(place, {"loki", "mimir", "pyroscope"});
 }
 
-Diagnostic duplicate_remark(const Member& member, const Texts& texts) {
-  Diagnostic remark;
-  remark.severity = Severity::warning;
-  remark.position = texts.place(member);
-  remark.message = "duplicate key '" + member.key + "': Helm keeps one of the two";
-  return remark;
-}
-
 class Search {
  public:
   Search(const Release& release, const ChartVersion& chart, const Texts& texts, TenantFiles& result)
@@ -209,8 +201,6 @@ class Search {
     const bool has_keys = add_keys(value, context);
     for (const Member& member : value.members) {
       if (has_keys && is_in_family(member.key, context.holder)) continue;
-      if (member.loss != yaml::Loss::none)
-        result_.remarks.push_back(duplicate_remark(member, texts_));
       Context below = context;
       below.path += member.key + '.';
       below.holder = member.key;

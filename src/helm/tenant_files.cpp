@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 #include "helm/carried_values.hpp"
+#include "helm/duplicate_keys.hpp"
 #include "helm/installation.hpp"
 #include "helm/object_metadata.hpp"
 #include "helm/passage.hpp"
@@ -217,7 +218,8 @@ void add_stray_keys(const ReleaseValues& values, const Texts& texts, Diagnostics
 
 TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settings& settings) {
   TenantFiles result;
-  for (Installation& one : installations_in(values, settings.chart, texts, result)) {
+  auto installations = installations_in(values, settings.chart, texts, result);
+  for (Installation& one : installations) {
     one.image_tag = settings.image_tag;
     Renderer(one, texts, settings, result).render();
   }
@@ -228,6 +230,7 @@ TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settin
                    "Helm 3 ignores everything from this '---' on; Helm 4 merges it",
                    "put all values into one YAML document"));
   add_files_of_tenants_chart(values, settings, texts, result);
+  add_duplicate_keys(values, installations, texts, result);
   return result;
 }
 

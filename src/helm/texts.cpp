@@ -54,6 +54,7 @@ void merge_into(Value& base, Values layers) {
         base.members.push_back(std::move(member));
       } else if (base.members[at].value.kind == NodeKind::mapping &&
                  member.value.kind == NodeKind::mapping) {
+        std::ranges::move(member.lost, std::back_inserter(base.members[at].lost));
         layers_of_members[at].push_back(std::move(member.value));
       } else {
         base.members[at] = std::move(member);

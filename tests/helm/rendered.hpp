@@ -34,7 +34,6 @@ inline void add_release(const discovery::Release& release, discovery::Documents&
   move_all(one.files, all.files);
   move_all(one.configs, all.configs);
   move_all(one.unread, all.unread);
-  move_all(one.remarks, all.remarks);
   for (const std::string& charts : one.assumed)
     if (std::ranges::count(all.assumed, charts) == 0) all.assumed.push_back(charts);
 }

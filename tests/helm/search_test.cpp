@@ -204,11 +204,11 @@ TEST(Search, SaysThatItDoesNotKnowWhoseConfigItIs) {
   EXPECT_EQ(all->unread[0].position, (Position{1, 1}));
 }
 
-TEST(Search, RemarksOnDuplicateKeysAround) {
-  const std::vector<std::string> files{"tempo: {per_tenant_overrides: {a: {}}}\ntempo: {}\n"};
+TEST(Search, ListsADuplicateKeyThatHidesAllOfTempo) {
+  const std::vector<std::string> files{"tempo: {per_tenant_overrides: {a: {b: 1}}}\ntempo: {}\n"};
   const auto all = rendered(files);
-  ASSERT_EQ(all->remarks.size(), 1U);
-  EXPECT_EQ(all->remarks[0].position, (Position{2, 1}));
+  ASSERT_EQ(all->unread.size(), 1U);
+  EXPECT_EQ(all->unread[0].position, (Position{2, 1}));
 }
 
 const ChartVersion given{"tempo-distributed", "1.30.0"};

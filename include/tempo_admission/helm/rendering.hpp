@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
@@ -45,9 +44,7 @@ struct TenantFiles {
   std::vector<ExtraObject> objects;
   std::vector<UnreadValue> unread;
   std::vector<std::string> assumed;  // "tempo-distributed >=1.33", where nobody says the version
-  // Warnings about the rest of the values, without codes.
-  Diagnostics remarks;
-  bool has_tenants_chart = false;  // some of the values are for tempo-tenants
+  bool has_tenants_chart = false;    // some of the values are for tempo-tenants
 
   // The tempo.yaml of the newest release that the chart may have. There must be one.
   [[nodiscard]] const TenantFile& newest_config() const { return configs.back().back(); }

@@ -29,19 +29,24 @@ struct Value {
 
 // What became of an equal key that the same mapping has above.
 enum class Loss : std::uint8_t {
-  none,      // there is none, or it came from "<<" and was meant to be replaced
   replaced,  // the later key wins
   merged,    // a later "<<" wins
   either     // they are two keys in Go (1 and "1"): one wins, at random
+};
+
+struct LostEntry {
+  Loss loss = Loss::replaced;
+  Node key;
+  Value value;
+  Node later_key;
 };
 
 struct Member {
   std::string key;
   Node written;  // the key that won
   Value value;
-  Loss loss = Loss::none;
-  Node lost = {};          // the key whose value was lost
-  bool is_merged = false;  // from "<<"
+  std::vector<LostEntry> lost = {};  // without what came from "<<", which is meant to be replaced
+  bool is_merged = false;            // from "<<"
 };
 
 // The member with this key; null if there is none or the value is not a mapping.

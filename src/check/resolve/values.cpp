@@ -319,11 +319,6 @@ void ValuesResolver::add_not_judged(const helm::UnreadValue& value, const InputG
 
 // In a search, the list of installations shows what is not known of each.
 void ValuesResolver::add_notes(const helm::TenantFiles& made) {
-  for (Diagnostic remark : made.remarks) {
-    const auto& file = files_.file_at(remark.position.line);
-    remark.position.line -= file.lines_before;
-    say_once(describe(file.name, remark), known_.notes);
-  }
   if (are_releases_discovered()) return;
   for (const std::string& charts : made.assumed)
     say_once("read as values of " + charts + "; name another version with --chart", known_.notes);

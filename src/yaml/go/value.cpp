@@ -179,7 +179,6 @@ Converter::Done Converter::merge(Filled& filled, const Node& merged, std::size_t
 }
 
 Loss loss_of(const Member& before, const Node& key, bool merges) {
-  if (before.is_merged) return Loss::none;
   if (merges) return Loss::merged;
   const auto first = decode(before.written);
   const auto second = decode(key);
@@ -207,8 +206,10 @@ Converter::Done Converter::set(Filled& filled, const Entry& entry, std::size_t d
     return {};
   }
   Member& before = members[place];
-  member.loss = loss_of(before, entry.key, merges);
-  if (member.loss != Loss::none) member.lost = before.written;
+  member.lost = std::move(before.lost);
+  if (!before.is_merged)
+    member.lost.push_back(
+        {loss_of(before, entry.key, merges), before.written, std::move(before.value), entry.key});
   before = std::move(member);
   return {};
 }

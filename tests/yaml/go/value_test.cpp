@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -46,7 +47,7 @@ ROWS(Table, KeysAsText,
 
 struct Lost {
   const char* yaml;
-  Loss loss;
+  std::optional<Loss> loss;
   Position lost;
 };
 
@@ -57,15 +58,19 @@ TEST_EACH_ROW(LostValues, AreRemembered) {
   const auto read = read_value(text);
   ASSERT_TRUE(read.value.has_value()) << read.value.error().message;
   const Member& last = read.value->members.back();
-  EXPECT_EQ(last.loss, GetParam().loss);
-  EXPECT_EQ(last.lost ? last.lost.position() : Position{}, GetParam().lost);
+  ASSERT_EQ(last.lost.size(), GetParam().loss ? 1U : 0U);
+  for (const LostEntry& lost : last.lost) {
+    EXPECT_EQ(lost.loss, GetParam().loss);
+    EXPECT_EQ(lost.key.position(), GetParam().lost);
+  }
 }
 
 ROWS(Table, LostValues,
      {Lost{"a: 1\na: 2\n", Loss::replaced, {1, 1}}, Lost{"a: 1\n'a': 2\n", Loss::replaced, {1, 1}},
       Lost{"1: 1\n'1': 2\n", Loss::either, {1, 1}},
-      Lost{"a: 1\n<<: {a: 2}\n", Loss::merged, {1, 1}}, Lost{"<<: {a: 2}\na: 1\n", Loss::none, {}},
-      Lost{"<<: [{a: 2}, {a: 3}]\n", Loss::none, {}}, Lost{"a: 1\n", Loss::none, {}}});
+      Lost{"a: 1\n<<: {a: 2}\n", Loss::merged, {1, 1}},
+      Lost{"<<: {a: 2}\na: 1\n", std::nullopt, {}},
+      Lost{"<<: [{a: 2}, {a: 3}]\n", std::nullopt, {}}, Lost{"a: 1\n", std::nullopt, {}}});
 
 using NotAKey = TableTest<const char*>;
 

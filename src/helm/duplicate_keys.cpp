@@ -1,0 +1,121 @@
+#include "helm/duplicate_keys.hpp"
+
+#include <algorithm>
+#include <map>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "helm/installation.hpp"
+#include "helm/value_trees.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
+#include "tempo_admission/yaml/written_value.hpp"
+
+namespace tempo_admission::helm {
+namespace {
+
+// Adds the path of each setting that `kept` lacks, or has with another value. `kept` may be null.
+void add_lost_paths(const Value& dropped, const Value* kept, const std::string& path,
+                    std::vector<std::string>& paths) {
+  if (dropped.kind != NodeKind::mapping) {
+    if (!is_null(dropped) &&
+        (kept == nullptr || yaml::write_as_go(dropped).text != yaml::write_as_go(*kept).text))
+      paths.push_back(in_quotes(path));
+    return;
+  }
+  std::map<std::string_view, const Value*> kept_by_key;
+  if (kept != nullptr)
+    for (const Member& member : kept->members) kept_by_key[member.key] = &member.value;
+  for (const Member& member : dropped.members)
+    add_lost_paths(member.value, kept_by_key[member.key], path_below(path, member.key), paths);
+}
+
+std::vector<std::string> lost_paths(const Member& member, const yaml::LostEntry& lost) {
+  std::vector<std::string> paths;
+  add_lost_paths(lost.value, &member.value, "", paths);
+  return paths;
+}
+
+// Aliases can lead to one mapping many times, so the findings are kept by their place.
+using FindingsByPlace = std::map<Position, Diagnostic>;
+
+// Searches the keys that lead to one of `roots`, and all below those. Paths end with a dot.
+void find_duplicates(const Value& value, const std::string& parent,
+                     std::span<const std::string> roots, const Texts& texts,
+                     FindingsByPlace& found) {
+  for (const Value& item : value.items) find_duplicates(item, parent, roots, texts, found);
+  for (const Member& member : value.members) {
+    if (member.lost.empty() && member.value.kind == NodeKind::scalar) continue;
+    const std::string path = parent + member.key + '.';
+    const auto concerns = [&](const std::string& root) {
+      return path.starts_with(root) || root.starts_with(path);
+    };
+    if (std::ranges::none_of(roots, concerns)) continue;
+    for (const yaml::LostEntry& lost : member.lost) {
+      if (lost_paths(member, lost).empty()) continue;
+      Diagnostic finding = describe_lost(member, lost, texts);
+      finding.path = parent + member.key;
+      found.emplace(finding.position, finding);
+    }
+    find_duplicates(member.value, path, roots, texts, found);
+  }
+}
+
+void forget_reported(const TenantFile& file, FindingsByPlace& found) {
+  for (const Diagnostic& change : file.changes)
+    if (change.code == code::values_lost_value.code) found.erase(change.position);
+}
+
+}  // namespace
+
+Diagnostic describe_lost(const Member& member, const yaml::LostEntry& lost, const Texts& texts) {
+  const std::string key = in_quotes(member.key);
+  if (lost.loss == yaml::Loss::merged)
+    return diagnostic(code::values_lost_value, texts.place(lost.key, lost.value.text),
+                      "Helm drops this " + key + ": the '<<' below replaces it",
+                      "move the '<<' line above this key");
+  Diagnostic finding =
+      diagnostic(code::values_lost_value, texts.place(lost.later_key, lost.value.text),
+                 "duplicate key " + key +
+                     (lost.loss == yaml::Loss::either ? ": Helm keeps one of the two, at random"
+                                                      : ": Helm drops the one above"),
+                 "remove one of them");
+  if (lost.loss == yaml::Loss::either || lost.value.kind != NodeKind::mapping) return finding;
+  if (const auto paths = lost_paths(member, lost); !paths.empty()) {
+    finding.message += ", and with it " + first_few(paths, 3);
+    finding.hint = "merge the two blocks into one";
+  }
+  return finding;
+}
+
+void add_duplicate_keys(const ReleaseValues& values, std::span<const Installation> installations,
+                        const Texts& texts, TenantFiles& result) {
+  std::vector<std::string> roots;
+  for (const Installation& installation : installations) roots.push_back(installation.root);
+  if (result.has_tenants_chart) roots.push_back(values.root + values.release.subchart);
+  roots.push_back(values.root + (roots.empty() ? "tempo" : "global."));
+  FindingsByPlace found;
+  find_duplicates(values.merged, values.root, roots, texts, found);
+  for (const TenantFile& file : result.files) forget_reported(file, found);
+  for (const PossibleConfigs& renderings : result.configs)
+    forget_reported(renderings.back(), found);
+  for (auto& [position, finding] : found) {
+    if (!result.configs.empty())
+      result.configs.back().back().changes.push_back(std::move(finding));
+    else if (!result.files.empty())
+      result.files.front().changes.push_back(std::move(finding));
+    else  // The dropped block may have been all that these values say about Tempo.
+      result.unread.push_back({finding.path, position, finding.message});
+  }
+}
+
+}  // namespace tempo_admission::helm

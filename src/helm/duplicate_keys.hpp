@@ -1,0 +1,23 @@
+// What Helm drops of a release's values because a mapping has a key twice.
+#pragma once
+
+#include <span>
+
+#include "helm/installation.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
+
+namespace tempo_admission::helm {
+
+// The finding names the lost keys, but no value, because a value may be a credential.
+[[nodiscard]] Diagnostic describe_lost(const yaml::Member& member, const yaml::LostEntry& lost,
+                                       const Texts& texts);
+
+// Reports each duplicate that loses a setting, unless a file of `result` has that finding already.
+// The values of other subcharts are left out.
+void add_duplicate_keys(const ReleaseValues& values, std::span<const Installation> installations,
+                        const Texts& texts, TenantFiles& result);
+
+}  // namespace tempo_admission::helm
