@@ -35,6 +35,7 @@ def shapes_in(chart: Path, record: Record) -> set[Shape]:
     defaults = load((chart / "values.yaml").read_text())
     parents = {name for section, name, _ in record.facts if section == "keys"}
     paths = {f"{name}.{json.loads(key)}".lstrip(".") for section, name, key in record.facts if section == "keys"}
+    paths |= {f"global.{key}" for key in defaults.get("global") or {}}  # It is free-form, so the record lists none of its keys.
     shapes = set()
     for path in paths:
         keys = tuple(path.split("."))

@@ -31,9 +31,16 @@ bool are_blocks_enabled(const Value& users, const ChartShape& shape) {
   return true;
 }
 
-bool breaks_shape(const Value& users, const ChartShape& shape) {
-  const Value* value = find_path(users, shape.path);
-  if (value == nullptr || is_null(*value)) return false;
+// Helm passes an umbrella's `global` down, and it wins over the subchart's own.
+const Member* passed_down(const Installation& installation, std::string_view path) {
+  constexpr std::string_view global = "global.";
+  if (installation.outer_global == nullptr || !path.starts_with(global)) return nullptr;
+  return member_at(*installation.outer_global, path.substr(global.size()));
+}
+
+bool breaks_shape(const Member* member, const Value& users, const ChartShape& shape) {
+  if (member == nullptr || is_null(member->value)) return false;
+  const Value* value = &member->value;
   const bool may_be_substituted = string_of(value).find_first_of("${") != std::string_view::npos;
   const bool may_be_yaml = string_of(value).find_first_of(":[\n") != std::string_view::npos;
   const bool is_tolerated = shape.may_be_empty && (!is_true(value) || may_be_yaml);
@@ -64,13 +71,15 @@ void add_wrong_shapes(const Installation& installation, std::span<const ChartVal
   const bool is_certain = (!installation.label || is_recorded(*installation.label)) &&
                           !has_any_path(users, {"config", "useExternalConfig"});
   for (const ChartShape& shape : recorded->release->shapes) {
-    if (!breaks_shape(users, shape)) continue;
-    const Member& member = *member_at(users, shape.path);
-    const std::string path = installation.root + std::string(shape.path);
+    const Member* outer = passed_down(installation, shape.path);
+    const Member* own = member_at(users, shape.path);
+    const Member* member = outer != nullptr ? outer : own;
+    if (!breaks_shape(member, users, shape)) continue;
+    const std::string path = (member == own ? installation.root : "") + std::string(shape.path);
     found.push_back(diagnostic(
-        code::values_not_rendered, texts.place(member),
+        code::values_not_rendered, texts.place(*member),
         "Helm fails: " + in_quotes(path) + " must be a " + (shape.is_list ? "list" : "mapping"),
-        how_to_shape(shape, member.value, *recorded->release), path));
+        how_to_shape(shape, member->value, *recorded->release), path));
     const bool holds_for_all = std::all_of(recorded, releases.rend(), [&](const ChartValues& one) {
       return std::ranges::count(one.release->shapes, shape.path, &ChartShape::path) > 0;
     });

@@ -79,6 +79,10 @@ tempo-distributed >=1.46.0 <=3.3.0:
   blocks:
     ? ''
     : [distributor.config.cost_attribution]
+tempo-distributed >=1.47.0 <=3.3.0:
+  lists:
+    ? ''
+    : [global.extraArgs]
 tempo-distributed >=1.47.4 <=2.26.2:
   mappings:
     ? ''
@@ -99,6 +103,10 @@ tempo-distributed >=1.52.0 <=3.3.0:
     metricsGenerator.enabled: [metricsGenerator.serviceDiscovery]
   mappings:
     metricsGenerator.enabled: [metricsGenerator.serviceDiscovery.annotations]
+tempo-distributed >=1.52.10 <=3.3.0:
+  mappings:
+    ? ''
+    : [global.podLabels]
 tempo-distributed >=1.52.6 <=2.26.2:
   mappings:
     ? ''
@@ -107,6 +115,10 @@ tempo-distributed >=1.53.1 <=3.3.0:
   mappings:
     ? ''
     : [serviceAccount.labels]
+tempo-distributed >=1.53.2 <=3.3.0:
+  mappings:
+    ? ''
+    : [global.commonLabels, global.labels]
 tempo-distributed >=1.57.0 <=3.3.0:
   blocks:
     ? ''
@@ -172,10 +184,11 @@ tempo-distributed >=1.9.0 <=3.3.0:
   mappings:
     ? ''
     : [distributor.podAnnotations, distributor.podLabels, distributor.service.annotations, distributor.service.labels, distributor.serviceDiscovery.annotations,
-      distributor.serviceDiscovery.labels, global, memberlist, memcached.podLabels, memcached.service.annotations, metaMonitoring.serviceMonitor,
-      prometheusRule, querier.podAnnotations, querier.podLabels, querier.service.annotations, queryFrontend.image, queryFrontend.podAnnotations,
-      queryFrontend.podLabels, queryFrontend.service.annotations, queryFrontend.service.labels, queryFrontend.serviceDiscovery.annotations,
-      queryFrontend.serviceDiscovery.labels, serviceAccount.annotations, tempo.podAnnotations, tempo.podLabels, tempo.structuredConfig]
+      distributor.serviceDiscovery.labels, global, global.image, memberlist, memcached.podLabels, memcached.service.annotations,
+      metaMonitoring.serviceMonitor, prometheusRule, querier.podAnnotations, querier.podLabels, querier.service.annotations,
+      queryFrontend.image, queryFrontend.podAnnotations, queryFrontend.podLabels, queryFrontend.service.annotations, queryFrontend.service.labels,
+      queryFrontend.serviceDiscovery.annotations, queryFrontend.serviceDiscovery.labels, serviceAccount.annotations, tempo.podAnnotations,
+      tempo.podLabels, tempo.structuredConfig]
     gateway.enabled: [gateway.podAnnotations, gateway.podLabels, gateway.service.annotations, gateway.service.labels]
     gateway.enabled gateway.ingress.enabled: [gateway.ingress.annotations]
     metaMonitoring.grafanaAgent.enabled: [metaMonitoring.grafanaAgent.annotations, metaMonitoring.grafanaAgent.labels, metaMonitoring.grafanaAgent.logs.remote,
@@ -230,11 +243,11 @@ tempo-distributed >=2.12.0 <=2.26.2:
 tempo-distributed >=2.12.0 <=3.3.0:
   lists:
     ? ''
-    : [distributor.extraEnv, querier.extraEnv, queryFrontend.extraEnv]
+    : [distributor.extraEnv, global.extraEnv, querier.extraEnv, queryFrontend.extraEnv]
     metricsGenerator.enabled: [metricsGenerator.extraEnv]
   mappings:
     ? ''
-    : [distributor.resources, querier.resources, queryFrontend.resources]
+    : [distributor.resources, global.goSettings, querier.resources, queryFrontend.resources]
     metricsGenerator.enabled: [metricsGenerator.resources]
 tempo-distributed >=2.16.0 <=3.3.0:
   blocks:
@@ -243,7 +256,7 @@ tempo-distributed >=2.16.0 <=3.3.0:
   lists:
     ? ''
     : [defaults.extraArgs, defaults.extraEnv, defaults.extraEnvFrom, defaults.extraVolumeMounts, defaults.extraVolumes, distributor.extraEnvFrom,
-      distributor.extraPorts]
+      distributor.extraPorts, global.extraEnvFrom]
   mappings:
     ? ''
     : [defaults.podAnnotations, defaults.podLabels, defaults.resources]

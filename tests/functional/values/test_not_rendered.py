@@ -15,10 +15,17 @@ from support.program import BINARY, clean_environment
     ("helmfile", (PARTS, "3.3.0"), "backendScheduler.config.provider.retention", "1h", KAFKA),
     ("kustomize", (PARTS, "1.61.3"), "distributor.config.log_received_spans", False, {}),
     ("Flux", (PARTS, "2.26.2"), "distributor.service.labels", ["a"], {}),
+    ("Flux", (PARTS, "1.61.3"), "global.extraArgs", {"log.level": "warn"}, {}),
+    ("umbrella", (PARTS, "2.26.2"), "global.extraEnv", {"REGION": "west"}, {}),
     ("umbrella", (SINGLE, "2.2.4"), "tempo.metricsGenerator.storage", "/wal", {"tempo": {"metricsGenerator": {"enabled": True}}})])
 def test_a_wrong_shape_is_an_error_at_any_depth(tmp_path, tool, release, path, value, beside):
     one, = with_code(tmp_path, TOOLS[tool](*release, with_key(beside, path, value)), "values/not-rendered")
     assert one["severity"] == "error" and one["path"].endswith(path)
+
+
+def test_the_global_values_of_an_umbrella_reach_the_chart(tmp_path):
+    files = {"Chart.yaml": umbrella("2.26.2"), "values.yaml": {"spans": GOOD, "global": {"extraArgs": {"log.level": "warn"}}}}
+    assert [found["path"] for found in with_code(tmp_path, files, "values/not-rendered")] == ["global.extraArgs"]
 
 
 def test_any_shape_passes_below_a_block_that_is_off(tmp_path):
