@@ -28,10 +28,45 @@ namespace fs = std::filesystem;
 constexpr std::string_view wildcards = "*?[";
 
 // The hidden files and directories that say what CI or a development container runs.
-constexpr auto hidden_deployments = std::to_array<std::string_view>(
+constexpr auto hidden_pipelines = std::to_array<std::string_view>(
     {".buildkite", ".circleci", ".devcontainer", ".drone.yml", ".forgejo/workflows",
      ".gitea/workflows", ".github/workflows", ".gitlab-ci.yml", ".tekton", ".travis.yml",
      ".woodpecker", ".woodpecker.yaml", ".woodpecker.yml"});
+
+// A hidden folder with such a word in its name may deploy something, as .docker and .k8s-local do.
+// No other one is entered, so caches such as .venv and .terraform cost no time.
+constexpr auto hidden_deployments = std::to_array<std::string_view>(
+    {"ansible",     "argo",      "argocd",      "chart",          "charts",    "ci",
+     "cicd",        "compose",   "container",   "containers",     "deploy",    "deployment",
+     "deployments", "dev",       "development", "devops",         "docker",    "flux",
+     "gitops",      "helm",      "infra",       "infrastructure", "k8s",       "kubernetes",
+     "kustomize",   "manifests", "monitoring",  "observability",  "openshift", "ops",
+     "otel",        "platform",  "podman",      "telemetry",      "tempo",     "tracing"});
+
+bool is_hidden_deployment(std::string_view folder) {
+  std::string name = lower_case(folder);
+  std::ranges::replace_if(name, [](char c) { return c == '-' || c == '_'; }, '.');
+  const auto words = names_in_path(name);
+  return !is_one_of("cache", words) &&
+         std::ranges::find_first_of(words, hidden_deployments) != words.end();
+}
+
+// Leaves out links, hidden folders, and the usual folders of dependencies and of containers' data.
+void add_files_below(const std::string& folder, std::uint32_t root_size,
+                     std::vector<FoundFile>& files) {
+  std::error_code error;
+  for (fs::recursive_directory_iterator
+           entry(folder, fs::directory_options::skip_permission_denied, error),
+       end;
+       !error && entry != end; entry.increment(error)) {
+    const std::string name = entry->path().filename();
+    if (name.starts_with('.') ||
+        is_one_of(name, {"cache", "data", "node_modules", "vendor", "venv", "volumes"}))
+      entry.disable_recursion_pending();
+    if (!entry->is_symlink(error) && entry->is_regular_file(error))
+      files.push_back({entry->path(), false, root_size});
+  }
+}
 
 bool may_be_referred_to(std::string_view name) {
   return name.starts_with('.') ? name == ".env" : !has_searched_ending(name);
@@ -161,7 +196,10 @@ class Search {
   // The files of CI are not examined either, but may name Tempo's chart or image.
   void skip_hidden(const std::string& prefix, std::string_view hidden) {
     ++found_.skipped.hidden;
-    for (const std::string_view known : hidden_deployments) {
+    if (const auto folder = prefix + std::string(hidden);
+        is_hidden_deployment(hidden) && !is_link(folder))
+      add_files_below(folder, found_.directories.at(prefix), found_.hidden);
+    for (const std::string_view known : hidden_pipelines) {
       const fs::path path = prefix + std::string(known);
       if (known.substr(0, known.find('/')) != hidden) continue;
       if (is_link(prefix + std::string(hidden)) || is_link(path)) continue;
@@ -293,6 +331,8 @@ FoundFiles find_files(const std::vector<std::string>& arguments, Searched search
     }
   }
   std::erase_if(found.others, [&](const auto& file) { return is_excluded({file}, excluded); });
+  std::erase_if(found.hidden, [&](const auto& file) { return is_excluded(file, excluded); });
+  std::ranges::sort(found.hidden, {}, &FoundFile::name);
   return found;
 }
 

@@ -24,6 +24,7 @@ struct FoundFile {
 struct FoundFiles {
   std::vector<FoundFile> files;     // in the order given, each once; those of one search by name
   std::vector<std::string> others;  // in the directories; only a reference makes them count
+  std::vector<FoundFile> hidden;    // in hidden folders that may deploy something, by name
   std::map<std::string, std::uint32_t> directories;  // that were searched, with their root_size
   check::SkippedFiles skipped;
   std::vector<std::string> failures;  // "WHAT: why nothing was found"

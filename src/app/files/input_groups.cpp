@@ -15,10 +15,12 @@
 #include "app/files/ordered_work.hpp"
 #include "app/files/renderer.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -158,6 +160,23 @@ std::vector<std::string_view> names_of(const FoundFiles& found) {
   return names;
 }
 
+// A hidden file that a reference or another argument has led to is checked, and so is not listed.
+std::vector<Gap> hidden_tempos(const FoundFiles& found, const Inputs& inputs) {
+  std::vector<Gap> gaps;
+  if (found.hidden.empty()) return gaps;
+  std::set<std::filesystem::path> seen;
+  for (const std::filesystem::path name : names_of(found)) seen.insert(name.lexically_normal());
+  for (const FoundFile& file : found.hidden) {
+    if (!seen.insert(file.name).second) continue;
+    if (const auto place = discovery::mention_of_tempo(file.name, reader_of(inputs)))
+      gaps.push_back(
+          {*place,
+           "names Tempo's chart or image in a hidden folder; give that folder as another path",
+           GapKind::file});
+  }
+  return gaps;
+}
+
 void plan_with_renders(const CheckCommand& command, const FoundFiles& found,
                        const check::Planner& planner, Inputs& inputs) {
   inputs.plan = planner.plan(names_of(found), reader_of(inputs),
@@ -186,6 +205,7 @@ void plan_by_content(const CheckCommand& command, FoundFiles& found, std::size_t
   }
   if (command.renders) plan_with_renders(command, found, planner, inputs);
   planner.list_unread(missing_bases(command, found), inputs.plan);
+  planner.list_unread(hidden_tempos(found, inputs), inputs.plan);
 }
 
 // Those that no group has, and that the report does not name.

@@ -25,6 +25,7 @@
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -49,6 +50,11 @@ bool may_deploy(std::string_view file) {
   const bool is_known = is_listed(name.substr(name.rfind('.') + 1), deploying_files) ||
                         name.starts_with("dockerfile.");
   return is_known && !matches(file, of_others);
+}
+
+// Recognizes a dashboard of Grafana, and a release that Helmfile leaves out.
+bool deploys_nothing(std::string_view text) {
+  return has_any_word(text, {"\"panels\"", "installed: false"});
 }
 
 // The number of the first line that names Tempo's chart or image outside of comments and links.
@@ -103,7 +109,7 @@ std::optional<Gap> leftover_in(const std::string& file, const Repository& reposi
   const auto text = once.text(file).value_or("");
   if (!has_any_word(text, {"tempo", "lgtm-"}) && facts.content != Content::values)
     return std::nullopt;
-  if (has_any_word(text, {"\"panels\"", "installed: false"})) return std::nullopt;
+  if (deploys_nothing(text)) return std::nullopt;
   if (const auto line = line_with_tempo(text))
     return Gap{{file, *line},
                "names Tempo's chart or image in a way that is not followed; check what it deploys",
@@ -129,6 +135,12 @@ void add_files_of(const Installation& one, std::set<std::string>& files) {
 }
 
 }  // namespace
+
+std::optional<Place> mention_of_tempo(const std::string& file, const ReadFile& read) {
+  const auto text = may_deploy(file) ? read(file) : std::nullopt;
+  const auto line = text && !deploys_nothing(*text) ? line_with_tempo(*text) : std::nullopt;
+  return line ? std::optional(Place{file, *line}) : std::nullopt;
+}
 
 void add_leftovers(std::span<const Installation> installations, std::set<std::string> taken,
                    const Repository& repository, std::vector<Gap>& unread) {

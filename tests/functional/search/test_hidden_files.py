@@ -1,4 +1,7 @@
-"""A search reads a hidden file that an installation names, unless it is excluded, Git's own or outside the repository."""
+"""A search reads a hidden file that an installation names, unless it is excluded, Git's own or outside the repository.
+
+It lists a Tempo in a hidden folder that nothing names.
+"""
 
 import pytest
 from chart_releases import found_in
@@ -49,3 +52,26 @@ def test_a_reference_does_not_lead_everywhere(tmp_path, source, flags):
         (root / link).symlink_to(tmp_path / ".out")
     report = Report(root, {"compose.yaml": compose(a=service(volumes=[f"./{source}:/conf"]))}, ".", *flags)
     assert (report.errors, report.complete) == ([], [False])
+
+
+def tempo_in(folder):
+    return {"other.yaml": "a: 1\n", f"{folder}/compose.yaml": compose(hush=service()), f"{folder}/main.yaml": BROKEN}
+
+
+@pytest.mark.parametrize("folder", [".deploy", "shop/.K8s-local/tracing/west"])
+def test_a_tempo_in_a_hidden_folder_is_listed_until_that_folder_is_given(tmp_path, folder):
+    report = Report(tmp_path, tempo_in(folder))
+    assert (report.code, report.errors, [gap["file"] for gap in report.gaps]) == (1, [], [f"{folder}/compose.yaml"])
+    assert "hush" not in str(report.gaps)
+    given = Report(tmp_path, {}, ".", folder)
+    assert (len(given.errors), given.gaps) == (1, [])
+    assert Report(tmp_path, {}, ".", "--exclude", folder).gaps == []
+
+
+@pytest.mark.parametrize("folder", [".git", ".deploy/.git", ".venv", ".helm-cache", ".infra/.terraform", ".infra/node_modules", "../out"])
+def test_neither_git_nor_a_cache_nor_a_link_is_entered(tmp_path, folder):
+    root = tmp_path / "repo"
+    write(root, {".ops/notes.txt": ""} | tempo_in(folder))
+    for link in (".docker", ".ops/link"):
+        (root / link).symlink_to(tmp_path / "out")
+    assert Report(root, {}).gaps == []
