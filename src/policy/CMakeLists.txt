@@ -87,6 +87,7 @@ add_room(policy
     load/policy_tree.cpp
     load/presets.cpp
     load/refusals.cpp
+    load/refused_values.cpp
     load/rollout_rules.cpp
     load/rule_conflicts.cpp
     load/service_rule.cpp

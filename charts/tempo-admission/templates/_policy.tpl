@@ -38,6 +38,9 @@ suffix while Helm parses them, which is harmless inside quotes, comments and lon
 {{- with $file.Error }}
 {{- fail (printf "policy.inline is not a valid policy: %s; it takes the text of a file, as --set-file gives it" .) }}
 {{- end }}
+{{- if not (or .Values.policy.preset $text .Values.policy.existingConfigMap) }}
+{{- fail "policy.preset is empty: write the name of a preset, such as recommended, or remove the key" }}
+{{- end }}
 {{- range $key, $value := $changes }}
 {{- if eq (toJson $value) (get $file $key | toJson) }}
 {{- $_ := unset $changes $key }}

@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "policy/load/policy_tree.hpp"
+#include "policy/load/refused_values.hpp"
 #include "policy/policy_reader.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -261,6 +262,7 @@ std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::N
   auto rendered = policy_from_inline_or_preset(*find_member(*chart_values, "policy"), limits);
   if (!rendered) return rendered;
   rendered->warnings = keys_beside_policy(*chart_values);
+  add_refused_values(*find_member(*chart_values, "policy"), rendered->warnings);
   read_chart_mode(*chart_values, *rendered);
   rendered->chart.reads_config_maps = written_read_config_maps(*chart_values);
   rendered->chart.selectors = written_selectors(*chart_values);

@@ -247,3 +247,12 @@ def test_a_quoted_number_in_a_policy_is_named(tmp_path):
 def test_a_stricter_limit_overrules_only_if_it_checks_the_same_writes(validated, operations, is_overruled):
     stricter = f"{{name: overrides, operations: [{operations}], limits: [{{{PATH}, max: 20MB}}]}}"
     assert ("never applies" in validated(f"tenants: [{stricter}, {{{OWN}, limits: [{{{PATH}, max: 60MB}}]}}]")) == is_overruled
+
+
+@pytest.mark.parametrize(("line", "words"), [("refuseLoses: false", "did you mean 'refuseLosses'?"), ("tenant: []", "'tenant'"),
+                                             ("preset:", "'preset' is not"), ("exempt: []", "'exempt' is not a mapping")])
+def test_an_empty_value_that_helm_refuses_is_named_and_still_loads(tmp_path, line, words):
+    (tmp_path / "values.yaml").write_text(f"policy:\n  {line}\n")
+    done = run("policy", "validate", tmp_path / "values.yaml")
+    warning = done.stdout.decode().splitlines()[0]
+    assert done.returncode == 0 and "values.yaml:2:3" in warning and words in warning
