@@ -8,7 +8,7 @@
 
 namespace tempo_admission::tempo {
 
-// The releases that have this field or section.
+// The releases that have this field or section, without those that load it and then ignore it.
 [[nodiscard]] VersionSet versions_with(std::string_view path);
 
 // The fields that took the place of this one when Tempo removed it; empty if none did.

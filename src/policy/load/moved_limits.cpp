@@ -123,7 +123,7 @@ void follow_moved_fields(const TempoSettings& settings, const Location& location
     // Versions from before the setting was introduced matter only if the policy names them.
     const VersionSet wanted = named.empty() ? VersionSet::since(with_written_path.first()) : named;
     warn_of_lapse(limit_locations[i], limit, wanted & ~limited_or_warned_of,
-                  "where this setting does not exist",
+                  "where this setting does not exist or has no effect",
                   "list the versions that you run in tempo.versions, or remove the limit");
   }
 }

@@ -179,7 +179,8 @@ VersionSet versions_with(std::string_view path) {
   VersionSet versions;
   for (const Version minor : known_versions)
     if (config_fields().find(path, minor) != nullptr) versions = versions | VersionSet::of(minor);
-  return versions;
+  const bool is_ignored_by_3 = path == "overrides.defaults.ingestion.max_global_traces_per_user";
+  return is_ignored_by_3 ? versions & ~VersionSet::since(Version::v3_0) : versions;
 }
 
 std::vector<std::string> later_places_of(std::string_view path) {

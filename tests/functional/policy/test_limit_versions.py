@@ -36,3 +36,10 @@ def test_only_the_limits_that_start_with_a_version_are_new_in_its_upgrade(tmp_pa
     limits = [{"path": "metrics_generator.max_cardinality_per_label", "max": 70}, {"path": RATE, "max": 5}]
     policy, stored = Policy(tmp_path, {"tenants": [{"name": "overrides", "limits": limits}]}), tenants({"maps": 1})
     assert policy.refusals(modified(stored, with_labels({"app.kubernetes.io/version": "3.0.3"})), stored) == {"tenants/unlimited"}
+
+
+def test_no_tenant_must_set_a_field_that_its_tempo_ignores(tmp_path):
+    policy = Policy(tmp_path, {"tenants": [{"name": "overrides", "limits": [{"path": "ingestion.max_global_traces_per_user", "max": 70}]}]})
+    assert policy.refusals(tenants({"maps": 1})) == {"tenants/unlimited"}
+    assert policy.refusals(modified(tenants({"maps": 1}), with_labels({"app.kubernetes.io/version": "3.0.3"}))) == set()
+    assert "does not apply to Tempo 3.0" in policy.warnings()[0]
