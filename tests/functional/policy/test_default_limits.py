@@ -72,7 +72,9 @@ def generator(**fields):
 @pytest.mark.parametrize(("limit", "defaults", "count"), [
     (CAP, {}, 1), (CAP, rate(19), 1), (CAP, rate(18), 0), (CAP | {"tenants": ["mill"]}, {}, 0), (CAP | {"except": ["mill"]}, {}, 1),
     (CAP | {"namespaces": ["other"]}, {}, 0), ({"path": RATE, "min": "90MB"}, {}, 0), ({"path": RATE, "forbidden": True}, rate(1), 0),
-    ({"path": SIZE, "max": 100}, rate(0), 0), ({"path": SIZE, "max": "9MB"}, {"global": {"max_bytes_per_trace": 0}}, 1),
+    ({"path": SIZE, "max": 100}, rate(0), 1), ({"path": SIZE, "max": 100}, {"ingestion": {"burst_size_bytes": 0}}, 0),
+    ({"path": "ingestion.burst_size_bytes", "max": "3MB"}, rate(0), 1), ({"path": "ingestion.max_global_traces_per_user", "max": 9}, {}, 0),
+    ({"path": SIZE, "max": "9MB"}, {"global": {"max_bytes_per_trace": 0}}, 1),
     ({"path": SERIES, "max": 70}, {}, 0), ({"path": SERIES, "max": 70}, generator(processors=["span-metrics"]), 1),
     ({"path": SERIES, "max": 70}, generator(processors=["span-metrics"], max_active_series=70), 0),
     ({"path": "metrics_generator.processors", "allowed": ["service-graphs"]}, generator(processors=["span-metrics"]), 1)])

@@ -111,10 +111,9 @@ bool EffectiveLimits::is_default_harmless(std::string_view field) const {
   const auto defaults_to_zero_or_empty = [&](std::string_view path) {
     return is_zero_or_empty(settings_.value(in_defaults(path)));
   };
-  // With a default rate or burst of 0, only tenants with an entry can send spans. So only the
-  // inherited defaults matter.
-  const bool refuses_all_spans = defaults_to_zero_or_empty("ingestion.rate_limit_bytes") ||
-                                 defaults_to_zero_or_empty("ingestion.burst_size_bytes");
+  // With a default burst of 0, only tenants with an entry can send spans. So only the inherited
+  // defaults matter. A rate of 0 is not enough, because each new tenant starts with a full burst.
+  const bool refuses_all_spans = defaults_to_zero_or_empty("ingestion.burst_size_bytes");
   if (refuses_all_spans && !settings_.inherits_default(field)) return true;
   // A value that the user has set is checked. The remaining cases are Tempo's built-in values.
   if (settings_.value(in_defaults(field)).origin != tempo::Setting::Origin::builtin) return false;
