@@ -46,6 +46,7 @@ add_room(tempo
     config/start/start_queues.cpp
     config/start/start_rule.cpp
     config/start/start_scene.cpp
+    config/field_places.cpp
     config/unknown_key.cpp
     declared/access_changes.cpp
     declared/client_restarts.cpp

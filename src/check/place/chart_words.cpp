@@ -75,6 +75,9 @@ bool name_keys(Diagnostic& what, const TenantFile& file) {
     const helm::ValuesKey key = key_that_sets(path, file);
     if (key.is_switch) {
       hint = "set " + in_quotes(key.path) + " to true";
+      // The switch alone would leave the field where it is.
+      if (what.code == code::config_unknown_field.code)
+        hint = "remove it: it belongs to a component that " + in_quotes(key.path) + " leaves off";
       return true;
     }
     if (key.path.empty())

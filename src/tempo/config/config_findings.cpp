@@ -67,7 +67,7 @@ void report_unknown_field(const ConfigFault& fault, const ConfigSettings& settin
     constexpr std::uint64_t for_search = 280'000;  // instructions: it looks at all fields
     if (!settings.yaml.effort->spend(steps_of(for_search), "describing what is wrong"))
       return Message{"unknown field " + quoted_excerpt(fault.node.as_string()), ""};
-    return unknown_key_words(fault, settings.version, search);
+    return unknown_key_words(fault, settings, search);
   });
 }
 

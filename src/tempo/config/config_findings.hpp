@@ -15,6 +15,7 @@ void report_faults(const std::vector<ConfigFault>& faults, const ConfigSettings&
 
 // What became of an unknown field, where it belongs, or which one was meant. A thorough search
 // costs about 1e6 instructions.
-[[nodiscard]] Message unknown_key_words(const ConfigFault& fault, Version version, Search search);
+[[nodiscard]] Message unknown_key_words(const ConfigFault& fault, const ConfigSettings& settings,
+                                        Search search);
 
 }  // namespace tempo_admission::tempo

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tempo/config/decoded_config.hpp"
+#include "tempo/config/field_places.hpp"
 #include "tempo/config/gone_fields.hpp"
 #include "tempo/config/unknown_key.hpp"
 #include "tempo/findings/foreign_fields.hpp"
@@ -18,8 +19,6 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo/schema/tempo_fields.hpp"
-#include "tempo/strict/decoding.hpp"
-#include "tempo/strict/types/type_reader.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
 
@@ -198,7 +197,7 @@ std::optional<Message> overrides_words(const ConfigFault& fault, Version version
                    .detail = Detail::belongs_in_defaults};
   if (const auto* flat = schema.legacy().child(name); flat != nullptr && !flat->path.empty())
     return Message{.message = quoted_excerpt(name) +
-                              " belongs to the old flat format, but the scoped format is used here",
+                              " belongs to the legacy format, but the scoped format is used here",
                    .hint = move_hint(name, "defaults." + std::string(flat->path)),
                    .detail = Detail::belongs_in_defaults};
   if (!looks_like_limits(fault.value)) return std::nullopt;
@@ -208,53 +207,21 @@ std::optional<Message> overrides_words(const ConfigFault& fault, Version version
 }
 
 // Says where a limit of tenants is set for all of them, if this version has such a limit.
-void add_place_of_limit(const FieldSpec* limit, Version version, Message& words) {
+void add_place_of_limit(const FieldSpec* limit, GoNode value, Version version, Message& words) {
   if (limit == nullptr || !limit->known_to(version)) return;
-  words.hint_paths = {std::string(defaults_prefix).append(limit->path)};
+  const std::string path = std::string(defaults_prefix).append(limit->path);
+  if (!works_at(path, value, version)) return;
+  words.hint_paths = {path};
   words.hint = "it belongs to the limits of tenants: set '" + words.hint_paths.back() + "'";
   if (version >= Version::v3_0 || limit->legacy_path.empty()) return;
   words.hint_paths.push_back("overrides." + std::string(limit->legacy_path));
-  words.hint += ", or in the old flat format '" + words.hint_paths.back() + "'";
+  words.hint += ", or in the legacy format '" + words.hint_paths.back() + "'";
 }
 
-// Lists and maps that read themselves may be written otherwise: "a,b", [a, b].
-bool is_open(const GoType& type) {
-  if (type.kind != GoKind::list && type.kind != GoKind::map) return type.kind == GoKind::any;
-  const auto* own = find_own_type(type.name);
-  return own != nullptr && own->read != nullptr;
-}
-
-bool takes(const FieldRow& row, GoNode value) {
-  const auto& type = config_fields().type_of(row);
-  const auto kind = type.kind;
-  const bool is_scalar = value.kind() == NodeKind::scalar;
-  if (is_open(type) || (is_scalar && value.is_null())) return true;
-  if (kind == GoKind::block || kind == GoKind::map) return value.kind() == NodeKind::mapping;
-  if (kind == GoKind::list) return value.kind() == NodeKind::sequence;
-  return is_scalar && takes_scalar(kind, value);
-}
-
-// The paths of the blocks that have a field of this name for such a value. It is empty if none or
-// too many have.
-std::vector<std::string> other_blocks(std::string_view name, GoNode value, Version version) {
-  constexpr std::size_t max_blocks = 2;
-  std::vector<std::string_view> blocks;
-  std::vector<std::string> found;
-  for (const auto& row : config_fields().root().rows) {
-    blocks.resize(row.depth);
-    if (row.name == name && row.depth > 0 && row.known_to(version) && takes(row, value)) {
-      found.push_back(joined(blocks, "."));
-      if (found.size() > max_blocks || found.back().find('<') != std::string::npos) return {};
-    }
-    blocks.push_back(row.name);
-  }
-  return found;
-}
-
-void add_other_blocks(std::vector<std::string> blocks, Message& words) {
-  for (const std::string& block : blocks)
-    words.hint += (words.hint.empty() ? "it belongs in " : " or ") + quoted_excerpt(block);
-  words.hint_paths = std::move(blocks);
+void add_other_places(std::vector<std::string> paths, Message& words) {
+  for (const std::string& path : paths)
+    words.hint += (words.hint.empty() ? "move it to " : " or ") + in_quotes(path);
+  words.hint_paths = std::move(paths);
 }
 
 std::vector<std::string_view> names_of(const ConfigFault& fault, Version version) {
@@ -328,7 +295,8 @@ Objection objection_to(const ConfigFault& fault, Version version) {
                                                                  : Objection::none;
 }
 
-Message unknown_key_words(const ConfigFault& fault, Version version, Search search) {
+Message unknown_key_words(const ConfigFault& fault, const ConfigSettings& settings, Search search) {
+  const Version version = settings.version;
   if (auto words = version_words(fault, version)) return *std::move(words);
   if (auto words = overrides_words(fault, version, search)) return *std::move(words);
   const auto name = fault.node.as_string();
@@ -336,16 +304,16 @@ Message unknown_key_words(const ConfigFault& fault, Version version, Search sear
   Message words{"unknown field " + quoted_excerpt(name) + ' ' + place_words(block), ""};
   const auto& limits = Schema::compiled_in();
   // Both places have a section metrics_generator, so that a name near this one says little.
-  add_place_of_limit(limits.find(without_items(fault.path)), version, words);
+  add_place_of_limit(limits.find(without_items(fault.path)), fault.value, version, words);
   if (!words.hint.empty()) return words;
   if (const auto nearest = nearest_field(fault, version, search)) {
     add_nearest_field(fault, *nearest, words);
     return words;
   }
-  add_other_blocks(other_blocks(name, fault.value, version), words);
+  add_other_places(other_places(without_items(block), name, fault.value, settings), words);
   if (!words.hint.empty()) return words;
   if (const auto* flat = limits.legacy().child(name); flat != nullptr)
-    add_place_of_limit(limits.find(flat->path), version, words);
+    add_place_of_limit(limits.find(flat->path), fault.value, version, words);
   const auto names = names_of(fault, version);
   if (words.hint.empty() && names.size() <= max_listed && !names.empty())
     words.hint = "supported fields: " + joined(names);

@@ -1,10 +1,13 @@
 #include "tempo/findings/any_version.hpp"
 
 #include <algorithm>
+#include <compare>
 #include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
+
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -28,6 +31,23 @@ void withdraw_edits(Diagnostic& what) {
   if (what.edits.empty()) return;
   what.edits.clear();
   what.no_edits_because = "another version may refuse the result; set --tempo-version";
+}
+
+// Versions read a field in different places, so the hint is that of the version which the file fits
+// best. If two fit alike, the reader has to choose.
+void merge_hint(Diagnostic& kept, const Diagnostic& older, Version version,
+                std::strong_ordering misfit) {
+  if (kept.code != code::config_unknown_field.code || kept.message != older.message) return;
+  if (std::is_lt(misfit)) {
+    kept.hint = older.hint;
+    kept.hint_paths = older.hint_paths;
+    kept.edits = older.edits;
+  } else if (std::is_eq(misfit) && !kept.hint_paths.empty() && !older.hint_paths.empty() &&
+             std::ranges::find_first_of(kept.hint_paths, older.hint_paths) ==
+                 kept.hint_paths.end()) {
+    kept.hint += "; in Tempo " + std::string(to_string(version)) + ", " + older.hint;
+    kept.hint_paths.insert(kept.hint_paths.end(), older.hint_paths.begin(), older.hint_paths.end());
+  }
 }
 
 }  // namespace
@@ -54,11 +74,15 @@ void AnyVersion::add(const std::vector<Version>& versions, FileResult& result) {
   add_unlisted(result.unlisted, combined_.unlisted);
 }
 
-AnyVersion::Entry& AnyVersion::entry_for(Diagnostic&& what) {
+AnyVersion::Entry& AnyVersion::entry_for(Diagnostic&& what, Version version,
+                                         std::strong_ordering misfit) {
   const auto known = by_location_.find({what.position, what.path});
   if (known != by_location_.end())
     for (Entry* entry : known->second)
-      if (entry->what.code == what.code) return *entry;
+      if (entry->what.code == what.code) {
+        merge_hint(entry->what, what, version, misfit);
+        return *entry;
+      }
   Entry& entry = entries_.emplace_back(Entry{std::move(what)});
   by_location_.try_emplace(known, {entry.what.position, entry.what.path})->second.push_back(&entry);
   return entry;
@@ -67,15 +91,17 @@ AnyVersion::Entry& AnyVersion::entry_for(Diagnostic&& what) {
 void AnyVersion::take_diagnostics(const std::vector<Version>& versions, FileResult& result) {
   versions_.insert(versions_.end(), versions.rbegin(), versions.rend());
   if (result.tempo_runs == false) stopping_versions_ += versions.size();
-  if (const Misfit misfit = misfit_of(result);
-      !least_misfit_ || (result.is_complete && misfit < *least_misfit_)) {
+  const Misfit misfit = misfit_of(result);
+  const auto against_best = least_misfit_ && result.is_complete ? misfit <=> *least_misfit_
+                                                                : std::strong_ordering::greater;
+  if (!least_misfit_ || std::is_lt(against_best)) {
     least_misfit_ = misfit;
     best_ = versions.back();
   }
   Versions these;
   for (const Version version : versions) these.set(static_cast<std::size_t>(version));
   for (Diagnostic& what : std::exchange(result.diagnostics, {})) {
-    entry_for(std::move(what)).versions |= these;
+    entry_for(std::move(what), versions.back(), against_best).versions |= these;
   }
 }
 

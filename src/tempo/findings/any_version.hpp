@@ -3,6 +3,7 @@
 #pragma once
 
 #include <bitset>
+#include <compare>
 #include <cstddef>
 #include <deque>
 #include <map>
@@ -40,7 +41,8 @@ class AnyVersion {
     Versions versions = {};
   };
 
-  Entry& entry_for(Diagnostic&& what);
+  // `misfit` compares that of the version with the least so far.
+  Entry& entry_for(Diagnostic&& what, Version version, std::strong_ordering misfit);
   void take_diagnostics(const std::vector<Version>& versions, FileResult& result);
   [[nodiscard]] static std::string prefix_of(const Entry& entry);
   void settle(Entry& entry, bool is_stopped_by_all) const;

@@ -59,8 +59,9 @@ TEST(UnknownKey, IsCorrectedToAFieldThatTakesTheValue) {
 }
 
 TEST(UnknownKey, OfAnotherBlockIsSentThere) {
-  EXPECT_EQ(words("blocklist_poll: 5m\n"),
-            "unknown field 'blocklist_poll' at the top | it belongs in 'storage.trace'\n");
+  EXPECT_EQ(
+      words("blocklist_poll: 5m\n"),
+      "unknown field 'blocklist_poll' at the top | move it to 'storage.trace.blocklist_poll'\n");
 }
 
 TEST(UnknownKey, InTheOverridesMayBeATenant) {
@@ -78,7 +79,7 @@ TEST(UnknownKey, InTheOverridesMayBeALimitInTheWrongPlace) {
   EXPECT_EQ(words("overrides: {defaults: {}, ingestion: {rate_limit_bytes: 5}}\n"),
             "'ingestion' belongs in 'overrides.defaults' | move it into 'defaults'\n");
   EXPECT_EQ(words("overrides: {defaults: {}, max_bytes_per_trace: 5}\n"),
-            "'max_bytes_per_trace' belongs to the old flat format, but the scoped format is used "
+            "'max_bytes_per_trace' belongs to the legacy format, but the scoped format is used "
             "here | move it into 'defaults.global'\n");
 }
 
@@ -91,7 +92,7 @@ TEST(UnknownKey, MayBeALimitOfTenants) {
             "unknown field 'ingestion' at the top" + hint + "ingestion'\n");
   EXPECT_EQ(words("distributor: {max_bytes_per_trace: 5}\n", Version::v2_10),
             "unknown field 'max_bytes_per_trace' in 'distributor'" + hint +
-                "global.max_bytes_per_trace', or in the old flat format "
+                "global.max_bytes_per_trace', or in the legacy format "
                 "'overrides.max_bytes_per_trace'\n");
 }
 
@@ -109,7 +110,7 @@ TEST(UnknownKey, InTheDefaultsIsExplainedAsInATenant) {
       "'max_bytes_per_trace' belongs in 'global', not in 'ingestion' | move it into 'global'; "
       "tempo-operator's ingestion.maxBytesPerTrace is known to write it here\n");
   EXPECT_EQ(words("overrides: {defaults: {ingestion_rate_limit_bytes: 5}}\n"),
-            "'ingestion_rate_limit_bytes' is a field of the old flat format, but the scoped one is "
+            "'ingestion_rate_limit_bytes' is a field of the legacy format, but the scoped one is "
             "used here | move it into "
             "'ingestion' as 'rate_limit_bytes'\n");
 }
