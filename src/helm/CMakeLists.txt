@@ -18,6 +18,8 @@ add_room(helm
     ignored_keys.cpp
     images.cpp
     installed_config.cpp
+    move_outcome.cpp
+    other_chart.cpp
     operator_files.cpp
     operator_resource.cpp
     passage.cpp

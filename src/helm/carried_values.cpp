@@ -17,6 +17,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/tempo_flags.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/document.hpp"
@@ -180,7 +181,7 @@ class Carrier {
   void carry_settings(const KeyPath& from, const KeyPath& to) {
     if (std::ranges::none_of(value_at_keys(own_, from)->members, starts_like_limit))
       return carry_value(from, to);
-    refuse("its limits are in the flat format; write them below " +
+    refuse("its limits are in the legacy format; write them below " +
            in_quotes(joined(with_key(to, "defaults"), ".")));
   }
 

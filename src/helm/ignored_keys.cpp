@@ -13,6 +13,7 @@
 #include "helm/carried_values.hpp"
 #include "helm/chart_config.hpp"
 #include "helm/chart_data.hpp"
+#include "helm/move_outcome.hpp"
 #include "helm/moved_keys.hpp"
 #include "helm/template_reads.hpp"
 #include "helm/value_trees.hpp"
@@ -185,24 +186,44 @@ bool would_move_a_port(const IgnoredKey& key, const ChartRelease& release) {
          (field == "server.grpc_listen_port" && port.text() != "9095");
 }
 
-std::string advice_on_meant_key(const IgnoredKey& key, const KeyReader& reader) {
-  const ChartRelease& release = *reader.values.release;
-  const auto ask = [&](const std::string& path) {
-    return "did you mean '" + reader.root + path + "'?";
-  };
-  if (const auto same = same_key_elsewhere(key, release)) return ask(*same);
-  if (const auto versions = versions_that_read(release, key.parent, key.member->key))
-    return "only chart versions " + *versions + " read it";
-  if (auto advice = advice_for_field(key, reader); !advice.empty()) return advice;
+// Returns the hint for writing the value at the key `meant`, or nullopt if that would not work.
+std::optional<std::string> advice_on_move(const Value& value,
+                                          const std::optional<std::string>& meant,
+                                          const KeyReader& reader) {
+  if (!meant) return std::nullopt;
+  MoveOutcome outcome = outcome_of_move(value, *meant, *reader.values.release, reader.has_field);
+  if (outcome.is_refused) return std::nullopt;
+  const std::string key = in_quotes(reader.root + *meant);
+  if (outcome.unknown_fields.empty()) return "did you mean " + key + '?';
+  for (std::string& field : outcome.unknown_fields) field = in_quotes(field);
+  return "remove " + first_few(outcome.unknown_fields, 6) +
+         ", which Tempo does not know, and move the rest to " + key;
+}
+
+// Returns the key of the same mapping whose name is similar, or has a usual prefix.
+std::optional<std::string> similar_key_beside(const IgnoredKey& key, const ChartRelease& release) {
   if (const auto beside = nearest_name(key.member->key, release.keys.at(key.parent)))
-    return ask(path_below(key.parent, *beside));
+    return path_below(key.parent, *beside);
   for (const std::string_view beside : release.keys.at(key.parent))
     if (is_one_of(folded(beside),
                   {"additional" + folded(key.member->key), "extra" + folded(key.member->key)}))
-      return ask(path_below(key.parent, beside));
-  for (const Member& below : key.member->value.members)
-    if (const auto same = same_key_elsewhere({key.path(), &below}, release))
-      return ask(*same) + " move '" + reader.root + path_below(key.path(), below.key) + "' there";
+      return path_below(key.parent, beside);
+  return std::nullopt;
+}
+
+std::string advice_on_meant_key(const IgnoredKey& key, const KeyReader& reader) {
+  const ChartRelease& release = *reader.values.release;
+  const Value& value = key.member->value;
+  if (auto advice = advice_on_move(value, same_key_elsewhere(key, release), reader)) return *advice;
+  if (const auto versions = versions_that_read(release, key.parent, key.member->key))
+    return "only chart versions " + *versions + " read it";
+  if (auto advice = advice_for_field(key, reader); !advice.empty()) return advice;
+  if (auto advice = advice_on_move(value, similar_key_beside(key, release), reader)) return *advice;
+  for (const Member& below : value.members) {
+    const IgnoredKey part{key.path(), &below};
+    if (const auto advice = advice_on_move(below.value, same_key_elsewhere(part, release), reader))
+      return "for " + in_quotes(reader.root + part.path()) + ", " + *advice;
+  }
   return advice_on_removing(key, reader);
 }
 
@@ -230,6 +251,13 @@ struct MisplacedValue {
   std::string written;
   std::string applied;
   std::string key;  // that the chart reads for it
+  std::string written_key;
+
+  // A message about the key itself need not name it again.
+  [[nodiscard]] std::string contrast(std::string_view named_key) const {
+    return (written_key == named_key ? "" : "in " + in_quotes(written_key) + ", ") + written +
+           " is written, and " + applied + " applies";
+  }
 };
 
 // `meant` is the key that the chart reads in place of this one, if that is known.
@@ -251,19 +279,22 @@ void add_misplaced(const IgnoredKey& key, std::string meant, const KeyReader& re
                                        [&](const char* end) { return meant.ends_with(end); });
   const std::string applied = text_at(reader.values.at(meant), "");
   if (matters && (is_switch || !applied.empty()))
-    all.push_back({text_at(value, ""), applied.empty() ? "false" : applied, meant});
+    all.push_back({text_at(value, ""), applied.empty() ? "false" : applied, meant, key.path()});
+}
+
+std::vector<MisplacedValue> misplaced_values(const IgnoredKey& key, const KeyReader& reader) {
+  const auto beside = nearest_name(key.member->key, reader.values.release->keys.at(key.parent));
+  std::vector<MisplacedValue> all;
+  add_misplaced(key, beside ? path_below(key.parent, *beside) : "", reader, all);
+  return all;
 }
 
 // Moving a value onto a key that is set would change nothing, or replace what runs.
 void say_what_applies(const IgnoredKey& key, const KeyReader& reader, Diagnostic& found) {
-  const auto beside = nearest_name(key.member->key, reader.values.release->keys.at(key.parent));
-  std::vector<MisplacedValue> all;
-  add_misplaced(key, beside ? path_below(key.parent, *beside) : "", reader, all);
+  const std::vector<MisplacedValue> all = misplaced_values(key, reader);
   const auto differing = std::ranges::find_if(
       all, [](const MisplacedValue& one) { return one.written != one.applied; });
-  if (differing != all.end())
-    found.message +=
-        ": " + differing->written + " is written, and " + differing->applied + " applies";
+  if (differing != all.end()) found.message += ": " + differing->contrast(key.path());
   for (const MisplacedValue& one : all)
     if (const auto quoted = in_quotes(reader.root + one.key);
         found.hint.find(quoted) != std::string::npos &&
@@ -325,6 +356,13 @@ Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
                             "did you mean '" + reader.root + *tenants + "'?", reader);
   error.severity = Severity::error;
   return error;
+}
+
+std::vector<std::string> defaults_that_apply(const IgnoredKey& key, const KeyReader& reader) {
+  std::vector<std::string> defaults;
+  for (const MisplacedValue& value : misplaced_values(key, reader))
+    if (value.written != value.applied) defaults.push_back(value.contrast(""));
+  return defaults;
 }
 
 std::optional<Diagnostic> lost_retention(const KeyReader& reader) {

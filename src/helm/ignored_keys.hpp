@@ -45,6 +45,11 @@ struct KeyReader {
 
 [[nodiscard]] Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader);
 
+// Says which retention and storage apply in place of those that the key sets, in words such as
+// "in 'retention', 168h is written, and 24h applies".
+[[nodiscard]] std::vector<std::string> defaults_that_apply(const IgnoredKey& key,
+                                                           const KeyReader& reader);
+
 // The finding for a retention that is only where older releases read it, even below an anchor.
 [[nodiscard]] std::optional<Diagnostic> lost_retention(const KeyReader& reader);
 

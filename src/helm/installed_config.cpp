@@ -15,6 +15,7 @@
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
 #include "helm/moved_keys.hpp"
+#include "helm/other_chart.hpp"
 #include "helm/passage.hpp"
 #include "helm/unusable_values.hpp"
 #include "helm/value_trees.hpp"
@@ -284,15 +285,21 @@ bool is_later(const Installation& installation) {
 void add_ignored_keys(const Installation& installation, const ChartValues& today,
                       const KeyReader& reader, Diagnostics& found) {
   const bool is_known = installation.label && is_recorded(*installation.label);
-  for (const IgnoredKey& key : ignored_keys(reader.values)) {
-    const bool is_unread =
-        (is_unpinned(installation) && is_never_read(key, *today.release)) ||
-        (is_later(installation) && is_unlikely_to_come(key, *reader.values.release));
-    const bool is_left_out = !(is_known || is_unread) ||
+  const auto is_unread = [&](const IgnoredKey& key) {
+    return (is_unpinned(installation) && is_never_read(key, *today.release)) ||
+           (is_later(installation) && is_unlikely_to_come(key, *reader.values.release));
+  };
+  std::vector<IgnoredKey> keys = ignored_keys(reader.values);
+  std::erase_if(keys, [&](const IgnoredKey& key) {
+    const bool is_left_out = !(is_known || is_unread(key)) ||
                              std::ranges::count(installation.keys, key.member, &Found::member) > 0;
-    if (is_left_out && today.release->ignores(key.parent, key.member->key)) continue;
+    return is_left_out && today.release->ignores(key.parent, key.member->key);
+  });
+  if (auto other_chart = take_keys_of_other_chart(keys, reader))
+    found.push_back(*std::move(other_chart));
+  for (const IgnoredKey& key : keys) {
     found.push_back(describe_ignored(key, reader));
-    if (is_unread) found.back().severity = Severity::warning;
+    if (is_unread(key)) found.back().severity = Severity::warning;
   }
 }
 

@@ -502,7 +502,8 @@ bool is_config_field(std::string_view path) {
 }
 
 bool is_config_field(std::string_view path, Version version) {
-  return is_config_field(path) && find_config_field(path, version) != nullptr;
+  const auto* const row = find_in(path, version);
+  return row != nullptr && !is_section(*row);
 }
 
 Diagnostic PlainCredential::in_config_map() const {

@@ -1,0 +1,24 @@
+// What Tempo would make of a value that the user moves to another key of the chart.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "helm/chart_data.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/yaml/value.hpp"
+
+namespace tempo_admission::helm {
+
+struct MoveOutcome {
+  bool takes_effect = false;  // At least one setting would work.
+  bool is_refused = false;    // No setting would work, and Tempo would not start.
+  // These settings would get into tempo.yaml, and are no fields there. Their paths start below the
+  // moved key.
+  std::vector<std::string> unknown_fields = {};
+};
+
+[[nodiscard]] MoveOutcome outcome_of_move(const yaml::Value& value, const std::string& new_key,
+                                          const ChartRelease& release, HasField has_field);
+
+}  // namespace tempo_admission::helm
