@@ -38,4 +38,11 @@ struct ClientPorts {
                                        std::span<const TempoContainer> containers,
                                        std::optional<Version> version);
 
+// Returns whether Tempo or one of its charts has had this HTTP port by default.
+[[nodiscard]] bool is_usual_http_port(std::int64_t port);
+
+// The port on which Tempo, its probes and its Services can agree. No value moves the Services of a
+// chart, and a rendered chart is known by their port 3200.
+[[nodiscard]] std::optional<std::int64_t> fixed_http_port(const TempoContainer& container);
+
 }  // namespace tempo_admission::tempo

@@ -12,6 +12,7 @@
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -47,7 +48,9 @@ ServedMetrics served_with(const discovery::Installation& tempo,
     number = 0;
     std::from_chars(flag.data(), flag.data() + flag.size(), number);
   }
-  if (number > 0) served.port = number;
+  // config/closed-port tells such a Tempo to move, so no scrape may be sent to where it is now.
+  const bool is_told_to_move = tempo::fixed_http_port(reader.process).value_or(number) != number;
+  if (number > 0 && !is_told_to_move) served.port = number;
 
   served.has_tls = has_certificate(config);
   return served;

@@ -153,3 +153,9 @@ def test_a_monitor_beside_an_annotation_does_not_block_enforcing(tmp_path):
         api.store(*(built.modified(one, built.with_metadata(uid=one["kind"])) for one in installation(port="http-metrics")))
         report = api.scan("--allow-plain-http").stdout.decode()
     assert "manifest/scraped-twice" in report and report.endswith("  ready\n") and "patch service" not in report
+
+
+def test_no_scrape_is_sent_to_a_port_that_tempo_is_told_to_leave():
+    config = built.config_map({"tempo.yaml": "server: {http_listen_port: 8080}\nstorage: {trace: {backend: gcs, gcs: {bucket_name: a}}}\n"})
+    report = run("check", "-", stdin=yaml.safe_dump_all([config, built.workload(), built.service()])).stdout.decode()
+    assert "set 'server.http_listen_port' to 3200" in report and not re.search(r"hint:.*8080", report)

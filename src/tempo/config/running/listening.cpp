@@ -53,4 +53,16 @@ ClientPorts client_ports(const WrittenText& written, std::span<const TempoContai
           .otlp_http = otlp_port_of(written, "http", default_otlp_http_port)};
 }
 
+bool is_usual_http_port(std::int64_t port) {
+  return port == 80 || port == 3100 || port == 3200;
+}
+
+std::optional<std::int64_t> fixed_http_port(const TempoContainer& container) {
+  constexpr std::int64_t of_charts = 3200;
+  for (const ExposedPort& port : container.ports)
+    if (port.is_of_chart && is_usual_http_port(port.number)) return port.number;
+  const bool is_targeted = std::ranges::count(container.ports, of_charts, &ExposedPort::number) > 0;
+  return is_targeted ? std::optional(of_charts) : std::nullopt;
+}
+
 }  // namespace tempo_admission::tempo

@@ -57,25 +57,8 @@ Address address_of(const Listener& listener, Version version) {
   return port ? Address{Address::Is::known, host, *port} : Address{};
 }
 
-bool is_usual_http_port(std::int64_t port) {
-  return port == 80 || port == 3100 || port == 3200;
-}
-
 bool is_udp(const Listener& listener) {
   return listener.default_port == 6831 || listener.default_port == 6832;
-}
-
-bool has_port(const std::vector<ExposedPort>& ports, std::int64_t number) {
-  return std::ranges::count(ports, number, &ExposedPort::number) > 0;
-}
-
-// The port on which Tempo, its probes and its Services can agree. No value moves the Services of a
-// chart, and a rendered chart is known by their port 3200.
-std::optional<std::int64_t> fixed_http_port(const TempoContainer& container) {
-  constexpr std::int64_t of_charts = 3200;
-  for (const ExposedPort& port : container.ports)
-    if (port.is_of_chart && is_usual_http_port(port.number)) return port.number;
-  return has_port(container.ports, of_charts) ? std::optional(of_charts) : std::nullopt;
 }
 
 // Returns all steps that bring Tempo, which listens on `http`, its probes and its Services to
