@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -128,23 +129,48 @@ std::vector<ServiceRule> with_removed_rules(std::vector<ServiceRule> rules) {
   return rules;
 }
 
-// The nearest rule misses the fewest conditions, and Closeness breaks a tie. Returns a sentence
-// with the name of that rule and its first missed condition.
-std::optional<std::string> miss_of_nearest_rule(const Review& review) {
-  std::optional<std::string> nearest;
-  std::size_t fewest_misses = 0;
-  Closeness closest = Closeness::other_component;
-  for (const ServiceRule& rule : with_removed_rules(review.model.services)) {
+constexpr std::string_view scrape_switch = "prometheus.io/scrape";
+
+bool decides_scraping(const ServiceRule& rule) {
+  return std::ranges::count(rule.annotations, scrape_switch, &AnnotationRule::key) > 0;
+}
+
+struct NearMiss {
+  std::size_t misses = 0;
+  Closeness closeness = Closeness::other_component;
+  bool is_off = false;
+  std::string sentence;  // It has the name of the rule and its first missed condition.
+};
+
+// The nearest rule misses the fewest conditions, and Closeness breaks a tie.
+std::optional<NearMiss> nearest_miss(const std::vector<ServiceRule>& rules, const Review& review) {
+  std::optional<NearMiss> nearest;
+  for (const ServiceRule& rule : rules) {
     const auto missed = conditions_missed(rule, review);
     const Closeness closeness = missed.front().closeness;
-    const bool is_nearer = !nearest || missed.size() < fewest_misses ||
-                           (missed.size() == fewest_misses && closeness > closest);
+    const bool is_nearer = !nearest || missed.size() < nearest->misses ||
+                           (missed.size() == nearest->misses && closeness > nearest->closeness);
     if (!is_nearer) continue;
-    nearest = "rule " + in_quotes(rule.name) + ' ' + missed.front().words;
-    fewest_misses = missed.size();
-    closest = closeness;
+    nearest = {.misses = missed.size(),
+               .closeness = closeness,
+               .is_off = rule.mode == Mode::off,
+               .sentence = "rule " + in_quotes(rule.name) + ' ' + missed.front().words};
   }
   return nearest;
+}
+
+// Explains a Service that only rules about other annotations select. It is no surprise that such a
+// Service is not scraped if the rule for that is off, or is meant for other components.
+std::optional<std::string> why_not_scraped(const WantedAnnotations& wanted, const Review& review) {
+  const auto is_about_scraping = [](const ServiceRule* rule) { return decides_scraping(*rule); };
+  if (review.request.object.annotations().contains(scrape_switch) ||
+      std::ranges::any_of(wanted.selecting_rules(), is_about_scraping))
+    return std::nullopt;
+  std::vector<ServiceRule> rules = with_removed_rules(review.model.services);
+  std::erase_if(rules, std::not_fn(decides_scraping));
+  const auto miss = nearest_miss(rules, review);
+  if (!miss || miss->is_off || miss->closeness == Closeness::other_component) return std::nullopt;
+  return "it gets no annotations for Prometheus, because " + miss->sentence;
 }
 
 }  // namespace
@@ -157,14 +183,15 @@ std::optional<std::string> why_no_rule_selects(const Policy& policy, const Quest
     return std::nullopt;
   const Review review{question, in_namespace(policy, question).model()};
   const bool is_exempted = is_exempt(review.model.exempt, request);
-  // If some rules do select the Service, only an opt-out is left to explain.
-  if (const WantedAnnotations wanted(review, request.object);
-      !is_exempted && !wanted.selecting_rules().empty())
-    return skipped_by_annotation(wanted, request.object);
+  const WantedAnnotations wanted(review, request.object);
+  if (auto opt_out = skipped_by_annotation(wanted, request.object); opt_out && !is_exempted)
+    return opt_out;
   const bool belongs_to_tempo = is_recognized(policy, request.object);
   if (!belongs_to_tempo || is_left_out_by_presets(request.object)) return std::nullopt;
   if (is_exempted) return "the policy exempts this namespace or user";
-  return miss_of_nearest_rule(review);
+  if (!wanted.selecting_rules().empty()) return why_not_scraped(wanted, review);
+  const auto miss = nearest_miss(with_removed_rules(review.model.services), review);
+  return miss ? std::optional(miss->sentence) : std::nullopt;
 }
 
 }  // namespace tempo_admission::policy

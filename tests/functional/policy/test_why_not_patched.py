@@ -44,6 +44,15 @@ def test_a_rule_that_an_annotation_skips_is_named(tmp_path):
     assert "rule 'desk'" not in checked(policy, service())
 
 
+@pytest.mark.parametrize(("modifiers", "is_explained"), [
+    ([], True), ([with_annotations({"prometheus.io/scrape": "true"})], False),
+    ([with_metadata(labels=TEMPO | {"app.kubernetes.io/component": "gateway"})], False)])
+def test_a_rule_of_ones_own_does_not_hide_why_a_service_is_not_scraped(tmp_path, modifiers, is_explained):
+    report = checked(rules(tmp_path, {DESK: "north"}), service(with_spec(ports=[{"name": "web", "port": 3200}]), *modifiers))
+    assert DESK in report and ("no annotations for Prometheus" in report) == is_explained
+    assert ("needs a TCP port named http-metrics" in report) == is_explained
+
+
 def test_a_deprecated_key_of_a_rule_is_reported_with_the_policy_alone(tmp_path):
     policy = rules(tmp_path, {"cloud.google.com/load-balancer-type": "Internal"})
     assert len(policy.warnings()) == 1
