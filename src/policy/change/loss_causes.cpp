@@ -275,6 +275,13 @@ class Comparison {
     }
   }
 
+  // A block also seems new if tempo.yaml starts to read the file that has it.
+  [[nodiscard]] bool is_first_block(const TenantBlock* old_block,
+                                    const TenantBlock* new_block) const {
+    return old_block == nullptr && new_block != nullptr && new_block->tenant != "single-tenant" &&
+           before_.overrides_path.is_same(after_.overrides_path);
+  }
+
   // An empty name stands for all tenants that have no block on either side.
   void compare_tenant(std::string_view name, const TenantBlock* old_block,
                       const TenantBlock* new_block) {
@@ -294,6 +301,7 @@ class Comparison {
       cause.edited_tenant = "*";
     cause.removes_overrides =
         !cause.edited_tenant.empty() && after_.block_of(cause.edited_tenant) == nullptr;
+    cause.adds_overrides = is_first_block(old_block, new_block);
     if (const TenantBlock* applied_block = new_block != nullptr ? new_block : wildcard)
       cause.block_position = applied_block->position;
   }

@@ -58,6 +58,7 @@ struct LossCause {
   // empty if the cause is in tempo.yaml.
   std::string_view edited_tenant = {};
   bool removes_overrides = false;    // The edit removes that whole block.
+  bool adds_overrides = false;       // The edit gives one of several tenants its first block.
   Position block_position = {};      // This locates the block that applies after the change.
   bool lasts_until_restart = false;  // The loss ends once the pods read the new tempo.yaml.
   bool is_of_new_tenant = false;     // The change adds the tenant, so it should have no traces yet.

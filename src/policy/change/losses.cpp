@@ -66,6 +66,11 @@ bool edits_an_entry(const LossCause& cause) {
   return !cause.edited_tenant.empty();
 }
 
+// Whether a hidden tenant had an entry is hidden too.
+bool adds_an_entry(const LossCause& cause) {
+  return cause.adds_overrides && !cause.hidden.tenant;
+}
+
 // Causes with equal keys share a finding. The key has every fact that shapes the finding's text.
 // Hidden values are left out, because the grouping would reveal which of them are equal.
 struct CauseGroupKey {
@@ -75,6 +80,7 @@ struct CauseGroupKey {
   std::int64_t old_value;  // This is 0 if the value is hidden or the cause is uncertain.
   std::string new_value;   // This is empty if the value is hidden.
   bool edits_an_entry;
+  bool adds_an_entry;
   // The loss shows only together with the "neighbour", the ConfigMap with Tempo's other file.
   bool rests_on_neighbour;
   bool hides_confirmation;
@@ -98,6 +104,7 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
           .new_value = cause.hidden.after ? "" : suggested_new_value(cause),
           .edits_an_entry = edits_an_entry(cause),
+          .adds_an_entry = adds_an_entry(cause),
           .rests_on_neighbour = cause.rests_on_neighbour(),
           .hides_confirmation = hides_confirmation(cause),
           .hides_edited_tenant = hides_edited_tenant(cause),
@@ -207,6 +214,10 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
         "tenants";
   const auto naming = naming_of(group, context);
   if (group.confirmed_by != nullptr || !naming) return;
+  if (std::ranges::all_of(group.causes, adds_an_entry))
+    hint += group.causes.size() == 1
+                ? "; this tenant had no entry, so confirm only if it has sent no traces"
+                : "; these tenants had no entry, so confirm only if they have sent no traces";
   offer_confirmation(group.causes, *naming, context, finding);
 }
 

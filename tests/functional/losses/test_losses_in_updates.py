@@ -127,3 +127,10 @@ def test_the_ratchet_does_not_apply(policy):
     assert update(stored, config_map_of(replace(OWN, search_bytes=9000), "overrides.yaml"), *flags)["allowed"]
     refused = update(stored, overrides(OWN.tenants | {"maps": kept("96h")}), *flags)
     assert not refused["allowed"] and LOSS in refused["status"]["message"]
+
+
+def test_only_a_new_tenant_is_told_that_it_had_no_entry(policy):
+    after = overrides(OWN.tenants | {"maps": kept("96h"), "ferry": kept("96h")})
+    lines = update(overrides(OWN.tenants), after, "--policy", policy(REFUSE_LOSSES))["status"]["message"].splitlines()
+    told, = (line for line in lines if "had no entry, so confirm only if it has sent no traces" in line)
+    assert "ferry" in told and "maps" not in told
