@@ -30,10 +30,12 @@ target_compile_options(build_settings INTERFACE -Wall -Wextra -Wpedantic -Wconve
 # In a batch, a name may hide one of another file. The presets dev and lint see what else is hidden.
 target_compile_options(build_settings INTERFACE $<$<NOT:$<BOOL:${TEMPO_ADMISSION_UNITY}>>:-Wshadow>)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 reports these wrongly inside std::string and coroutine frames at -O2.
-  target_compile_options(build_settings INTERFACE -Wno-restrict -Wno-maybe-uninitialized
-                                               -Wno-array-bounds -Wno-stringop-overflow
-                                               -Wno-stringop-overread)
+  # Even GCC 14 reports this wrongly inside the standard library's containers.
+  target_compile_options(build_settings INTERFACE -Wno-maybe-uninitialized)
+  if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+    # GCC 12 reports these wrongly inside std::string and coroutine frames at -O2.
+    target_compile_options(build_settings INTERFACE -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread)
+  endif()
   # CMake compiles static libraries with -fPIC, under which GCC inlines no function that a shared library could replace.
   target_compile_options(build_settings INTERFACE -fno-semantic-interposition)
   # No garbage collection in the compiler below 1 GiB.
