@@ -75,7 +75,7 @@ std::vector<NamedRow> named_rows(const Range& rows, Namer name_of = {}) {
 
 }  // namespace table
 
-// A fixture may derive from this, and read the row in its constructor. It has no SetUpTestSuite().
+// A fixture may derive from this, and read the row in its constructor.
 template <typename Row>
 class TableTest : public testing::Test {
  public:
@@ -83,6 +83,12 @@ class TableTest : public testing::Test {
 
   // NOLINTNEXTLINE(readability-identifier-naming): The name is GoogleTest's.
   static const Row& GetParam() { return std::any_cast<const Row&>(table::current_row()); }
+
+ private:
+  // Nothing calls the hooks of a suite. They are final here, so a fixture that has one fails to
+  // compile.
+  virtual void SetUpTestSuite() final {}     // NOLINT(readability-identifier-naming)
+  virtual void TearDownTestSuite() final {}  // NOLINT(readability-identifier-naming)
 };
 
 }  // namespace tempo_admission
