@@ -64,7 +64,7 @@ void add_namespaces(CLI::App& sub, std::vector<std::string>& namespaces, const s
 
 void add_input_kinds(CLI::App& sub, CheckCommand& check) {
   const auto overrides = add_setter(sub, "--overrides", check.options.input, InputKind::overrides,
-                                    "Each FILE is a per-tenant overrides file");
+                                    "Each FILE has runtime overrides, the limits of each tenant");
   const auto values = add_setter(
       sub, "--values", check.options.input, InputKind::helm_values,
       "The FILEs are Helm values, merged in their order, or objects that hold values for Argo CD, "
@@ -247,7 +247,7 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
                "Do not list ServiceMonitors or PodMonitors, and so miss their scrapes")
       ->envname(environment_twin("--skip-service-monitors"));
   numbers.duration("--timeout", scan.timeout, {milliseconds(10), week}, "Time limit for one scan");
-  begin_group(sub, "How to judge it");
+  begin_group(sub, "How to check it");
   add_policy_flags(sub, scan.policy);
   add_text(sub, "--own-namespace", scan.policy.own_namespace,
            "Namespace in which the webhook runs; its objects are exempt")
@@ -306,10 +306,10 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   const NumberFlags numbers{sub, check->adjusted_flags};
   numbers
       .count("--jobs", check->jobs, {0, 1'024},
-             "Number of files to judge at once; 0: one for each processor")
+             "Number of files to check at once; 0: one for each processor")
       ->check(is_not_negative);
   add_render(sub, *check);
-  begin_group(sub, "How to judge it");
+  begin_group(sub, "How to check it");
   add_settings(sub, *check);
   add_policy_flags(sub, check->policy);
   add_tempo_flags(sub, *check);
@@ -407,7 +407,7 @@ void add_schema(CLI::App& sub, std::optional<Command>& chosen) {
         ->check(is_version);
   };
   sub.require_subcommand(1);
-  add("overrides", SchemaOf::overrides, "per-tenant overrides");
+  add("overrides", SchemaOf::overrides, "runtime overrides");
   add("config", SchemaOf::config, "tempo.yaml");
   add("values", SchemaOf::values, "the Helm values of Tempo's charts");
   command_of<TestsSchemaCommand>(

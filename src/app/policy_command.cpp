@@ -61,7 +61,8 @@ void print_effects(const policy::Policy& policy, const ReadyPolicy& ready) {
 
 std::string origin_of_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
   const auto mode = webhook_mode(chosen, ready);
-  if (!mode) return "The webhook's --mode, which is the chart's value mode, caps every row.";
+  if (!mode)
+    return "No rule is stricter than the webhook's --mode, which is the chart's value 'mode'.";
   if (const policy::Mode lowered = effective_mode(ready.policy); lowered < *mode)
     return "The policy in these values lowers their mode to " + std::string(to_string(lowered)) +
            ", so nothing is patched or refused.";
@@ -87,11 +88,12 @@ void print_unsent_rules(const policy::Policy& policy, const WebhookState& webhoo
   const bool is_narrowed = !webhook.selectors.empty() || !webhook.unsent.left_out.empty();
   if (!webhook.unsent.is_complete)
     print_line(
-        "It is not known whether every rule is sent its objects: a webhook configuration cannot be "
+        "It is not known whether the webhook receives all that the rules select: a webhook "
+        "configuration cannot be "
         "listed.");
   else if (webhook.unsent.lines.empty())
-    print_line((!is_narrowed ? "Every rule is sent its objects"
-                             : "Apart from that, every rule is sent its objects") +
+    print_line((!is_narrowed ? "The webhook receives all that the rules select"
+                             : "Apart from that, the webhook receives all that the rules select") +
                without_rollouts(policy, {{}, {}, webhook.called.names}) + '.');
 }
 

@@ -38,8 +38,8 @@ void add_values_dir(CLI::App& sub, PolicyChoice& policy) {
 }
 
 void add_policy_test(CLI::App& policy, std::optional<Command>& chosen) {
-  CLI::App& sub =
-      *policy.add_subcommand("test", "Hold a policy to the expected results of some writes");
+  CLI::App& sub = *policy.add_subcommand(
+      "test", "Test a policy with example objects and their expected results");
   auto& test = command_of<PolicyTestCommand>(sub, chosen);
   sub.add_option("TESTS", test.files, "Files of tests; 'schema tests' describes them")
       ->required()
@@ -50,7 +50,7 @@ void add_policy_test(CLI::App& policy, std::optional<Command>& chosen) {
       ->type_name("FILE");
   add_values_dir(sub, test.policy);
   add_setter(sub, "--require-coverage", test.requires_coverage, true,
-             "Also fail if no test exercises one of your rules, limits or protections");
+             "Also fail if no test covers one of your rules, limits or protections");
   add_now(sub, test.now);
 }
 

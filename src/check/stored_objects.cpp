@@ -101,11 +101,6 @@ Place place_of_stored(const std::string& file) {
   return {text_name(file), 1, file.substr(0, file.find('/'))};
 }
 
-std::string file_of_text(std::string name) {
-  if (const auto colon = name.rfind(':'); colon != name.npos) name[colon] = '/';
-  return name;
-}
-
 discovery::ExposedServices with_stored_files(discovery::ExposedServices exposed) {
   exposed.place.file = file_of_text(exposed.place.file);
   for (discovery::ServiceEndpoint& endpoint : exposed.endpoints) endpoint.place = exposed.place;

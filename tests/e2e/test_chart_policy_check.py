@@ -144,7 +144,7 @@ def test_a_copy_of_the_webhooks_cannot_go_stale_unseen(cluster, release):
     assert "no webhook is called for DELETE" in release.fails(*protected)
 
     release.passes(*protected, "--no-hooks", checks=0)  # An earlier chart let that pass.
-    assert scanned().endswith("not ready: a rule is not sent its objects\n")
+    assert scanned().endswith("not ready: some writes bypass the webhook\n")
     drop, = re.findall(r"--set-json '(.*)'", release.passes(*TO_ENFORCE, checks=0))
     release.passes("--set-json", drop, checks=0)
     assert scanned().endswith(" ready\n")

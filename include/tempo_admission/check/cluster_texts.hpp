@@ -15,6 +15,12 @@ namespace tempo_admission::check {
 // By the name of its text. The engine relates texts by their directories, so all are in one.
 using Manifests = std::map<std::string, std::string>;
 
+// Returns the object of a text as reports name it: "tracing/service/a" of "tracing/service:a".
+[[nodiscard]] inline std::string file_of_text(std::string name) {
+  if (const auto colon = name.rfind(':'); colon != name.npos) name[colon] = '/';
+  return name;
+}
+
 [[nodiscard]] discovery::Survey survey_of(const Manifests& manifests);
 
 [[nodiscard]] std::vector<NamedText> texts_of(Manifests manifests);

@@ -46,8 +46,8 @@ std::string refused_cell(const check::NamespaceReadiness& row) {
 }
 
 std::string why_not_ready(const check::NamespaceReadiness& row) {
-  if (row.has_other_policy) return "another policy is installed";
-  if (row.has_unsent_rule) return "a rule is not sent its objects";
+  if (row.has_other_policy) return "this policy is not installed yet";
+  if (row.has_unsent_rule) return "some writes bypass the webhook";
   if (!row.wrongly_scraped.empty()) return "scrapes of " + first_and_more(row.wrongly_scraped);
   if (blocks_edits(row)) return "edits would be refused";
   if (row.errors > 0) return counted(row.errors, "stored error") + " to fix";

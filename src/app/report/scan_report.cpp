@@ -7,6 +7,7 @@
 #include "app/report/report.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <string>
 #include <utility>
@@ -39,6 +40,7 @@ namespace {
 struct Unannotated {
   ShellCommand patch;  // It ends with their names.
   std::map<std::string, std::vector<std::string>> by_annotations = {};
+  std::size_t count = 0;
 
   [[nodiscard]] std::string command() const {
     return patch.with({"--type=json"}).add_assignment("--patch", "[]").text();
@@ -60,6 +62,7 @@ std::map<std::string, Unannotated> unannotated_releases(const check::StoredRepor
     const ShellCommand patch =
         kubectl_for(command.cluster).add({"-n", result.namespace_name, "patch", "service"});
     Unannotated& of_release = releases.try_emplace(start, Unannotated{patch}).first->second;
+    ++of_release.count;
     of_release.patch.add({result.name});
     of_release.by_annotations[found->finding.missing].push_back(result.name);
   }
@@ -72,6 +75,8 @@ std::string unannotated_as_text(const check::StoredReport& scan, const ScanComma
     text += one_terminal_line(start + ' ' + services.command()) + '\n';
     for (const auto& [annotations, names] : services.by_annotations)
       text += one_terminal_line("  + " + annotations + " on " + joined(names)) + '\n';
+    if (services.count > 1)
+      text += "  = " + counted(services.count, "warning") + ", one for each Service\n";
     text += '\n';
   }
   return text;

@@ -63,8 +63,9 @@ bool names_rule(const policy::Finding& finding, Rule rule) {
 std::string origin(const CheckResult& result, const ReportedFinding& reported, Rule rule) {
   const policy::Finding& finding = reported.finding;
   std::vector<std::string> parts;
-  const std::string mode(reported.is_tolerated ? "enforce; tolerated until it is edited"
-                                               : to_string(finding.mode));
+  const std::string mode(reported.is_tolerated
+                             ? "existing violation; enforce mode rejects its next edit"
+                             : to_string(finding.mode));
   if (names_rule(finding, rule)) parts.push_back("rule " + finding.rule + " (" + mode + ")");
   std::vector<std::string> place;
   if (result.written == Written::object) place.push_back(finding.key);
@@ -214,7 +215,7 @@ std::string open_verdict(const CheckResult& result) {
     return "no verdict: this Tempo may have fields that are not known here";
   if (result.tempo_version_from == policy::VersionSource::unknown && only_some_load(result))
     return "not every version of Tempo loads it; " + loaders_of(result);
-  return "no verdict on the whole file";
+  return "cannot tell whether Tempo loads it";
 }
 
 std::string tempo_verdict(const CheckResult& result) {
@@ -253,9 +254,13 @@ void put_answer(TerminalText& text, const CheckResult& result) {
     text.put(result.patch.empty() ? "allowed" : "patched", Style::green);
   if (result.allowed()) put_what_is_allowed(text, result);
   if (result.tempo_version.empty()) return;
-  const bool is_denied_by_policy = !result.allowed() && result.tempo_accepts == true &&
-                                   result.tempo_runs != false && !only_some_load(result);
-  text.put(is_denied_by_policy ? ", although " : ", ");
+  const auto is_denial_by_rule = [](const ReportedFinding& found) {
+    return denies(found.finding) && names_rule(found.finding, Rule::named);
+  };
+  const bool is_denied_by_policy =
+      !result.allowed() && std::ranges::any_of(result.findings, is_denial_by_rule) &&
+      result.tempo_accepts == true && result.tempo_runs != false && !only_some_load(result);
+  text.put(is_denied_by_policy ? " by the policy; " : ", ");
 }
 
 // One resource can give Tempo two files, so the title says which one the verdict is about.
@@ -295,7 +300,7 @@ std::string answers_of(const Summary& summary) {
          (is_of_cluster ? ", " : " (" + std::to_string(summary.patched) + " patched), ") +
          std::to_string(summary.denied) + " denied" +
          (summary.blocked_tenants > 0
-              ? ", edits of " + counted(summary.blocked_tenants, "tenant") + " denied; "
+              ? ", edits of " + counted(summary.blocked_tenants, "tenant") + " would be denied; "
               : "; ");
 }
 

@@ -181,7 +181,7 @@ std::string why_no_verdict(const CheckResult& result) {
   for (const ReportedFinding& other : result.findings)
     if (other.finding.what.code != code::config_changed_default.code)
       return other.finding.what.message;
-  return result.findings.empty() ? "not read to the end" : "no verdict on the whole file";
+  return result.findings.empty() ? "not read to the end" : "cannot tell whether Tempo loads it";
 }
 
 bool has_tempo_file(const CheckResult& result) {

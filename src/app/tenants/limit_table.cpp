@@ -15,10 +15,12 @@
 #include "app/settings/settings_report.hpp"
 #include "app/terminal_text.hpp"
 #include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
 
 namespace tempo_admission::app {
@@ -76,6 +78,8 @@ void print_json(const std::vector<TenantLimits>& all, const TenantsCommand& comm
   print_document(out.text());
 }
 
+constexpr std::string_view not_inherited = " (not inherited: ";
+
 void print_rows(const std::vector<Lines>& rows, const TenantsCommand& command) {
   std::vector<std::size_t> widths(rows[0].size());
   for (const Lines& row : rows)
@@ -86,7 +90,7 @@ void print_rows(const std::vector<Lines>& rows, const TenantsCommand& command) {
   TerminalText text(is_page ? Colour::never : colour);
   for (const Lines& row : rows) {
     for (std::size_t i = 0; i < row.size(); ++i) {
-      const bool is_lost = row[i].find(" (lost: ") != std::string::npos;
+      const bool is_lost = row[i].find(not_inherited) != std::string::npos;
       const std::string bold(std::size_t{2} * is_lost, '*');
       const std::string gap(widths[i] - std::min(widths[i], row[i].size()), ' ');
       text.put(is_page ? "| " + bold + markdown_text(row[i]) + bold + ' ' : "  " + row[i] + gap,
@@ -99,7 +103,8 @@ void print_rows(const std::vector<Lines>& rows, const TenantsCommand& command) {
 }
 
 std::string cell_of(const Limit& limit) {
-  return limit.lost.empty() ? limit.text : limit.text + " (lost: " + limit.lost + ')';
+  return limit.lost.empty() ? limit.text
+                            : limit.text + std::string(not_inherited) + limit.lost + ')';
 }
 
 std::string tokens_cell(const TenantLimits& one, const std::string& name) {
@@ -125,8 +130,17 @@ void note_if_unlisted(const TenantLimits& one, const TenantsCommand& command) {
              command);
 }
 
+// A stored object has no lines that a user could look up.
+std::string place_for_reader(const Place& place, const TenantsCommand& command) {
+  return command.reads_cluster ? check::file_of_text(place.file) : place.text();
+}
+
 void print_tables(const TenantLimits& one, const TenantsCommand& command) {
-  print_item("### ", one.installation.place.text() + ' ' + one.installation.name, command);
+  const std::string place = place_for_reader(one.installation.place, command);
+  print_item("### ",
+             command.reads_cluster ? "The Tempo that includes " + place
+                                   : place + ' ' + one.installation.name,
+             command);
   for (const std::string& note : one.notes) print_item("- ", "note: " + note, command);
   note_if_unlisted(one, command);
   std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
@@ -145,7 +159,7 @@ void print_tables(const TenantLimits& one, const TenantsCommand& command) {
   for (const auto& [path, omitted] : one.omitted) {
     const Limit& limit = one.of(command.tenant, path);
     fields.push_back({path, cell_of(limit), std::string(to_string(limit.from)),
-                      limit.place.line > 0 ? limit.place.text() : ""});
+                      limit.place.line > 0 ? place_for_reader(limit.place, command) : ""});
   }
   print_rows(fields, command);
 }

@@ -13,6 +13,7 @@
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
+#include "tempo_admission/policy/tenant_bounds.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/retentions.hpp"
@@ -49,6 +50,11 @@ void set_quantity(std::int64_t number, bool is_time, Limit& limit) {
   if (is_time) limit.value = sign + go_duration_text(size);
 }
 
+std::string_view text_of_zero(std::string_view path) {
+  if (policy::is_unlimited_at_zero(path)) return "unlimited";
+  return path.find(".max_") != path.npos ? "none" : "0";
+}
+
 Limit limit_of(std::string_view path, const FieldValue& field, Limit::From from) {
   Limit limit{from, std::visit([](auto& one) { return nlohmann::json(one); }, field.value), {}};
   std::vector<std::string> texts;
@@ -61,8 +67,8 @@ Limit limit_of(std::string_view path, const FieldValue& field, Limit::From from)
   limit.text = joined(texts);
   if (field.unit != FieldValue::Unit::none)
     set_quantity(limit.value, field.unit == FieldValue::Unit::duration, limit);
-  if (limit.text.empty() || (limit.text == "0" && path.find(".max_") != path.npos))
-    limit.text = "none";
+  if (limit.text.empty()) limit.text = "none";
+  if (limit.text == "0") limit.text = text_of_zero(path);
   if (path.ends_with("rate_limit_bytes")) limit.text += "/s";
   return limit;
 }

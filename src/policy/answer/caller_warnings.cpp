@@ -24,8 +24,9 @@ constexpr std::size_t max_name_characters = 48;  // where a name must give way t
 std::string_view prefix(const Finding& finding) {
   if (finding.mode != Mode::warn) return "";
   if (finding.what.severity != Severity::error) return "[warn] ";
-  return finding.evidence.has(Evidence::unlabelled) ? "[warn] error, not enforced: "
-                                                    : "[warn] would be denied: ";
+  return finding.evidence.has(Evidence::unlabelled)
+             ? "[warn] error, not enforced without Tempo's label: "
+             : "[warn] would be denied: ";
 }
 
 // "Service a lacks b" has the word "a"; "in tempo.yaml" does not have "tempo".

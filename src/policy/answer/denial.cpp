@@ -45,7 +45,7 @@ std::string headline(std::size_t errors, const Decision& decision,
   std::string text = counted(errors, "error") + " in " + std::string(request.kind.kind) + " " +
                      std::string(request.namespace_name) + "/" + name_of(request);
   if (decision.tempo_version_from == VersionSource::unknown)
-    text += " (read as every Tempo that may run)";
+    text += " (Tempo's version is unknown, so each possible one was checked)";
   else if (decision.tempo_version)
     text += " (read as Tempo " + std::string(tempo::to_string(*decision.tempo_version)) +
             ", version from " + std::string(to_string(decision.tempo_version_from)) + ")";

@@ -168,7 +168,7 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   // The command is `kubectl create configmap ... --dry-run=client -o yaml | kubectl apply ...`.
   if (!owners_command.empty())
     note += "\n  if you intend this, confirm it and try again:\n    " + owners_command +
-            "\n  with GitOps, first commit what it prints up to the pipe";
+            "\n  with GitOps, run only the part before the |, and commit its output first";
   // Charts restart pods by putting the checksum of tempo.yaml on the pod template. Helm goes on
   // after a refused ConfigMap, so the pods may restart now, with the new checksum and the old file.
   // The user's second attempt stores the new file, but changes no checksum and restarts no pod.

@@ -137,8 +137,8 @@ Message misplaced_message(const UnknownKey& key, const FieldSpecs& elsewhere) {
   if (own_name != key.name())
     words.message = quoted_excerpt(key.name()) +
                     (key.format == Format::legacy
-                         ? " is a field of the scoped format, but the old flat one is used here"
-                         : " is a field of the old flat format, but the scoped one is used here");
+                         ? " is a field of the scoped format, but the legacy one is used here"
+                         : " is a field of the legacy format, but the scoped one is used here");
   if (key.name() == last_of(field.path)) words.hint = other_place_of(field);
   if (elsewhere.size() > 1 || !words.hint.empty()) return words;
   const bool is_same_place = parent_of(name_in(key.format, field)) == key.section.path;

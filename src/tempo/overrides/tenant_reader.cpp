@@ -199,7 +199,7 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
     return "write it in the scoped format:\n" + form;
   };
   const auto belongs = [&](const std::string& consequence) {
-    return quoted_excerpt(key.as_string()) + " belongs to the old flat format, " + consequence;
+    return quoted_excerpt(key.as_string()) + " belongs to the legacy format, " + consequence;
   };
   constexpr auto with_switch = VersionSet::since(Version::v3_0);
   report_.versions().decides(settings_.version, with_switch);

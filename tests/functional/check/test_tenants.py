@@ -189,8 +189,9 @@ def test_what_cannot_be_known_is_not_guessed(tmp_path, case):
 
 def test_the_table_marks_what_is_lost(tmp_path):
     line, = (line for line in output(tmp_path, COMPOSED).splitlines() if "shop" in line)
-    assert re.split(r"  +", line.strip()) == ["shop", "50 MB/s", "60 MB", "none (lost: 10000)", "none (lost: 8 MB)",
-                                              "14d (lost: 30d)", "none (lost: span-metrics)"]
+    assert re.split(r"  +", line.strip()) == ["shop", "50 MB/s", "60 MB", "unlimited (not inherited: 10000)",
+                                              "unlimited (not inherited: 8 MB)",
+                                              "14d (not inherited: 30d)", "none (not inherited: span-metrics)"]
 
 
 @pytest.mark.parametrize("form", ["text", "json", "markdown"])

@@ -33,9 +33,9 @@ def verdicts_by_title(folder, text, *flags):
 def test_each_verdict_on_a_resource_names_the_file_that_tempo_gets(tmp_path):
     assert verdicts_by_title(tmp_path, STACK, "--tempo-version", "2.9") == {
         "TempoStack/prod (overrides.yaml)": "Tempo 2.9 (flag) loads it",
-        "TempoStack/prod (tempo.yaml)": "no verdict on the whole file"}
+        "TempoStack/prod (tempo.yaml)": "cannot tell whether Tempo loads it"}
 
 
 @pytest.mark.parametrize("flags", [(), ("--tempo-version", "2.9")])
 def test_a_file_that_is_known_only_in_part_is_not_said_to_be_refused(tmp_path, flags):
-    assert verdicts_by_title(tmp_path, VALUES, *flags)["tempo.yaml"] == "no verdict on the whole file"
+    assert verdicts_by_title(tmp_path, VALUES, *flags)["tempo.yaml"] == "cannot tell whether Tempo loads it"

@@ -29,7 +29,7 @@ def test_the_row_names_the_blocked_tenants_and_no_others(api):
     api.store(*audited_cluster())
     text = printed(api)
     assert re.search(r"tempo-prod +audit +2 +tenants mobile, shop +2 Services +none +not ready: edits would be refused\n.* ready\n$", text)
-    assert "except for edits of tenants mobile, shop" in text and "edits of 2 tenants denied" in text
+    assert "except for edits of tenants mobile, shop" in text and "edits of 2 tenants would be denied" in text
 
 
 @pytest.mark.parametrize("more_rules", ["", "  ratchet: false\n", "  maxTenants: 2\n  tenantIds: {deny: [b]}\n",

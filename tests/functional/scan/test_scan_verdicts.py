@@ -200,7 +200,7 @@ def test_what_only_the_ratchet_lets_pass_cannot_be_restored(api, extended, polic
     api.store(overrides(GOOD + "    compaction: {block_retention: 20d}\n"))
     text = api.scan(*extended(policy)).stdout.decode()
     assert "1 object" in text
-    assert ("[scan/not-restorable]" in text) == ("(enforce; tolerated until it is edited)" in text) == is_tolerated
+    assert ("[scan/not-restorable]" in text) == ("(existing violation; " in text) == is_tolerated
 
 
 def test_the_plan_of_an_upgrade_is_that_of_check(api):

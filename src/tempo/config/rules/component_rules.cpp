@@ -126,7 +126,7 @@ void check_transformations(const ConfigReading& reading) {
 void check_legacy_overrides(const ConfigReading& reading) {
   if (!reading.values().has_legacy_overrides() || reading.has_disabled_overrides()) return;
   reading.warn(code::config_legacy_overrides, {"overrides"},
-               Message{"limits in the deprecated flat format",
+               Message{"limits in the deprecated legacy format",
                        "write them below 'overrides.defaults' in the scoped format, in sections "
                        "such as 'ingestion'"}
                    .about({"overrides.defaults"}));

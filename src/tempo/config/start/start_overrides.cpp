@@ -34,7 +34,7 @@ void check_start_overrides(StartReport& report) {
   const auto value = report.written(block);
   const auto scoped = scoped_defaults(value.node, *reading.settings().yaml.effort);
   report.add(code::config_legacy_overrides_disabled, block, value,
-             Message{"limits in the old flat format: Tempo " +
+             Message{"limits in the legacy format: Tempo " +
                          std::string(to_string(reading.version())) + " does not start with them",
                      scoped.empty() ? "write them below 'overrides.defaults' in the scoped format, "
                                       "in sections such as 'ingestion'"
