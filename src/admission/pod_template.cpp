@@ -41,8 +41,7 @@ constexpr std::size_t max_containers = 4;
 bool run_alike(const Container& a, const Container& b) {
   const auto process_fields = [](const discovery::WorkloadContainer& spec) {
     return std::tie(spec.image, spec.process.arguments, spec.process.directory,
-                    spec.process.file_systems, spec.process.probed_ports,
-                    spec.process.memory_limit_bytes);
+                    spec.process.file_systems, spec.process.probed_ports);
   };
   // A mount puts an `object` such as "ConfigMap/tempo" at a `path`. If only one key of the object
   // is mounted, `source` is that key.

@@ -101,6 +101,8 @@ CHECKED = {
                                        deployment(container(readinessProbe={"exec": {"command": ["curl"]}}))),
     "manifest/swallowed-flag": manifests(config_map({"main.yaml": text(STORAGE)}),
                                          deployment(container(args=[FLAG, "-config.expand-env", "-log.level=warn"]))),
+    "manifest/memory-ballast": manifests(config_map({"main.yaml": text(STORAGE)}), deployment(
+        container(args=[FLAG, "-mem-ballast-size-mbs=64"], resources={"limits": {"memory": "64Mi"}}))),
     "manifest/remote-write": manifests(*running({"metrics_generator": {"storage": WRITES}}),
                                        an_object("monitoring.coreos.com/v1", "Prometheus", spec={})),
     "manifest/unlabelled-ring": manifests(*running({"memberlist": {"join_members": ["dns+ring:7946"]}}, "distributor"), LOKI),
