@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
@@ -97,11 +96,10 @@ Diagnostic describe_lost(const Member& member, const yaml::LostEntry& lost, cons
   return finding;
 }
 
-void add_duplicate_keys(const ReleaseValues& values, std::span<const Installation> installations,
+void add_duplicate_keys(const ReleaseValues& values, std::vector<std::string> roots,
                         const Texts& texts, TenantFiles& result) {
-  std::vector<std::string> roots;
-  for (const Installation& installation : installations) roots.push_back(installation.root);
   if (result.has_tenants_chart) roots.push_back(values.root + values.release.subchart);
+  // If no chart is recognized, only keys that start with its name are searched.
   roots.push_back(values.root + (roots.empty() ? "tempo" : "global."));
   FindingsByPlace found;
   find_duplicates(values.merged, values.root, roots, texts, found);

@@ -1,13 +1,13 @@
 // What Helm drops of a release's values because a mapping has a key twice.
 #pragma once
 
-#include <span>
-
-#include "helm/installation.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
+
+#include <string>
+#include <vector>
 
 namespace tempo_admission::helm {
 
@@ -16,8 +16,8 @@ namespace tempo_admission::helm {
                                        const Texts& texts);
 
 // Reports each duplicate that loses a setting, unless a file of `result` has that finding already.
-// The values of other subcharts are left out.
-void add_duplicate_keys(const ReleaseValues& values, std::span<const Installation> installations,
+// `roots` are the paths of Tempo's charts in the values; other subcharts are left out.
+void add_duplicate_keys(const ReleaseValues& values, std::vector<std::string> roots,
                         const Texts& texts, TenantFiles& result);
 
 }  // namespace tempo_admission::helm

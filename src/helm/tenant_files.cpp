@@ -218,8 +218,9 @@ void add_stray_keys(const ReleaseValues& values, const Texts& texts, Diagnostics
 
 TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settings& settings) {
   TenantFiles result;
-  auto installations = installations_in(values, settings.chart, texts, result);
-  for (Installation& one : installations) {
+  std::vector<std::string> roots;
+  for (Installation& one : installations_in(values, settings.chart, texts, result)) {
+    roots.push_back(one.root);
     one.image_tag = settings.image_tag;
     Renderer(one, texts, settings, result).render();
   }
@@ -230,7 +231,7 @@ TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settin
                    "Helm 3 ignores everything from this '---' on; Helm 4 merges it",
                    "put all values into one YAML document"));
   add_files_of_tenants_chart(values, settings, texts, result);
-  add_duplicate_keys(values, installations, texts, result);
+  add_duplicate_keys(values, std::move(roots), texts, result);
   return result;
 }
 

@@ -87,28 +87,29 @@ struct TempoContainer {
   std::optional<double> memory_limit_bytes = {};
 
   // Returns the last occurrence of the flag that takes effect.
-  [[nodiscard]] std::optional<PassedFlag> effective_flag(std::string_view name) const {
+  [[nodiscard]] std::optional<PassedFlag> effective_flag(std::string_view flag_name) const {
     std::optional<PassedFlag> last;
-    if (name.empty() || std::ranges::count(arguments, name, go_flag_name) == 0) return last;
+    if (flag_name.empty() || std::ranges::count(arguments, flag_name, go_flag_name) == 0)
+      return last;
     for (const PassedFlag& flag : flags_in(arguments))
-      if (flag.name == name && flag.takes_effect()) last = flag;
+      if (flag.name == flag_name && flag.takes_effect()) last = flag;
     return last;
   }
 
   // It is empty if the flag is not set.
-  [[nodiscard]] std::string_view value_of(std::string_view name) const {
-    return effective_flag(name).value_or(PassedFlag()).value;
+  [[nodiscard]] std::string_view value_of(std::string_view flag_name) const {
+    return effective_flag(flag_name).value_or(PassedFlag()).value;
   }
 
-  [[nodiscard]] bool enables(std::string_view name) const {
-    const auto flag = effective_flag(name);
+  [[nodiscard]] bool enables(std::string_view flag_name) const {
+    const auto flag = effective_flag(flag_name);
     return flag && flag->is_on();
   }
 
   // True also if a variable in place of an argument may become the flag.
-  [[nodiscard]] bool may_set(std::string_view name) const {
+  [[nodiscard]] bool may_set(std::string_view flag_name) const {
     const auto is_variable = [](const std::string& argument) { return argument.starts_with('$'); };
-    return effective_flag(name) || std::ranges::any_of(arguments, is_variable);
+    return effective_flag(flag_name) || std::ranges::any_of(arguments, is_variable);
   }
 
   friend bool operator==(const TempoContainer&, const TempoContainer&) = default;

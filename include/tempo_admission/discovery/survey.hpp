@@ -3,13 +3,11 @@
 // these.
 #pragma once
 
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
@@ -33,10 +31,6 @@ struct NamedValues {
 // For files that the user says are values, and that were added to `documents`: the releases that
 // they declare, after one that has all other files as its layers, in their order.
 [[nodiscard]] NamedValues survey_values(std::span<const std::string> files, Documents& documents);
-
-// Returns the first line of a deployment file that names Tempo's chart or image. The file is read
-// only if its name fits such a file.
-[[nodiscard]] std::optional<Place> mention_of_tempo(const std::string& file, const ReadFile& read);
 
 // Names that link Tempo's files to others and do not say "tempo": may_concern_tempo() does not know
 // that a file with such a name in it has to be examined.

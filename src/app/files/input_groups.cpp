@@ -20,7 +20,7 @@
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/utf8.hpp"
-#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/discovery/mentions.hpp"
 
 namespace tempo_admission::app {
 namespace {

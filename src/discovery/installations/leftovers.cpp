@@ -25,7 +25,7 @@
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/discovery/mentions.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -1,5 +1,5 @@
 // Flags on a container's command line that its Tempo does not define, cannot read, or ignores.
-#include <algorithm>
+#include <algorithm>  // IWYU pragma: keep
 #include <cstdint>
 #include <map>
 #include <optional>

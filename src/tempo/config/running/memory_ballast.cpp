@@ -1,6 +1,5 @@
 // Tempo 2's ballast is memory that it allocates and never touches. Go counts it as live, and so
 // lets as much garbage gather before it collects. That garbage does use the container's memory.
-#include <string>
 #include <string_view>
 #include <vector>
 
