@@ -25,7 +25,7 @@ std::string_view prefix(const Finding& finding) {
   if (finding.mode != Mode::warn) return "";
   if (finding.what.severity != Severity::error) return "[warn] ";
   return finding.evidence.has(Evidence::unlabelled)
-             ? "[warn] error, not enforced without Tempo's label: "
+             ? "[warn] error, not enforced (no Tempo label): "
              : "[warn] would be denied: ";
 }
 

@@ -60,7 +60,7 @@ def test_an_unlabelled_config_map_gets_warnings_and_is_allowed(name, data):
     made = config_map(name, data)
     for request in ({}, {"operation": "UPDATE", "old": config_map(name, {"overrides.yaml": GOOD_TENANT})}):
         response = answer(made, **request)
-        assert response["allowed"] and response["warnings"][0].startswith("[warn] error, not enforced without Tempo's label: ")
+        assert response["allowed"] and response["warnings"][0].startswith("[warn] error, not enforced (no Tempo label): ")
     assert "warnings" not in answer(made, "--mode", "audit")
     code, report = check_json("-", stdin=json.dumps(made))
     assert code == 1 and not report.get("notJudged")

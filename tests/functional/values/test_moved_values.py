@@ -132,7 +132,7 @@ def test_values_that_the_chart_reads_or_that_are_switched_off_stay(tmp_path, cha
     (RETENTION + MOVED.replace("1000h", "2000h"), "has another value already"),
     (RETENTION.replace("compactor:", "compactor: &c") + "copy: &d {of: *c}\n", "an alias repeats it"),
     ("compactor: {extraArgs: ['-compactor.compaction.block-retention=$(DAYS)']}\n", "the value of the flag is a variable"),
-    ("global_overrides: {max_bytes_per_trace: 900}\n", "its limits are in the flat format"),
+    ("global_overrides: {max_bytes_per_trace: 900}\n", "its limits are in the legacy format"),
 ])
 def test_a_value_that_cannot_move_stays_and_the_reason_is_given(tmp_path, values, why):
     text, said = fixed(tmp_path, START + values)
