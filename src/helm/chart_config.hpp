@@ -22,6 +22,8 @@ struct ChartValues {
 };
 
 inline constexpr std::string_view structured_config = "tempo.structuredConfig";
+inline constexpr std::string_view ballast_key = "tempo.memBallastSizeMbs";
+inline constexpr int default_ballast_mebibytes = 1024;
 
 // The key that decides the field at `path`, from the top of the values and without a position. It
 // is below `structured_config` if the user has set the field there, or none of `fields` copies it.

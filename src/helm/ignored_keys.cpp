@@ -23,6 +23,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
@@ -141,6 +142,11 @@ std::string key_for_field_like(const IgnoredKey& key, const KeyReader& reader) {
   return meant;
 }
 
+MoveOutcome if_moved(const Value& value, const std::string& new_key, const KeyReader& reader) {
+  return outcome_of_move(value, new_key, *reader.values.release, reader.has_field,
+                         reader.field_takes);
+}
+
 // For the first key at or below `key` that is written as a field of tempo.yaml.
 std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
   const std::string path = key.path();
@@ -149,7 +155,8 @@ std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
     return "turn each receiver on below '" + reader.root + "traces', as with '" + reader.root +
            "traces.otlp.grpc.enabled'";
   const std::string meant = key_for_field_like(key, reader);
-  if (!meant.empty()) return "move '" + reader.root + path + "' to '" + reader.root + meant + "'";
+  if (!meant.empty() && !if_moved(key.member->value, meant, reader).is_refused)
+    return "move '" + reader.root + path + "' to '" + reader.root + meant + "'";
   for (const Member& below : key.member->value.members)
     if (auto advice = advice_for_field({path, &below}, reader); !advice.empty()) return advice;
   return {};
@@ -186,18 +193,32 @@ bool would_move_a_port(const IgnoredKey& key, const ChartRelease& release) {
          (field == "server.grpc_listen_port" && port.text() != "9095");
 }
 
+// A memory limit is harmless while it is ignored. In its right place, the default ballast may fill
+// it.
+std::string advice_on_ballast(const Value& value, std::string_view meant, const KeyReader& reader) {
+  const auto limit = memory_limit_in_bytes(text_at(value, "limits.memory"));
+  const bool has_default = reader.values.release->reads(ballast_key) &&
+                           find_path(*reader.values.users, ballast_key) == nullptr;
+  if (meant != "tempo.resources" || !has_default || !limit ||
+      *limit > default_ballast_mebibytes * 0x1p20)
+    return {};
+  return " with this memory limit, also set " + in_quotes(reader.root + std::string(ballast_key)) +
+         " to 0";
+}
+
 // Returns the hint for writing the value at the key `meant`, or nullopt if that would not work.
 std::optional<std::string> advice_on_move(const Value& value,
                                           const std::optional<std::string>& meant,
                                           const KeyReader& reader) {
   if (!meant) return std::nullopt;
-  MoveOutcome outcome = outcome_of_move(value, *meant, *reader.values.release, reader.has_field);
+  MoveOutcome outcome = if_moved(value, *meant, reader);
   if (outcome.is_refused) return std::nullopt;
   const std::string key = in_quotes(reader.root + *meant);
-  if (outcome.unknown_fields.empty()) return "did you mean " + key + '?';
+  if (outcome.unknown_fields.empty())
+    return "did you mean " + key + '?' + advice_on_ballast(value, *meant, reader);
   for (std::string& field : outcome.unknown_fields) field = in_quotes(field);
   return "remove " + first_few(outcome.unknown_fields, 6) +
-         ", which Tempo does not know, and move the rest to " + key;
+         ", which Tempo would refuse, and move the rest to " + key;
 }
 
 // Returns the key of the same mapping whose name is similar, or has a usual prefix.

@@ -40,6 +40,7 @@ struct KeyReader {
   const std::string& root;   // the path of the values in their file
   const Texts& texts;
   HasField has_field;
+  FieldTakes field_takes;
   bool is_installed = false;  // the values are known to be for this release, so they may be edited
 };
 

@@ -372,6 +372,7 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
                          .root = installation.root,
                          .texts = texts,
                          .has_field = settings.has_field,
+                         .field_takes = settings.field_takes,
                          .is_installed = installation.label && !is_upgrade};
   if (const auto tempo = tempo_that_reads(file, reader, settings); !tempo.empty())
     if (auto outdated = outdated_template(reader, tempo))

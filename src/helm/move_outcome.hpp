@@ -13,12 +13,13 @@ namespace tempo_admission::helm {
 struct MoveOutcome {
   bool takes_effect = false;  // At least one setting would work.
   bool is_refused = false;    // No setting would work, and Tempo would not start.
-  // These settings would get into tempo.yaml, and are no fields there. Their paths start below the
+  // These settings would get into tempo.yaml, and be errors there. Their paths start below the
   // moved key.
   std::vector<std::string> unknown_fields = {};
 };
 
 [[nodiscard]] MoveOutcome outcome_of_move(const yaml::Value& value, const std::string& new_key,
-                                          const ChartRelease& release, HasField has_field);
+                                          const ChartRelease& release, HasField has_field,
+                                          FieldTakes field_takes);
 
 }  // namespace tempo_admission::helm

@@ -21,7 +21,6 @@ namespace tempo_admission::helm {
 namespace {
 
 constexpr std::string_view global_args = "global.extraArgs";
-constexpr std::string_view ballast_key = "tempo.memBallastSizeMbs";
 
 // What a template prints of a scalar: 3e+07 for the 30000000 of a values file.
 std::string as_printed(const Value& value, const Texts& texts) {
@@ -113,8 +112,9 @@ void add_ballast(const ChartValues& values, const Texts& texts,
   const bool has_key = values.release->reads(ballast_key);
   if (!has_key && !is_in_range(values.release->label(), "tempo-distributed <1.56.0")) return;
   const Value* written = has_key ? find_path(*values.users, ballast_key) : nullptr;
-  arguments.push_back("-mem-ballast-size-mbs=" +
-                      (written != nullptr ? as_printed(*written, texts) : "1024"));
+  arguments.push_back("-mem-ballast-size-mbs=" + (written != nullptr
+                                                      ? as_printed(*written, texts)
+                                                      : std::to_string(default_ballast_mebibytes)));
 }
 
 std::string how_to_drop_ballast(const ChartValues& values, const std::string& root) {

@@ -47,7 +47,7 @@ HINTS = [
     (SINGLE, {"tempo.compactor.compaction.block_retention": "500h"}, "values/ignored-key", "tempo.retention", MOVE),
     (OLD_SINGLE, {"compactor.config.compaction.block_retention": "500h"}, "values/ignored-key", "tempo.retention", MOVE),
     (SINGLE, {"tempo.distributor.receivers": {"zipkin": {"endpoint": "0.0.0.0:9411"}}}, "values/ignored-key", "tempo.receivers", MOVE),
-    (SINGLE, {"resources": {"limits": {"memory": "1Gi"}}}, "values/ignored-key", "tempo.resources", MOVE),
+    (SINGLE, {"resources": {"limits": {"memory": "4Gi"}}}, "values/ignored-key", "tempo.resources", MOVE),
     (SINGLE, {"singleBinary.replicas": 1}, "values/ignored-key", "replicas", MOVE),
     (DISTRIBUTED, {"tempo.retention": "500h"}, "values/ignored-key", "compactor.config.compaction.block_retention", MOVE),
     (KAFKA, {"retention": "500h"}, "values/ignored-key", "backendWorker.config.compaction.block_retention", MOVE),

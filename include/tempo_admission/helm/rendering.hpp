@@ -9,6 +9,7 @@
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
@@ -24,6 +25,8 @@ struct ReleaseValues {
 
 // Whether a version of Tempo ("2.9.0") has this field in tempo.yaml. A block is not a field.
 using HasField = bool (*)(std::string_view path, std::string_view version);
+// Whether that field takes a value of this kind.
+using FieldTakes = bool (*)(std::string_view path, yaml::NodeKind kind, std::string_view version);
 
 struct Settings {
   ChartVersion chart = {};      // used where no file says which it is
@@ -31,6 +34,7 @@ struct Settings {
   // Whether a field of a tenant ("ingestion.rate_limit_bytes") takes strings.
   bool (*takes_text)(std::string_view field) = nullptr;
   HasField has_field = [](std::string_view, std::string_view) { return false; };
+  FieldTakes field_takes = [](std::string_view, yaml::NodeKind, std::string_view) { return true; };
   bool is_search = false;      // nobody named the values, so they need not declare anything
   std::string image_tag = {};  // that the user says it runs, whatever the values say
 };

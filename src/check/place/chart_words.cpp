@@ -10,6 +10,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -33,6 +34,12 @@ bool is_rejection(const ReportedFinding& found) {
 
 bool may_stop_tempo(const ReportedFinding& found) {
   return found.finding.what.stops_tempo() || found.may_stop_tempo;
+}
+
+// No value removes the flag that a chart for Tempo 2 passes.
+bool is_ballast_for_tempo_3(const Diagnostic& finding, const TenantFile& file) {
+  const auto image = tempo::parse_version(file.tempo.image_tag);
+  return finding.path == "-mem-ballast-size-mbs" && image && image->version >= tempo::Version::v3_0;
 }
 
 // The operator writes flat defaults, so a default that it has no key for is set by its flat name.
@@ -115,8 +122,8 @@ void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& ad
   if (!what.position.known()) what.position = file.position;
   if (is_rejection(found) || (stops_tempo && is_in_config(what.path)))
     what.message.insert(0, "in the tempo.yaml of " + maker_of(file) + ": ");
-  const bool is_charts_flag = blames_tag && what.path == "-mem-ballast-size-mbs";
-  if (is_rejection(found) || is_charts_flag) what.hint = std::exchange(advice, {});
+  if (is_rejection(found) || is_ballast_for_tempo_3(what, file))
+    what.hint = std::exchange(advice, {});
 }
 
 // The key below which a default would be written may be one that other tenants inherit.

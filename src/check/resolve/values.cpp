@@ -16,7 +16,6 @@
 #include "check/resolve/made_files.hpp"
 #include "check/resolve/mounted_limits.hpp"
 #include "check/resolve/resolved.hpp"
-#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -39,6 +38,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/moved_fields.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/kinds.hpp"
 #include "tempo_admission/yaml/value.hpp"
@@ -58,6 +58,11 @@ bool takes_text(std::string_view field) {
 bool has_field(std::string_view path, std::string_view version) {
   const auto parsed = tempo::parse_version(version);
   return parsed && tempo::is_config_field(path, parsed->version);
+}
+
+bool field_takes(std::string_view path, yaml::NodeKind kind, std::string_view version) {
+  const auto parsed = tempo::parse_version(version);
+  return parsed && tempo::field_takes(path, kind, parsed->version);
 }
 
 JoinedFiles join(const std::vector<NamedText>& texts) {
@@ -196,6 +201,7 @@ helm::Settings ValuesResolver::settings_for(const Installation& installation,
   helm::Settings settings{.chart = options_.chart,
                           .takes_text = takes_text,
                           .has_field = has_field,
+                          .field_takes = field_takes,
                           .is_search = options_.is_search,
                           .image_tag = installation.tempo_version};
   // Without --values, --chart is for the files that may be values of Tempo, and this one is not.

@@ -38,6 +38,11 @@ bool is_open(const GoType& type) {
   return reads_itself(type);
 }
 
+NodeKind node_kind_for(GoKind kind) {
+  if (kind == GoKind::block || kind == GoKind::map) return NodeKind::mapping;
+  return kind == GoKind::list ? NodeKind::sequence : NodeKind::scalar;
+}
+
 bool takes_all_of(const FieldRow& row, GoNode value, Version version, std::size_t& keys_left) {
   const GoType& type = config_fields().type_of(row);
   if (value.kind() == NodeKind::scalar && reads_itself(type)) return true;
@@ -96,12 +101,17 @@ bool is_retention_of_scheduler(std::string_view path) {
 
 bool takes(const FieldRow& row, GoNode value) {
   const auto& type = config_fields().type_of(row);
-  const auto kind = type.kind;
   const bool is_scalar = value.kind() == NodeKind::scalar;
   if (is_open(type) || (is_scalar && value.is_null())) return true;
-  if (kind == GoKind::block || kind == GoKind::map) return value.kind() == NodeKind::mapping;
-  if (kind == GoKind::list) return value.kind() == NodeKind::sequence;
-  return is_scalar && takes_scalar(kind, value);
+  return value.kind() == node_kind_for(type.kind) && (!is_scalar || takes_scalar(type.kind, value));
+}
+
+bool field_takes(std::string_view path, NodeKind kind, Version version) {
+  const FieldRow* row = config_fields().find(path, version);
+  if (row == nullptr) return false;
+  const GoType& type = config_fields().type_of(*row);
+  return is_open(type) || kind == node_kind_for(type.kind) ||
+         (kind == NodeKind::scalar && reads_itself(type));
 }
 
 bool works_at(std::string_view path, GoNode value, Version version) {

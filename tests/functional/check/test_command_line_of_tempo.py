@@ -64,7 +64,7 @@ def test_a_ballast_is_compared_with_the_limit(tmp_path, megabytes, memory, count
 
 def test_the_webhook_warns_of_a_ballast(certs, tmp_path):
     with GuardedCluster(certs, tmp_path, RECOMMENDED) as cluster:
-        cluster.store(CONFIG, single_binary(with_args("-mem-ballast-size-mbs=600"), limited_to("4Gi")))
+        cluster.store(CONFIG, single_binary(limited_to("600Mi")))
         written = cluster.write(single_binary(with_args("-mem-ballast-size-mbs=600"), limited_to("600Mi")))
         assert written.is_allowed and [BALLAST in warning for warning in written.warnings] == [True]
 
@@ -82,3 +82,8 @@ def test_the_hint_in_values_removes_the_ballast(tmp_path, beside):
 def test_older_releases_of_tempo_distributed_pass_a_ballast_too(tmp_path, version, args, count):
     values = STORED | {"querier": {"extraArgs": args, "resources": {"limits": {"memory": "768Mi"}}}}
     assert len(with_code(tmp_path, TOOLS["Flux"](PARTS, version, values), BALLAST)) == count
+
+
+def test_no_hint_moves_a_limit_below_the_ballast_in_silence(tmp_path):
+    found, = with_code(tmp_path, TOOLS["umbrella"](SINGLE, "1.24.4", {"resources": {"limits": {"memory": "768Mi"}}}), "ignored-key")
+    assert "'spans.tempo.resources'" in found["hint"] and "'spans.tempo.memBallastSizeMbs' to 0" in found["hint"]

@@ -26,7 +26,7 @@ def errors(values, chart=None, *flags):
     (SINGLE, "tempo: {persistence: {enabled: true}}", "did you mean 'persistence'?"),
     (SINGLE, "tempo: {retension: 24h}", "did you mean 'tempo.retention'?"),
     (SINGLE, "tempo: {metrics_generator: {enabled: true}}", "did you mean 'tempo.metricsGenerator'?"),
-    (SINGLE, "tempo: {image: {tag: 2.9.0}}", "did you mean 'tempo.tag'?"),
+    (SINGLE, "tempo: {image: {tag: 2.9.0}}", "for 'tempo.image.tag', did you mean 'tempo.tag'?"),
     ("tempo-distributed@1.61.3", "resources: {limits: {memory: 1Gi}}", "did you mean 'ingester.resources'?"),
     (SINGLE, "colour: red", "remove it"),
     (DISTRIBUTED, "compactor: {compaction: {block_retention: 1h}, replicas: 1}", "did you mean 'compactor.config.compaction'?"),
