@@ -18,6 +18,7 @@ NODES = ("kwok-1", "kwok-2")
 
 
 class Cluster(ControlPlane):
+    has_controllers = True
     _helm = "helm"
 
     def start(self):

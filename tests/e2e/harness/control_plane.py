@@ -26,6 +26,8 @@ AUDIT_POLICY = {
 class ControlPlane:
     """A Kubernetes API without nodes or controllers: objects are stored, admitted and served, nothing runs."""
 
+    has_controllers = False
+
     def __init__(self, folder: Path):
         self.folder = folder
         self.kubeconfig = folder / "kubeconfig"

@@ -74,7 +74,8 @@ class Installation:
         replica.wait_ready()
         self.replicas.append(replica)
         self.route()
-        self.report_ready(len(self.replicas))
+        if not self.cluster.has_controllers:
+            self.report_ready(len(self.replicas))
         return replica
 
     def report_ready(self, replicas):
