@@ -5,7 +5,6 @@
 #include <iterator>
 #include <map>
 #include <string>
-#include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -28,6 +27,7 @@
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/declared_tokens.hpp"
+#include "tempo_admission/tempo/memory_ballast.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -101,6 +101,17 @@ void add_patch_edits(const Subject& subject, CheckResult& result) {
     result.patch_edits = {edit_that_adds(annotations_in(result.patch), *subject.annotations)};
 }
 
+// Several containers may pass the flag, while it does harm in only one.
+bool has_faulty_flag(const TempoContainer& container, const Diagnostic& finding) {
+  if (finding.code == code::manifest_memory_ballast.code)
+    return tempo::ballast_fills_memory_limit(container);
+  return std::ranges::any_of(flags_in(container.arguments), [&](const PassedFlag& flag) {
+    const bool is_misread = !flag.takes_effect() || !flag.stray_word.empty();
+    return flag.name.substr(0, flag.name.find(' ')) == go_flag_name(finding.path) &&
+           (is_misread || finding.code != code::manifest_swallowed_flag.code);
+  });
+}
+
 // The rules know only Tempo's files. A finding about a flag or a probe, which is its path, moves to
 // the first workload or service that has it: to the line of the probe, if it is one.
 void move_to_container(const InputGroup& group, ReportedFinding& found) {
@@ -109,14 +120,10 @@ void move_to_container(const InputGroup& group, ReportedFinding& found) {
       is_one_of(what.code, {code::manifest_unknown_flag.code, code::manifest_swallowed_flag.code,
                             code::manifest_memory_ballast.code, code::manifest_health_check.code});
   if (!is_about_container || group.installations.empty()) return;
-  const auto is_the_flag = [&](std::string_view argument) {
-    const auto name = go_flag_name(argument);
-    return !name.empty() && name.substr(0, name.find(' ')) == go_flag_name(what.path);
-  };
   for (const discovery::WorkloadContainer& reader : group.installations.front()->readers) {
     const auto probe = reader.probe_places.find(what.path);
     const bool has_probe = probe != reader.probe_places.end();
-    if (!has_probe && std::ranges::none_of(reader.process.arguments, is_the_flag)) continue;
+    if (!has_probe && !has_faulty_flag(reader.process, what)) continue;
     const Place& at = has_probe ? probe->second : reader.place;
     found.file = at.file;
     found.in_file = Position{at.line, 1};

@@ -87,3 +87,11 @@ def test_older_releases_of_tempo_distributed_pass_a_ballast_too(tmp_path, versio
 def test_no_hint_moves_a_limit_below_the_ballast_in_silence(tmp_path):
     found, = with_code(tmp_path, TOOLS["umbrella"](SINGLE, "1.24.4", {"resources": {"limits": {"memory": "768Mi"}}}), "ignored-key")
     assert "'spans.tempo.resources'" in found["hint"] and "'spans.tempo.memBallastSizeMbs' to 0" in found["hint"]
+
+
+@pytest.mark.parametrize("code", [SWALLOWED, BALLAST])
+def test_the_finding_is_at_the_workload_that_the_flag_harms(tmp_path, code):
+    ballast = with_args("-mem-ballast-size-mbs=600")
+    harmed = workload(named("second"), ballast, limited_to("500Mi"), with_args("--", KEEP))
+    found, = with_code(tmp_path, manifests(ballast, with_args(KEEP)) | {"second.yaml": harmed}, code)
+    assert found["file"] == "second.yaml"

@@ -7,6 +7,7 @@
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/memory_ballast.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/go_number.hpp"
 
@@ -26,13 +27,16 @@ bool tunes_collector(const TempoContainer& container) {
 
 }  // namespace
 
+bool ballast_fills_memory_limit(const TempoContainer& container) {
+  return container.memory_limit_bytes && !tunes_collector(container) &&
+         ballast_bytes_of(container) >= *container.memory_limit_bytes;
+}
+
 void check_memory_ballast(const StartReport& report) {
   if (report.reading().version() >= Version::v3_0) return;
   std::vector<std::string_view> names;
   for (const TempoContainer& container : report.reading().settings().containers)
-    if (container.memory_limit_bytes && !tunes_collector(container) &&
-        ballast_bytes_of(container) >= *container.memory_limit_bytes)
-      names.emplace_back(container.name);
+    if (ballast_fills_memory_limit(container)) names.emplace_back(container.name);
   if (names.empty()) return;
   report_at(
       code::manifest_memory_ballast, "-mem-ballast-size-mbs",
