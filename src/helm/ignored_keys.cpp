@@ -310,12 +310,20 @@ std::vector<MisplacedValue> misplaced_values(const IgnoredKey& key, const KeyRea
   return all;
 }
 
+// Only the limits of tenants take days and weeks.
+bool needs_hours(const MisplacedValue& value) {
+  return value.key.ends_with("retention") && value.key.find("overrides") == std::string::npos &&
+         (value.written.ends_with('d') || value.written.ends_with('w'));
+}
+
 // Moving a value onto a key that is set would change nothing, or replace what runs.
 void say_what_applies(const IgnoredKey& key, const KeyReader& reader, Diagnostic& found) {
   const std::vector<MisplacedValue> all = misplaced_values(key, reader);
   const auto differing = std::ranges::find_if(
       all, [](const MisplacedValue& one) { return one.written != one.applied; });
   if (differing != all.end()) found.message += ": " + differing->contrast(key.path());
+  if (const auto in_days = std::ranges::find_if(all, needs_hours); in_days != all.end())
+    found.hint.insert(0, "write " + in_days->written + " in hours, as Tempo needs it; ");
   for (const MisplacedValue& one : all)
     if (const auto quoted = in_quotes(reader.root + one.key);
         found.hint.find(quoted) != std::string::npos &&

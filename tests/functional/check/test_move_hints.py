@@ -131,3 +131,9 @@ def test_values_of_the_other_chart_get_one_finding_that_names_the_lost_retention
     typo, together = sorted(finding["message"] for finding in found if finding["code"] == "values/ignored-key")
     assert together.startswith(f"these values are for the chart {other}:") and "960h is written" in together
     assert "nameOveride" in typo
+
+
+@pytest.mark.parametrize("place", ["tempo 2", "tempo-distributed 2"])
+def test_a_retention_in_days_is_not_moved_as_it_is(place):
+    hint, = (finding["hint"] for finding in findings_of(place, {"retention": "40d"}) if finding["code"] in MISPLACED)
+    assert hint.startswith("write 40d in hours") and DESTINATION.search(hint)
