@@ -165,7 +165,9 @@ std::vector<Gap> hidden_tempos(const FoundFiles& found, const Inputs& inputs) {
   std::vector<Gap> gaps;
   if (found.hidden.empty()) return gaps;
   std::set<std::filesystem::path> seen;
-  for (const std::filesystem::path name : names_of(found)) seen.insert(name.lexically_normal());
+  for (const std::string_view name : names_of(found))
+    if (name.starts_with('.') || name.find("/.") != std::string_view::npos)
+      seen.insert(std::filesystem::path(name).lexically_normal());
   for (const FoundFile& file : found.hidden) {
     if (!seen.insert(file.name).second) continue;
     if (const auto place = discovery::mention_of_tempo(file.name, reader_of(inputs)))
