@@ -20,4 +20,4 @@ def test_helm_and_the_program_agree_on_each_empty_value(tmp_path, key):
         ours = subprocess.run([binary(), "policy", "validate", file], text=True, capture_output=True, check=False)
         is_named = ours.returncode != 0 or "so Helm refuses" in ours.stdout
         assert is_named == (helm.returncode != 0), (value, helm.stderr, ours.stdout)
-        assert not is_named or (key in ours.stdout and key in helm.stderr)
+        assert not is_named or ("values.yaml:2:" in ours.stdout and key in helm.stderr)
