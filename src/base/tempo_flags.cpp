@@ -83,19 +83,20 @@ std::vector<PassedFlag> flags_in(std::span<const std::string> words) {
   Parsing parsing = skip_program(words);
   std::vector<PassedFlag> flags;
   flags.reserve(words.size());
-  for (bool is_value = false; !words.empty(); words = words.subspan(1)) {
-    if (parsing == Parsing::parsed && !is_value) {
+  for (; !words.empty(); words = words.subspan(1)) {
+    if (parsing == Parsing::parsed) {
       parsing = parsing_from(words.front());
       if (parsing == Parsing::after_stray_word && !flags.empty())
         flags.back().stray_word = words.front();
     }
-    if (go_flag_name(words.front()).empty()) {
-      is_value = false;
-      continue;
-    }
-    PassedFlag& flag = flags.emplace_back(leading_flag(words));
-    flag.parsing = is_value ? Parsing::taken_as_value : parsing;
-    is_value = flag.parsing == Parsing::parsed && flag.value_from == ValueFrom::next_argument;
+    if (go_flag_name(words.front()).empty()) continue;
+    flags.emplace_back(leading_flag(words)).parsing = parsing;
+    if (parsing != Parsing::parsed || flags.back().value_from != ValueFrom::next_argument) continue;
+
+    // The next word is this flag's value, even if it looks like a flag.
+    words = words.subspan(1);
+    if (!go_flag_name(words.front()).empty())
+      flags.emplace_back(leading_flag(words)).parsing = Parsing::taken_as_value;
   }
   return flags;
 }
