@@ -65,8 +65,8 @@ bool is_at_or_below(std::string_view path, std::string_view block) {
   return path.starts_with(block) && (path.size() == block.size() || path[block.size()] == '.');
 }
 
-// Tempo 2.8 to 2.10 load the blocks of Tempo 3's components, but run one only if a target names
-// it. The workers then replace the compactor. Source: cmd/tempo/app/modules.go.
+// Tempo 2.8 to 2.10 load the blocks of Tempo 3's components, which are optional there. So one is
+// taken to run only if a target names it. The workers then replace the compactor.
 bool is_idle_component(std::string_view top, const ConfigSettings& settings) {
   if (settings.version >= Version::v3_0) return false;
   const auto is_target = [&](std::string_view name) { return is_one_of(name, settings.targets); };
