@@ -24,4 +24,4 @@ configMapGenerator:
     disableNameSuffixHash: true
 images:
 - name: tempo-admission
-  newTag: 0.3.0
+  newTag: 0.4.0
