@@ -17,6 +17,7 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/probe.hpp"
 #include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::admission {
@@ -69,6 +70,11 @@ std::vector<std::string> still_wanted(const policy::Policy& policy,
   return fit;
 }
 
+// The answer comes first, because the API server drops warnings beyond its limit.
+void answer_probe(const policy::Policy& policy, kube::Phase phase, policy::Decision& decision) {
+  decision.warnings.insert(decision.warnings.begin(), as_warning(answer_to_probe(policy, phase)));
+}
+
 }  // namespace
 
 Admitter::Admitter(kube::JsonLimits limits) : reader_(limits) {}
@@ -90,6 +96,7 @@ Admission Admitter::admit(const policy::Policy& policy, kube::Phase phase, kube:
   admission.wanted = still_wanted(policy, question);
   if (!admission.wanted.empty()) return admission;
   admission.decision = decide_any_kind(policy, question);
+  if (policy::is_probe(*request)) answer_probe(policy, phase, admission.decision);
   if (observer) observer->decided();
   if (observer && observer->is_too_late()) return give_up();
   admission.body = encode(admission.request, admission.decision);

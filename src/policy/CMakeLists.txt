@@ -143,6 +143,7 @@ add_room(policy
     webhooks/key_condition.cpp
     webhooks/label_domain.cpp
     webhooks/merged_condition.cpp
+    webhooks/probe.cpp
     webhooks/rule_needs.cpp
     webhooks/selection.cpp
     webhooks/shared_webhooks.cpp

@@ -14,6 +14,7 @@
 #include "policy/load/weakened_preset.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
@@ -386,6 +387,15 @@ Result<LoadedPolicy, Diagnostics> load_values(const PolicyOfValues& values,
   return loaded;
 }
 
+Result<LoadedPolicy, Diagnostics> load_policy_or_values(PolicyTree file,
+                                                        const LoadOptions& options) {
+  if (file.text_of("kind") != "Policy") {
+    if (const auto values = policy_of_values(file.value, file_limits))
+      return *values ? load_values(**values, options) : refused(values->error());
+  }
+  return load_tree(std::move(file), options);
+}
+
 }  // namespace
 
 bool judge_alike(std::string_view one, std::string_view other) {
@@ -409,11 +419,10 @@ Result<LoadedPolicy, Diagnostics> load_policy(std::string_view text, const LoadO
     return refused(diagnostic(code::policy_bad_value, document->root().position(),
                               "a policy file must contain one YAML document"));
   auto file = tree_of(document->root(), PolicyTree::From::file);
-  if (file.text_of("kind") != "Policy") {
-    if (const auto values = policy_of_values(document->root(), file_limits))
-      return *values ? load_values(**values, options) : refused(values->error());
-  }
-  return load_tree(std::move(file), options);
+  const std::string digest = std::to_string(fnv1a<std::uint64_t>(sorted_text(file)));
+  auto loaded = load_policy_or_values(std::move(file), options);
+  if (loaded) loaded->policy = edited(loaded->policy, [&](Model& model) { model.digest = digest; });
+  return loaded;
 }
 
 }  // namespace tempo_admission::policy

@@ -70,6 +70,8 @@ struct IgnoredConfirmations {
 };
 
 struct Model {
+  // Of the file as it is written, without its layout. No value of `fromFile` goes into it.
+  std::string digest;
   TempoSettings tempo;
   Exemptions exempt;
   bool recognizes_unlabelled = false;  // ConfigMaps that are evidently Tempo's get warnings

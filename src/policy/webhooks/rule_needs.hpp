@@ -27,6 +27,9 @@ struct RuleNeeds {
 // that sends to it.
 [[nodiscard]] std::vector<RuleNeeds> needs_of(const Model& model);
 
+// Whether the webhook's match conditions are known to let through all that the rule selects.
+[[nodiscard]] bool conditions_send_all(const Webhook& webhook, const RuleNeeds& needs);
+
 // For workloads and for the resources of tempo-operator. They only validate.
 [[nodiscard]] std::vector<Webhook> webhooks_for_rollouts(const Model& model);
 

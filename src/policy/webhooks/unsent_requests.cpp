@@ -122,6 +122,10 @@ std::vector<std::string> reasons(const Model& model, const RuleNeeds& needs, kub
 
 }  // namespace
 
+bool conditions_send_all(const Webhook& webhook, const RuleNeeds& needs) {
+  return hidden_by_conditions(needs, webhook).empty();
+}
+
 std::vector<Unsent> unsent_requests(const Policy& policy, const RegisteredWebhooks& registered) {
   std::vector<Unsent> unsent;
   for (const auto& needs : needs_of(policy.model())) {
