@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "policy/load/policy_tree.hpp"
@@ -109,13 +110,34 @@ std::string_view checked_file_name(const PolicyTree& rule) {
   return rule.text_of("name");
 }
 
+struct WeakenedSetting {
+  const PolicyTree* entry = nullptr;
+  std::string unguarded;
+  const char* hint = "";
+
+  [[nodiscard]] bool audits() const { return entry->value.text() == "audit"; }
+};
+
+// Whoever sets several checks to audit has made one decision, and gets one warning.
+std::vector<WeakenedSetting> with_audits_joined(std::vector<WeakenedSetting> settings) {
+  const auto count = std::ranges::count_if(settings, &WeakenedSetting::audits);
+  if (count < 2) return settings;
+  const PolicyTree* first = std::ranges::find_if(settings, &WeakenedSetting::audits)->entry;
+  std::erase_if(settings, [](const WeakenedSetting& setting) { return setting.audits(); });
+  settings.push_back({first, "all that " + std::to_string(count) + " settings only audit",
+                      "to enforce them, change each 'audit' to 'enforce'"});
+  return settings;
+}
+
 // Compares a policy file with its preset, before the two are merged.
 class PresetComparison {
  public:
-  PresetComparison(const PolicyTree& preset, const PolicyTree& file, LoadReport& report)
-      : preset_(preset), file_(file), report_(report) {}
+  PresetComparison(const PolicyTree& preset, const PolicyTree& file)
+      : preset_(preset), file_(file) {}
 
-  void compare_safeguards() const {
+  [[nodiscard]] const std::vector<WeakenedSetting>& weakenings() const { return weakenings_; }
+
+  void compare_safeguards() {
     for (const auto& [section, key, default_value, guards] : safeguards) {
       const PolicyTree* written = entry_in(file_, section, key);
       const PolicyTree* inherited = entry_in(preset_, section, key);
@@ -128,7 +150,7 @@ class PresetComparison {
   // Rules find Tempo's objects by the label app.kubernetes.io/name=tempo. A Helm release that is
   // renamed with `nameOverride` lacks that label, and is found only if `recognize.charts` lists its
   // chart. Warns of the inherited charts that the written list drops.
-  void compare_recognized_charts() const {
+  void compare_recognized_charts() {
     const PolicyTree* charts = entry_in(file_, "recognize", "charts");
     if (charts == nullptr) return;
     auto dropped = items_in(*entry_in(preset_, "recognize", "charts"));
@@ -140,7 +162,7 @@ class PresetComparison {
   }
 
   // Compares each written rule with the inherited rule of the same name, which it changes.
-  void compare_rules(std::string_view section) const {
+  void compare_rules(std::string_view section) {
     const PolicyTree* rules = file_.find(section);
     if (rules == nullptr) return;
     for (const PolicyTree& inherited : preset_.find(section)->children)
@@ -161,7 +183,7 @@ class PresetComparison {
   }
 
   // Warns of each written setting that lowers the inherited rule's mode or narrows what it selects.
-  void compare_rule(const PolicyTree& inherited, const PolicyTree& written) const {
+  void compare_rule(const PolicyTree& inherited, const PolicyTree& written) {
     const std::string file_name(checked_file_name(inherited));
     const std::string_view inherited_mode =
         inherited.find("mode") != nullptr ? inherited.text_of("mode") : preset_.text_of("mode");
@@ -174,24 +196,26 @@ class PresetComparison {
     }
   }
 
-  void warn(const PolicyTree& entry, const std::string& unguarded, const char* hint) const {
-    Location{.node = entry.key, .path = std::string(entry.name()), .report = &report_}.warning(
-        code::policy_weakens_preset, "this weakens the preset, and leaves unguarded: " + unguarded,
-        hint);
+  void warn(const PolicyTree& entry, std::string unguarded, const char* hint) {
+    weakenings_.push_back({&entry, std::move(unguarded), hint});
   }
 
   const PolicyTree& preset_;
   const PolicyTree& file_;
-  LoadReport& report_;
+  std::vector<WeakenedSetting> weakenings_;
 };
 
 }  // namespace
 
 void warn_of_weakened_preset(const PolicyTree& preset, const PolicyTree& file, LoadReport& report) {
-  const PresetComparison comparison(preset, file, report);
+  PresetComparison comparison(preset, file);
   comparison.compare_safeguards();
   comparison.compare_recognized_charts();
   for (const char* section : {"tenants", "configs"}) comparison.compare_rules(section);
+  for (const auto& [entry, unguarded, hint] : with_audits_joined(comparison.weakenings()))
+    Location{.node = entry->key, .path = std::string(entry->name()), .report = &report}.warning(
+        code::policy_weakens_preset, "this weakens the preset, and leaves unguarded: " + unguarded,
+        hint);
 }
 
 }  // namespace tempo_admission::policy
