@@ -67,6 +67,14 @@ Result<std::string> find_context(const client::ClusterAccess& access,
   return name;
 }
 
+// kubectl and Helm prefer that variable to the pod's own cluster.
+void note_unused_kubeconfig() {
+  if (const char* files = std::getenv("KUBECONFIG"); files != nullptr && *files != '\0')
+    print_notes(
+        {"using this pod's own cluster, because KUBECONFIG is not used in a pod; for "
+         "another cluster, give --kubeconfig or --context"});
+}
+
 }  // namespace
 
 Result<void> keep_piped_token(std::string& file) {
@@ -114,8 +122,10 @@ Result<Kubectl> prepare_access(client::ClusterAccess& access, CurrentContext cur
   const bool is_named = !(access.kubeconfig + access.context).empty();
   const bool is_direct = !(access.url + access.token_file + access.ca_file).empty();
   const bool is_in_pod = std::getenv("KUBERNETES_SERVICE_HOST") != nullptr;
-  if (!is_named && (is_direct || is_in_pod))
+  if (!is_named && (is_direct || is_in_pod)) {
+    if (!is_direct) note_unused_kubeconfig();
     return keep_piped_token(access.token_file).map([] { return Kubectl(); });
+  }
   if (is_direct)
     return failure("--context and --kubeconfig cannot be combined with the flags --kube-*");
   if (current == CurrentContext::refused && access.context.empty())
