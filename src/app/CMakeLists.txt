@@ -22,6 +22,7 @@ add_room(app
     files/renderer.cpp
     files/replace_file.cpp
     files/repository_root.cpp
+    files/unused_policies.cpp
     flag_values.cpp
     health_command.cpp
     input_file.cpp

@@ -21,6 +21,7 @@
 #include "app/files/input_groups.hpp"
 #include "app/files/progress.hpp"
 #include "app/files/read_state.hpp"
+#include "app/files/unused_policies.hpp"
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
@@ -113,6 +114,8 @@ class Output {
         known_(known_in(inputs.plan)),
         is_search_(inputs.is_search),
         needs_object_(!inputs.is_search && has_only_manifests(inputs.plan)) {
+    if (command.policy.source == PolicyChoice().source && !command.is_quiet)
+      print_notes(note_on_unused_policies(inputs.possible_policies));
     fail(inputs.failures);
   }
 

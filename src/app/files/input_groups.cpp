@@ -14,6 +14,7 @@
 #include "app/files/missing_bases.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/renderer.hpp"
+#include "app/files/unused_policies.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/line_index.hpp"
@@ -63,11 +64,15 @@ struct Look {
   std::optional<std::string> piped = {};
 };
 
+struct LooksAtBatch {
+  std::vector<Look> looks;
+  std::set<std::string> possible_policies;
+};
+
 // Whoever judges a file that cannot be read says why.
 std::optional<Look> look_at(std::span<const FoundFile> files, std::size_t number,
-                            const check::WantedWords& words) {
+                            Result<std::string> text, const check::WantedWords& words) {
   const FoundFile& found = files[number];
-  auto text = read_input(found.name);
   if (!text && !found.is_named && !discovery::says_tempo(found.path())) return std::nullopt;
   if (!text) return Look{number, {.file = found.name, .content = discovery::Content::manifests}};
   NamedText file{found.name, *std::move(text)};
@@ -98,14 +103,20 @@ void add_files(std::span<const FoundFile> files, const check::WantedWords& words
   constexpr std::size_t batch = 64;  // most files take less time than starting a thread
   const std::vector<bool> before = known;
   const auto look_at_batch = [&](std::size_t index) {
-    std::vector<Look> looks;
-    for (auto at = index * batch; at < std::min((index + 1) * batch, files.size()); ++at)
-      if (auto look = before[at] ? std::nullopt : look_at(files, at, words))
-        looks.push_back(*std::move(look));
-    return looks;
+    LooksAtBatch seen;
+    for (auto at = index * batch; at < std::min((index + 1) * batch, files.size()); ++at) {
+      if (before[at]) continue;
+      auto text = read_input(files[at].name);
+      if (text && !files[at].is_named && may_be_policy(*text))
+        seen.possible_policies.insert(files[at].name);
+      if (auto look = look_at(files, at, std::move(text), words))
+        seen.looks.push_back(*std::move(look));
+    }
+    return seen;
   };
-  work_in_order((files.size() + batch - 1) / batch, threads, look_at_batch, [&](auto looks) {
-    for (Look& look : looks) {
+  work_in_order((files.size() + batch - 1) / batch, threads, look_at_batch, [&](auto seen) {
+    inputs.possible_policies.merge(seen.possible_policies);
+    for (Look& look : seen.looks) {
       known[look.number] = true;
       if (look.piped) inputs.piped[look.facts.file] = *std::move(look.piped);
       planner.add(std::move(look.facts));
@@ -149,7 +160,8 @@ bool add_hidden_files(const CheckCommand& command, FoundFiles& found, check::Pla
     found.others.push_back(name);
     if (!has_searched_ending(std::filesystem::path(name).filename().native())) continue;
     // An empty word is in every text: what a reference leads to is always worth parsing.
-    if (auto look = look_at({&*file, 1}, 0, {""})) planner.add(std::move(look->facts));
+    if (auto look = look_at({&*file, 1}, 0, read_input(file->name), {""}))
+      planner.add(std::move(look->facts));
   }
   return has_more;
 }

@@ -21,6 +21,7 @@ struct Inputs {
   std::vector<std::string> failures;         // what could not be found
   // Files with addresses. They count as skipped until one is known to lead to a Tempo.
   std::set<std::string> possible_clients;
+  std::set<std::string> possible_policies;  // among the files that a search has found
 };
 
 // Finds the files of the command. Unless a flag says what they are, their content and their

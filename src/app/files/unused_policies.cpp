@@ -1,0 +1,51 @@
+#include "app/files/unused_policies.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <iterator>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "app/command.hpp"
+#include "app/input_file.hpp"
+#include "app/policy_source.hpp"
+#include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/load_policy.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+// Other charts have a value `policy` too. An empty one loads, and is the built-in policy.
+bool is_own_policy(const std::string& file) {
+  PolicyChoice choice;
+  choice.values = ValueFiles::left_out;
+  const auto text = read_policy_text(file, FileKind::regular);
+  if (!text) return false;
+  const auto found = compile_policy(*text, choice);
+  const auto built_in = compile_policy({file, "policy: {}"}, choice);
+  return found && built_in && !policy::judge_alike(found->merged, built_in->merged);
+}
+
+}  // namespace
+
+bool may_be_policy(std::string_view text) {
+  constexpr std::array keys = {"preset:", "tenants:", "services:", "configs:", "retention:"};
+  const auto has = [text](std::string_view word) { return text.find(word) != text.npos; };
+  return (has("Policy") && has("tempo-admission.io/v1alpha1")) ||
+         (has("policy:") && std::ranges::any_of(keys, has));
+}
+
+Lines note_on_unused_policies(const std::set<std::string>& files) {
+  constexpr std::size_t max_named = 3;
+  Lines policies;
+  std::ranges::copy_if(files, std::back_inserter(policies), is_own_policy);
+  if (policies.empty()) return {};
+  return {"using the built-in policy, and not " + first_few(policies, max_named) +
+          "; to apply yours, add " +
+          ShellCommand{"--policy", path_argument(policies.front())}.text()};
+}
+
+}  // namespace tempo_admission::app
