@@ -2,6 +2,7 @@
 // docs/scan.md describes them.
 #pragma once
 
+#include <cstddef>
 #include <string_view>
 
 namespace tempo_admission::app::refusal_event {
@@ -13,5 +14,6 @@ inline constexpr std::string_view would_refuse = "WouldRefuse";
 inline constexpr std::string_view user_annotation = "tempo-admission.io/user";
 // A JSON list of objects with the members "tenant" and "code".
 inline constexpr std::string_view violations_annotation = "tempo-admission.io/violations";
+inline constexpr std::size_t max_violations = 100;  // A loss can have thousands of tenants.
 
 }  // namespace tempo_admission::app::refusal_event

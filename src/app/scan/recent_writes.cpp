@@ -11,6 +11,7 @@
 #include "app/refusal_event_fields.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/scan/cluster_scan.hpp"
+#include "app/serve/refusals.hpp"
 #include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
@@ -30,13 +31,14 @@ bool is_about_refusal(const kube::Object& event) {
                    {refusal_event::refused, refusal_event::would_refuse});
 }
 
+// Others can write such an Event, so it adds no more than one of the webhook's can.
 std::set<RecentWrites::Group> groups_of_event(const kube::Object& event) {
   const kube::JsonValue object = event.json()["involvedObject"];
   RecentWrites::Group group;
   group.namespace_name = event.namespace_name();
-  group.kind = object["kind"].string_or_empty();
-  group.name = object["name"].string_or_empty();
-  group.user = event.annotations().find(refusal_event::user_annotation).value_or("");
+  group.kind = bounded_name(object["kind"].string_or_empty());
+  group.name = bounded_name(object["name"].string_or_empty());
+  group.user = bounded_name(event.annotations().find(refusal_event::user_annotation).value_or(""));
   group.reason = event.json()["reason"].string_or_empty();
 
   const std::string_view violations =
@@ -44,9 +46,10 @@ std::set<RecentWrites::Group> groups_of_event(const kube::Object& event) {
   kube::JsonReader reader;
   std::set<RecentWrites::Group> groups;
   for (const auto& [i, violation] : reader.read({violations}).value_or(kube::JsonValue())) {
-    group.tenant = violation["tenant"].string_or_empty();
-    group.code = violation["code"].string_or_empty();
+    group.tenant = bounded_name(violation["tenant"].string_or_empty());
+    group.code = bounded_name(violation["code"].string_or_empty());
     groups.insert(group);
+    if (groups.size() == refusal_event::max_violations) break;
   }
   if (groups.empty()) groups.insert(std::move(group));
   return groups;

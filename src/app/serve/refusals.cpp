@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "app/refusal_event_fields.hpp"
 #include "app/serve/metric_family.hpp"
 #include "app/serve/outcome.hpp"
 #include "tempo_admission/admission/admitter.hpp"
@@ -23,9 +24,8 @@ namespace {
 constexpr const char* other_names = "_other";
 
 void add_violations(const policy::Finding& reason, Refusal& refusal) {
-  constexpr std::size_t max_violations = 100;  // A loss can have thousands of tenants.
   const auto add_for = [&](std::string_view name) {
-    if (refusal.violations.size() >= max_violations) return;
+    if (refusal.violations.size() >= refusal_event::max_violations) return;
     std::string tenant = refusal.request->is_core("Secret") ? "" : bounded_name(name);
     tempo::redact(tenant);
     refusal.violations.insert({std::move(tenant), reason.what.code});
