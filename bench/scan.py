@@ -20,12 +20,13 @@ from urllib.parse import quote
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests" / "e2e"))
 from harness.control_plane import ControlPlane  # type: ignore[import-not-found]
+from harness.objects import monitoring_kind  # type: ignore[import-not-found]
 from harness.reports import report_api  # type: ignore[import-not-found]
 from harness.scanner import access_flags  # type: ignore[import-not-found]
 
 RUNS = int(os.environ.get("BENCH_RUNS", "5"))
 NAMESPACES = 100  # each with a Tempo of 100 tenants and nine Services
-CONFIG_MAPS, SERVICES = 100, 50  # in each namespace
+CONFIG_MAPS, SERVICES, MONITORS = 100, 50, 7  # in each namespace
 LARGE_CONFIG_MAPS = 200
 TENANTS = "overrides:\n" + "".join(
     f"  team-{n}:\n    ingestion: {{rate_limit_bytes: 1000000, burst_size_bytes: 2000000}}\n" for n in range(100))
@@ -71,6 +72,16 @@ def fill(api: Api, namespace: str) -> None:
                    spec={"clusterIP": "None", "ports": [{"name": "http-metrics", "port": 3200}]})
 
 
+def add_monitors(cluster: ControlPlane, namespace: str) -> None:
+    """All releases have one name, and each monitor names its own namespace, as Tempo's charts write it."""
+    spec = {"selector": {"matchLabels": {"app.kubernetes.io/instance": "tempo"}}, "namespaceSelector": {"matchNames": [namespace]},
+            "endpoints": [{"port": "http-metrics"}]}
+    for number in range(MONITORS):
+        monitor = {"apiVersion": "monitoring.coreos.com/v1", "kind": "ServiceMonitor", "metadata": {"name": f"tempo-{number}"}}
+        path = f"/apis/monitoring.coreos.com/v1/namespaces/{namespace}/servicemonitors"
+        assert cluster.api.request("POST", path, monitor | {"spec": spec}).ok
+
+
 def timed(command: list[str]) -> tuple[float, float, dict[str, int]]:
     """Seconds, peak MiB and the summary. A child of this process would inherit its peak memory."""
     done = subprocess.run(["/usr/bin/time", "--format=%e %M", *command], capture_output=True, text=True, check=True)
@@ -109,6 +120,7 @@ def main() -> None:
             cluster.start()
             flags = access_flags(cluster, Path(folder) / "token")
             api, command = Api(flags), [sys.argv[1], "scan", "--format=json", *flags]
+            cluster.kubectl("create", "-f", "-", stdin=json.dumps(monitoring_kind("ServiceMonitor")))
             with report_api(cluster, "policyreports"):  # The API server delays writes to a kind that is seconds old.
                 for number in range(NAMESPACES):
                     fill(api, f"team-{number}")
@@ -120,6 +132,9 @@ def main() -> None:
             for number in range(LARGE_CONFIG_MAPS):
                 api.create("default", "configmaps", f"large-{number}", "shop", data={"blob": "x" * (2**20 - 100)})
             measure(f"and {LARGE_CONFIG_MAPS} ConfigMaps of 1 MiB", api, command)
+            for number in range(NAMESPACES):
+                add_monitors(cluster, f"team-{number}")
+            measure(f"and {NAMESPACES * MONITORS} ServiceMonitors", api, command)
         finally:
             cluster.stop()
 

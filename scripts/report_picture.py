@@ -13,9 +13,10 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(ROOT / "tests"), str(ROOT / "tests" / "functional")]
-from audited_cluster import audited_cluster  # type: ignore[import-not-found]  # noqa: E402
-from fake_api_server import FakeApiServer  # type: ignore[import-not-found]  # noqa: E402
-from support.program import run  # type: ignore[import-not-found]  # noqa: E402
+from audited_cluster import RULES, audited_cluster  # type: ignore[import-not-found]  # noqa: E402
+from fake_api_server import FakeApiServer, admitted_by  # type: ignore[import-not-found]  # noqa: E402
+from stored_objects import POLICY_HEAD  # type: ignore[import-not-found]  # noqa: E402
+from support.program import Serve, make_certificates, run  # type: ignore[import-not-found]  # noqa: E402
 
 PICTURE = ROOT / "docs" / "audit-report.png"
 WIDTH, HEIGHT = 1100, 820
@@ -24,7 +25,10 @@ WIDTH, HEIGHT = 1100, 820
 def write_report(folder: Path) -> Path:
     """The scan goes through a context of kubectl, because the report takes the cluster's name from that."""
     kubeconfig, page = folder / "kubeconfig", folder / "report.html"
-    with FakeApiServer(None, folder) as api:
+    (folder / "policy.yaml").write_text(POLICY_HEAD + RULES)
+    pod = Serve(make_certificates(folder / "certs"), folder / "log", "--policy", folder / "policy.yaml", "--mode=audit")
+    with pod, FakeApiServer(None, folder) as api:
+        api.on_dry_run = admitted_by(pod)
         api.store(*audited_cluster())
         kubeconfig.write_text(json.dumps({
             "clusters": [{"name": "example", "cluster": {"server": f"http://127.0.0.1:{api.port}"}}],

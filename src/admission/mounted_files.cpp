@@ -71,11 +71,6 @@ bool has_too_many_keys(const kube::Object& object) {
          max_keys;
 }
 
-bool keeps_tempo_from_starting(const Diagnostic& problem) {
-  return problem.tempo_rejects || problem.tempo_fatal == Fatal::load ||
-         problem.tempo_fatal == Fatal::start;
-}
-
 bool is_about_size(const Diagnostic& problem) {
   return problem.code.starts_with("yaml/too-") ||
          problem.code == code::configmap_unpacks_too_large.code;
@@ -125,7 +120,7 @@ void sort_into_verdict(const policy::Finding& finding, const std::string& config
   // A wrong version label is left to the ConfigMap's own review.
   if (finding.what.code == code::manifest_version_differs.code) return;
 
-  const bool stops_tempo = keeps_tempo_from_starting(finding.what);
+  const bool stops_tempo = check::keeps_tempo_from_starting(finding.what);
   if (!stops_tempo && is_about_size(finding.what)) {
     // The file exceeds only the webhook's own bounds, so its ConfigMap counts as unread.
     if (verdict.unread.emplace(config_map, too_costly).second) verdict.too_large.insert(config_map);

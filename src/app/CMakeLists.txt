@@ -4,6 +4,7 @@ embed_texts(OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp NAMESPACE tempo_ad
 add_room(app
   SOURCES
     ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
+    ca_bundle.cpp
     check_command.cpp
     child_process.cpp
     chosen_policy.cpp
@@ -43,6 +44,7 @@ add_room(app
     report/endpoint_table.cpp
     report/html/html_report.cpp
     report/html/limit_bars.cpp
+    report/html/violations.cpp
     report/json_report.cpp
     report/junit_report.cpp
     report/markdown_report.cpp
@@ -55,6 +57,7 @@ add_room(app
     report/table.cpp
     report/text_report.cpp
     report/upgrade_report.cpp
+    report/verdict.cpp
     run.cpp
     scan/cluster_scan.cpp
     scan/cluster_writer.cpp
@@ -97,6 +100,7 @@ add_room(app
     testing/test_files.cpp
     unsent_rules.cpp
     usage.cpp
+    webhook_probe.cpp
     webhook_state.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp

@@ -10,6 +10,7 @@
 #include "app/installed_webhook.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
+#include "app/webhook_probe.hpp"
 #include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -25,7 +26,7 @@ namespace {
 constexpr std::chrono::seconds time_for_installed_policy{30};
 
 Result<ChosenPolicy> read_installed(const std::string& registration, const PolicyChoice& choice,
-                                    client::ClusterAccess cluster) {
+                                    client::ClusterAccess cluster, Probing probing) {
   const auto kubectl = prepare_access(cluster, CurrentContext::used, time_for_installed_policy);
   if (!kubectl) return failure("--policy installed needs a cluster: " + kubectl.error().message);
   auto api = client::ApiServer::open(cluster);
@@ -35,14 +36,18 @@ Result<ChosenPolicy> read_installed(const std::string& registration, const Polic
   if (!installed) return tl::unexpected(installed.error());
   WebhookState state =
       state_of(*installed, *api, client::Deadline::clock::now() + time_for_installed_policy);
+  if (probing == Probing::on)
+    state.probe = probe_webhook(*api, *installed, state.unsent, {},
+                                client::Deadline::clock::now() + time_for_installed_policy);
   return ChosenPolicy{std::move(installed->text), std::move(installed->choice), std::move(state)};
 }
 
 }  // namespace
 
-Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice, client::ClusterAccess cluster) {
+Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice, client::ClusterAccess cluster,
+                                        Probing probing) {
   if (const auto registration = registration_named_by(choice.source))
-    return read_installed(*registration, choice, std::move(cluster));
+    return read_installed(*registration, choice, std::move(cluster), probing);
   return read_policy_text(choice.source).map([&](PolicyText text) {
     return ChosenPolicy{std::move(text), choice};
   });

@@ -17,9 +17,13 @@ struct ChosenPolicy {
   std::optional<WebhookState> installed = {};
 };
 
+// Whether an installed webhook is tested with a dry run.
+enum class Probing : bool { off, on };
+
 // Only "installed" asks the cluster. Without flags for one, that is kubectl's current context.
 [[nodiscard]] Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice,
-                                                      client::ClusterAccess cluster = {});
+                                                      client::ClusterAccess cluster = {},
+                                                      Probing probing = Probing::off);
 
 [[nodiscard]] Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
                                                             client::ClusterAccess cluster = {});

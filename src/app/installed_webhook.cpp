@@ -92,6 +92,13 @@ class ServingContainer {
 
   [[nodiscard]] bool exists() const { return container_.is(kube::JsonType::object); }
 
+  [[nodiscard]] std::string image_tag() const {
+    std::string_view image = container_["image"].string_or_empty();
+    image = image.substr(0, image.find('@'));
+    const auto colon = image.find(':', image.rfind('/') + 1);
+    return std::string(colon == image.npos ? "" : image.substr(colon + 1));
+  }
+
   // The flag wins over its variable. Empty if neither is set.
   [[nodiscard]] std::string setting(const std::string& flag, std::string_view variable) const {
     std::string_view value;
@@ -166,9 +173,19 @@ policy::Mode mode_of_webhook(const ServingContainer& container, const ReadyPolic
   return ready.chart ? ready.chart->mode.value_or(enforce) : enforce;
 }
 
+// A status without a generation is not a controller's, and says nothing of a rollout.
+bool is_rollout_unfinished(const kube::Object& deployment) {
+  const kube::JsonValue status = deployment.json()["status"];
+  const auto observed = status["observedGeneration"].integer();
+  if (!observed) return false;
+  return observed < deployment.metadata()["generation"].integer() ||
+         status["updatedReplicas"].integer().value_or(0) < status["replicas"].integer().value_or(0);
+}
+
 Replicas replicas_of(const kube::Object& deployment) {
   return {.ready = deployment.json()["status"]["readyReplicas"].integer().value_or(0),
-          .desired = deployment.json()["spec"]["replicas"].integer().value_or(1)};
+          .desired = deployment.json()["spec"]["replicas"].integer().value_or(1),
+          .is_rollout_unfinished = is_rollout_unfinished(deployment)};
 }
 
 // It only lists, as the rest of a scan does. The objects live as long as this does.
@@ -205,6 +222,21 @@ class WebhookFinder {
       return failure("several " + resource + " are the webhook's, such as " + found.begin()->first +
                      " and " + found.rbegin()->first);
     return found.empty() ? kube::Object() : found.begin()->second;
+  }
+
+  // Returns the validating configuration, or an absent object if the webhook is not registered.
+  Result<kube::Object> registration(std::string_view name) {
+    constexpr std::string_view group = "admissionregistration.k8s.io";
+    const auto is_wanted = [&](const kube::Object& configuration) {
+      return is_our_registration(configuration) && (name.empty() || configuration.name() == name);
+    };
+    auto validating = find({group, {}, "validatingwebhookconfigurations"}, "", is_wanted);
+    if (!validating || validating->present()) return validating;
+    const auto mutating = find({group, {}, "mutatingwebhookconfigurations"}, "", is_wanted);
+    if (!mutating || !mutating->present()) return validating;
+    return failure("the ValidatingWebhookConfiguration " + in_quotes(mutating->name()) +
+                   " is missing, so only the mutating phase checks writes; upgrade its release to "
+                   "register it again");
   }
 
   // A webhook that is called by URL has no Service, and Helm then says where it is.
@@ -275,12 +307,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
                                                              const PolicyChoice& given,
                                                              client::Deadline deadline) {
   WebhookFinder finder(api, deadline);
-  const auto registration =
-      finder.find({"admissionregistration.k8s.io", "ValidatingWebhookConfiguration",
-                   "validatingwebhookconfigurations"},
-                  "", [&](const kube::Object& one) {
-                    return is_our_registration(one) && (name.empty() || one.name() == name);
-                  });
+  const auto registration = finder.registration(name);
   if (!registration) return tl::unexpected(registration.error());
   if (!registration->present()) return std::nullopt;
   const auto deployment = finder.deployment_behind(*registration);
@@ -307,7 +334,9 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
       called_webhooks(*registration),
       container.path_of_values_secret(),
       replicas_of(*deployment),
-      container.has_switch("--events", "TEMPO_ADMISSION_EVENTS")};
+      container.has_switch("--events", "TEMPO_ADMISSION_EVENTS"),
+      container.image_tag(),
+      std::string(deployment->labels().find(kube::version_label).value_or(""))};
 }
 
 // A file of such a name wins.

@@ -30,6 +30,7 @@ struct CalledWebhooks {
 struct Replicas {
   std::int64_t ready = 0;
   std::int64_t desired = 0;
+  bool is_rollout_unfinished = false;  // pods of an earlier template may still answer
 };
 
 struct InstalledPolicy {
@@ -44,6 +45,8 @@ struct InstalledPolicy {
   std::string values_secret;
   Replicas replicas;
   bool records_events = false;
+  std::string image_tag;      // empty if the image has none
+  std::string version_label;  // of the Deployment; it may be empty
 };
 
 // `name` is that of the ValidatingWebhookConfiguration; it may be empty if there is one. `given`

@@ -88,12 +88,14 @@ void print_unsent_rules(const policy::Policy& policy, const WebhookState& webhoo
   const bool is_narrowed = !webhook.selectors.empty() || !webhook.unsent.left_out.empty();
   if (!webhook.unsent.is_complete)
     print_line(
-        "It is not known whether the webhook receives all that the rules select: a webhook "
+        "It is not known whether the webhook is registered for all that the rules select: a "
+        "webhook "
         "configuration cannot be "
         "listed.");
   else if (webhook.unsent.lines.empty())
-    print_line((!is_narrowed ? "The webhook receives all that the rules select"
-                             : "Apart from that, the webhook receives all that the rules select") +
+    print_line((!is_narrowed
+                    ? "The webhook is registered for all that the rules select"
+                    : "Apart from that, the webhook is registered for all that the rules select") +
                without_rollouts(policy, {{}, {}, webhook.called.names}) + '.');
 }
 
@@ -124,13 +126,20 @@ void print_what_takes_effect(const ChosenPolicy& chosen, const ReadyPolicy& read
   print_namespace_modes(capped);
   if (chosen.installed) print_outage(*chosen.installed);
   print_narrowing_selectors(chosen, ready);
-  if (chosen.installed) print_unsent_rules(ready.policy, *chosen.installed);
+  if (!chosen.installed) return;
+  print_unsent_rules(ready.policy, *chosen.installed);
+  print_line(probe_line(*chosen.installed));
+  std::ranges::for_each(problems_of(*chosen.installed), print_line);
+}
+
+Probing probing_for(const PolicyValidateCommand& command) {
+  return command.prints ? Probing::off : Probing::on;
 }
 
 }  // namespace
 
 int run(const PolicyValidateCommand& command) {
-  auto chosen = read_chosen_policy(command.policy);
+  auto chosen = read_chosen_policy(command.policy, {}, probing_for(command));
   if (!chosen) return report_failure(chosen.error());
   auto& [text, choice, installed] = *chosen;
   RegisteredConfigurations registered;

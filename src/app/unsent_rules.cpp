@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <iterator>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "app/ca_bundle.hpp"
 #include "app/cluster_access.hpp"
+#include "app/input_file.hpp"
 #include "app/installed_webhook.hpp"
 #include "app/webhooks/configuration.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -33,6 +36,7 @@ struct ListedConfiguration {
   bool is_listed = false;  // otherwise nothing is known
   bool exists = false;
   std::vector<policy::Webhook> webhooks;
+  std::string ca_fault;
 };
 
 ListedConfiguration registered_as(std::string_view resource, client::ApiServer& api,
@@ -44,6 +48,7 @@ ListedConfiguration registered_as(std::string_view resource, client::ApiServer& 
     if (one.name() != installed.registration) return {};
     found.exists = true;
     found.webhooks = webhooks_of(one.json());
+    found.ca_fault = fault_of_ca_bundles(one, now_in_seconds());
     return {};
   };
   const auto last = api.list(collection_path({"admissionregistration.k8s.io", {}, resource}, {}),
@@ -93,6 +98,7 @@ UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installe
   if (validating.is_listed) unsent.registered.validating = validating.webhooks;
   unsent.is_complete = mutating.is_listed && validating.is_listed;
   unsent.lacks_mutating = mutating.is_listed && !mutating.exists;
+  unsent.ca_fault = validating.ca_fault.empty() ? mutating.ca_fault : validating.ca_fault;
   unsent.lines = lines_of_unsent(policy, unsent.registered, policy::excludes_namespaces_by_name);
   for (const kube::SelectorRequirement& requirement : requirements_on_namespaces(unsent.registered))
     for (const std::string& name : requirement.values)
@@ -111,8 +117,12 @@ std::vector<std::string> unsent_in_namespace(const policy::Policy& policy,
                          });
 }
 
-bool depends_on_labels(const UnsentRules& unsent) {
-  return std::ranges::any_of(requirements_on_namespaces(unsent.registered),
+std::string namespace_without_labels(const std::string& name) {
+  return nlohmann::json{{"metadata", {{"labels", {{policy::namespace_name_label, name}}}}}}.dump();
+}
+
+bool depends_on_labels(const policy::RegisteredWebhooks& registered) {
+  return std::ranges::any_of(requirements_on_namespaces(registered),
                              [](const kube::SelectorRequirement& requirement) {
                                return requirement.key != policy::namespace_name_label;
                              });

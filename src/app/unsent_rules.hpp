@@ -25,6 +25,7 @@ struct UnsentRules {
   policy::RegisteredWebhooks registered;
   bool is_complete = true;      // false: a configuration could not be listed
   bool lacks_mutating = false;  // the cluster is known to have no mutating configuration
+  std::string ca_fault;         // of either configuration; see fault_of_ca_bundles()
 };
 
 // What the selectors of all webhooks leave out is left out on purpose, and does not count.
@@ -37,6 +38,9 @@ struct UnsentRules {
                                                            const kube::StringMap& labels);
 
 // Returns whether that depends on other labels than the one with the namespace's name.
-[[nodiscard]] bool depends_on_labels(const UnsentRules& unsent);
+[[nodiscard]] bool depends_on_labels(const policy::RegisteredWebhooks& registered);
+
+// The JSON of a Namespace that has only the label with its name.
+[[nodiscard]] std::string namespace_without_labels(const std::string& name);
 
 }  // namespace tempo_admission::app

@@ -1,10 +1,13 @@
 #include "app/webhook_state.hpp"
 
+#include <cstddef>
 #include <string>
 
 #include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
 #include "app/unsent_rules.hpp"
+#include "app/webhook_probe.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
@@ -21,13 +24,16 @@ Lines selectors_of(const check::InstalledWebhook& webhook) {
   return names;
 }
 
-std::string activity_of(const WebhookState& webhook) {
-  const std::string mode(to_string(webhook.mode));
-  if (webhook.replicas.ready == 0)
-    return "has the mode " + mode + ", but NO READY POD, so " +
-           (webhook.fails_closed() ? "writes fail or pass unchecked" : "all writes pass unchecked");
-  if (webhook.mode == policy::Mode::enforce) return "runs in the mode enforce";
-  return "runs in the mode " + mode + ", so nothing is patched or refused";
+Lines audited_rules_of(const policy::Policy& policy) {
+  Lines names;
+  for (const policy::Policy::RuleName& rule : policy.rules())
+    if (rule.mode == policy::Mode::audit) names.push_back(rule.name);
+  return names;
+}
+
+// "audit mode"
+std::string mode_in_words(const WebhookState& webhook) {
+  return std::string(to_string(webhook.mode)) + " mode";
 }
 
 }  // namespace
@@ -41,18 +47,58 @@ WebhookState state_of(const InstalledPolicy& installed, client::ApiServer& api,
           .called = installed.called,
           .unsent = unsent_rules(api, installed, deadline),
           .replicas = installed.replicas,
-          .records_events = installed.records_events};
+          .records_events = installed.records_events,
+          .audited_rules = audited_rules_of(installed.ready.policy)};
+}
+
+std::string probe_line(const WebhookState& webhook) {
+  const ProbeResult& probe = webhook.probe;
+  if (probe.is == ProbeResult::Is::answered) return "The webhook answers the API server.";
+  const std::string result =
+      probe.is == ProbeResult::Is::unanswered ? "does not answer" : "was not tested";
+  return "The webhook " + result + ": " + probe.reason + ". " + probe.next_step;
+}
+
+Lines problems_of(const WebhookState& webhook) {
+  Lines problems;
+  if (webhook.replicas.ready == 0)
+    problems.emplace_back("The webhook has NO READY POD. The pods' Events and logs say why.");
+  if (!webhook.unsent.ca_fault.empty())
+    problems.push_back("The API server cannot verify the certificate: " + webhook.unsent.ca_fault +
+                       ". Upgrade the release, or repair what injects the CA.");
+  if (webhook.unsent.lacks_mutating)
+    problems.emplace_back(
+        "The MutatingWebhookConfiguration is NOT REGISTERED. Upgrade the release to register it.");
+  if (webhook.replicas.is_rollout_unfinished)
+    problems.emplace_back(
+        "The webhook's rollout is unfinished, so some pods may have an earlier mode or policy. If "
+        "that lasts, see why the new pods are not ready.");
+  if (!webhook.probe.other_mode.empty())
+    problems.push_back("A pod answered in " + webhook.probe.other_mode + " mode, but " +
+                       mode_in_words(webhook) +
+                       " is installed. The pods may be reloading or restarting, so try again in "
+                       "two minutes.");
+  else if (webhook.probe.has_other_policy)
+    problems.emplace_back(
+        "A pod answered with another policy than the installed one. It may just be reloading, so "
+        "try again in two minutes, and then read its log.");
+  if (webhook.mode == policy::Mode::off)
+    problems.emplace_back("The webhook's mode is off, so it checks nothing. Set 'mode: audit'.");
+  return problems;
 }
 
 Lines status_lines(const WebhookState& webhook) {
-  const std::string registration = webhook.unsent.lacks_mutating
-                                       ? "Its MutatingWebhookConfiguration is NOT REGISTERED"
-                                       : "It is registered";
-  return {"The webhook " + webhook.deployment + ' ' + activity_of(webhook) + '.',
-          registration + ", " + std::to_string(webhook.replicas.ready) + " of " +
-              std::to_string(webhook.replicas.desired) +
-              " replicas are ready, and its failure policy is " +
-              std::string(webhook.failure_policy()) + '.'};
+  constexpr std::size_t max_named = 6;
+  std::string setting =
+      "The webhook " + webhook.deployment + " is set to " + mode_in_words(webhook);
+  if (webhook.mode != policy::Mode::enforce)
+    setting += ", so nothing is patched or refused";
+  else if (!webhook.audited_rules.empty())
+    setting += ", but these rules only audit: " + first_few(webhook.audited_rules, max_named);
+  return {setting + '.', std::to_string(webhook.replicas.ready) + " of " +
+                             std::to_string(webhook.replicas.desired) +
+                             " replicas are ready, and its failure policy is " +
+                             std::string(webhook.failure_policy()) + '.'};
 }
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-// Whether the installed webhook is on, in the words that `scan` and `policy validate` share.
+// What is known of the installed webhook, in the words that `scan` and `policy validate` share.
 #pragma once
 
 #include <string>
@@ -7,6 +7,7 @@
 #include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
 #include "app/unsent_rules.hpp"
+#include "app/webhook_probe.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -21,17 +22,32 @@ struct WebhookState {
   UnsentRules unsent;
   Replicas replicas;
   bool records_events = false;
+  Lines audited_rules;  // those that only audit, whatever the webhook's mode is
+  ProbeResult probe = {.reason = "only --policy installed tests it",
+                       .next_step = "Scan with that once the policy is installed."};
 
+  // The probe shows this, or else the objects do.
+  [[nodiscard]] bool is_known_not_to_answer() const {
+    if (probe.is != ProbeResult::Is::not_tested) return probe.is == ProbeResult::Is::unanswered;
+    return replicas.ready == 0 || !unsent.ca_fault.empty();
+  }
   [[nodiscard]] bool fails_closed() const { return !called.failing_closed.empty(); }
   [[nodiscard]] std::string_view failure_policy() const {
     return fails_closed() ? "Fail" : "Ignore";
   }
 };
 
+// Reads objects, and sends no probe.
 [[nodiscard]] WebhookState state_of(const InstalledPolicy& installed, client::ApiServer& api,
                                     client::Deadline deadline);
 
-// Sentences about the mode, the registration, the ready replicas and the failure policy.
+// The result of the probe, with its reason and the next step.
+[[nodiscard]] std::string probe_line(const WebhookState& webhook);
+
+// What else is wrong with the installation, each with the next step.
+[[nodiscard]] Lines problems_of(const WebhookState& webhook);
+
+// Sentences about the mode that is set, the ready replicas and the failure policy.
 [[nodiscard]] Lines status_lines(const WebhookState& webhook);
 
 }  // namespace tempo_admission::app

@@ -72,6 +72,7 @@ add_room(check
     resolve/values.cpp
     result.cpp
     selector_index.cpp
+    stale_pods.cpp
     stored_objects.cpp
     stored_services.cpp
   PUBLIC policy discovery nlohmann_json::nlohmann_json

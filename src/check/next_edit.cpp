@@ -33,14 +33,14 @@ namespace {
 using enum policy::Mode;
 
 // A ratchet excuses what stops Tempo only while the file stays as it is.
-bool refuses_edit(const policy::Finding& finding, policy::Mode enforced) {
-  return finding.mode == enforced && !finding.evidence.has(policy::Evidence::unlabelled) &&
+bool refuses_edit_if_enforced(const policy::Finding& finding) {
+  return !finding.evidence.has(policy::Evidence::unlabelled) &&
          (denies_if_enforced(finding) || finding.what.stops_tempo());
 }
 
 bool denies_edit(const policy::Decision& stored, policy::Mode enforced) {
   return std::ranges::any_of(stored.findings, [&](const policy::Finding& finding) {
-    return refuses_edit(finding, enforced);
+    return finding.mode == enforced && refuses_edit_if_enforced(finding);
   });
 }
 
@@ -53,21 +53,31 @@ policy::Terms with_every_tenant_edited(policy::Terms terms) {
 }
 
 // The ratchet excuses the faults of other tenants only in an overrides file that Tempo runs with.
-std::vector<BlockedEdit> blocked_edits_in(policy::Decision of_edits, const policy::Policy& policy) {
+void add_refused_edits(policy::Decision of_edits, const policy::Policy& policy,
+                       CheckResult& result) {
   const policy::Mode enforced = strictest_mode(policy);
   const bool has_overrides = std::ranges::count(of_edits.files, policy::TextFormat::overrides,
                                                 &policy::FileVerdict::kind) > 0;
-  std::vector<BlockedEdit> edits;
   for (policy::Finding& finding : of_edits.findings) {
-    if (!refuses_edit(finding, enforced)) continue;
+    if (!refuses_edit_if_enforced(finding)) continue;
     const bool spares_others =
         has_overrides && !finding.what.stops_tempo() && has_ratchet_for(policy, finding);
     std::string tenant = spares_others ? finding.what.tenant_name : "";
     tempo::redact(tenant);
     tempo::redact_urls(tenant);
+    auto& edits = finding.mode == enforced ? result.blocked_edits : result.audited_edits;
     edits.push_back({std::move(tenant), std::move(finding.what)});
   }
-  return edits;
+}
+
+void add_names(const std::vector<BlockedEdit>& edits, const CheckResult& result,
+               RefusedEdits& names) {
+  for (const BlockedEdit& edit : edits) {
+    if (edit.tenant.empty())
+      names.objects.insert(name_in_namespace(result));
+    else
+      names.tenants.insert(edit.tenant);
+  }
 }
 
 // A scan does not know who writes.
@@ -103,11 +113,6 @@ bool is_certain_wrong_scrape(const ReportedFinding& found) {
   return what.code == code::manifest_scrape_fails.code ||
          (what.code == code::manifest_scraped_twice.code &&
           what.detail != Detail::depends_on_collector);
-}
-
-bool has_nothing_to_fix(const NamespaceReadiness& row) {
-  return row.errors == 0 && row.refused.empty() && row.unguarded.empty() &&
-         row.wrongly_scraped.empty();
 }
 
 // No command is printed that would do harm, or nothing.
@@ -200,8 +205,8 @@ policy::Decision StoredObjects::decide_edit(const policy::Policy& policy,
       {.request = update, .phase = kube::Phase::mutate, .now = options_.now, .terms = terms});
 }
 
-// To enforce is to raise the policy's strictest mode, so a rule that is held below it does not
-// count.
+// To enforce is to raise the policy's strictest mode, so a rule that is held below it counts as
+// audited.
 void StoredObjects::note_effect_of_enforcing(const kube::AdmissionRequest& update,
                                              CheckResult& result) {
   Summary summary;
@@ -213,15 +218,11 @@ void StoredObjects::note_effect_of_enforcing(const kube::AdmissionRequest& updat
   const bool is_patched = std::ranges::any_of(decision.rules, [&](const policy::RuleHit& hit) {
     return hit.would_patch && hit.mode == strictest;
   });
-  result.blocked_edits = blocked_edits_in(std::move(decision), policy_);
+  add_refused_edits(std::move(decision), policy_, result);
   NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
   if (is_patched && result.blocked_edits.empty()) row.patched.insert(name_in_namespace(result));
-  for (const BlockedEdit& edit : result.blocked_edits) {
-    if (edit.tenant.empty())
-      row.refused.insert(name_in_namespace(result));
-    else
-      row.blocked_tenants.insert(edit.tenant);
-  }
+  add_names(result.blocked_edits, result, row.blocked);
+  add_names(result.audited_edits, result, row.audited);
 }
 
 void StoredObjects::plan_annotations(const kube::Object& service, const policy::Decision& of_edit,
@@ -276,23 +277,39 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   show_as_at_edit(decision, webhook_.mode.value_or(audit), result);
 }
 
+// Such a file gets no finding, but a suppression of scan/unguarded is meant for it too.
+void StoredObjects::note_unjudged_file(const NotJudgedObject& file) {
+  NamespaceReadiness& row = stored_.namespaces[file.namespace_name];
+  if (guarded_secrets_.contains(file.file + '/' + file.key)) {
+    row.unread_secrets.insert(name_in_namespace(file));
+    return;
+  }
+  CheckResult stand_in;
+  stand_in.namespace_name = file.namespace_name;
+  if (policy::FindingCollector(policy_.model(), options_.now)
+          .add({{"scan", audit, file.key, diagnostic(code::scan_unguarded, {}, file.reason)}},
+               stand_in))
+    row.unguarded.insert(name_in_namespace(file));
+}
+
 void StoredObjects::sum_up_namespaces() {
   for (const CheckResult& result : stored_.report.results) {
     NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
     Summary summary;
     row.errors += (summary += result).errors;
+    row.cannot_restart |= std::ranges::any_of(result.findings, prevents_restart);
     if (std::ranges::any_of(result.findings, is_certain_wrong_scrape))
       row.wrongly_scraped.insert(name_in_namespace(result));
     if (has_finding(result, code::scan_unguarded)) row.unguarded.insert(name_in_namespace(result));
   }
-  for (const NotJudgedObject& object : stored_.report.not_judged)
-    stored_.namespaces[object.namespace_name].unguarded.insert(name_in_namespace(object));
+  for (const auto& [key, file] : not_judged_)
+    if (!bystanders_.contains(key)) note_unjudged_file(file);
   for (auto& [name, row] : stored_.namespaces) {
-    const bool is_judged = !left_out_.contains(name) && !policy::exempts_namespace(policy_, name);
-    if (is_judged)
+    row.is_exempt = policy::exempts_namespace(policy_, name) || ceiling_in(policy_, name) == off;
+    if (!row.is_exempt && !left_out_.contains(name))
       row.mode = under_ceiling(strictest_mode(in_namespace(policy_, name)),
                                webhook_.mode.value_or(enforce));
-    row.is_ready = stored_.failures.empty() && has_nothing_to_fix(row);
+    row.is_complete = stored_.failures.empty();
   }
 }
 

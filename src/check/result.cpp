@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
@@ -21,6 +22,16 @@ std::map<std::string, std::string> annotations_in(const std::vector<kube::PatchO
       annotations.merge(std::map(std::get<1>(op.value)));
   }
   return annotations;
+}
+
+bool keeps_tempo_from_starting(const Diagnostic& problem) {
+  return problem.tempo_rejects || problem.tempo_fatal == Fatal::load ||
+         problem.tempo_fatal == Fatal::start || problem.code == code::scan_missing_file.code;
+}
+
+bool prevents_restart(const ReportedFinding& found) {
+  const Diagnostic& problem = found.finding.what;
+  return problem.severity == Severity::error && keeps_tempo_from_starting(problem);
 }
 
 std::vector<std::string> blocked_tenants(const CheckResult& result) {

@@ -17,14 +17,13 @@
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/provisioning.hpp"
 #include "check/judge/shared_stores.hpp"
-#include "check/judge/unread_retention.hpp"
+#include "check/scrape_targets.hpp"
 #include "check/stored_services.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
-#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
@@ -51,9 +50,8 @@
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
-#include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
+#include "tempo_admission/tempo/recognition.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -150,19 +148,6 @@ NotJudgedObject unseen_file(const Gap& gap) {
   return unseen;
 }
 
-// `workload` is "NAMESPACE/KIND/NAME".
-Diagnostic not_restarted(const std::string& config_map, const std::string& workload,
-                         const ShellCommand& kubectl) {
-  const auto slash = workload.find('/');
-  const ShellCommand restart = kubectl.with(
-      {"-n", workload.substr(0, slash), "rollout", "restart", workload.substr(slash + 1)});
-  return diagnostic(
-      code::scan_not_restarted, {},
-      config_map +
-          " was updated after the last rollout; the pods may still run with the old tempo.yaml",
-      "restart them with:\n" + restart.text());
-}
-
 // Nobody can open the manifest that was judged, so a place is a line of a ConfigMap's own file.
 void place_in_object(ReportedFinding& found, const std::string& file) {
   const policy::Finding& finding = found.finding;
@@ -177,6 +162,8 @@ void place_in_object(ReportedFinding& found, const std::string& file) {
 void place_in_object(CheckResult& result) {
   result.file = stored_file(result.namespace_name, result.kind, result.name);
   result.patch_edits.clear();
+  if (const auto line = result.installation.rfind(':'); line != std::string::npos)
+    result.installation.replace(0, line, file_of_text(result.installation.substr(0, line)));
   for_each_finding(result, [&](ReportedFinding& found) { place_in_object(found, result.file); });
 }
 
@@ -314,10 +301,14 @@ void StoredObjects::add_monitor(const Item& item) {
   const kube::JsonValue spec = item.request.object.json()["spec"];
   const kube::LabelSelector selector = kube::read_label_selector(spec["selector"]);
   const auto labels = item.kind.kind == "PodMonitor" ? &Kept::pod_labels : &Kept::service_labels;
-  const bool reaches_further = spec["namespaceSelector"].size_hint() > 0;
-  for (const auto& [name, objects] : namespaces_) {
-    const bool may_reach = reaches_further || name == item.request.namespace_name;
-    if (may_reach && selects_kept(selector, labels, name)) keep(item, name);
+  const auto keep_if_selecting = [&](std::string_view name) {
+    if (selects_kept(selector, labels, name)) keep(item, name);
+  };
+  for (const NamespaceOrAll reached : namespaces_reached_by(item.request.object)) {
+    if (reached)
+      keep_if_selecting(*reached);
+    else
+      for (const auto& [name, objects] : namespaces_) keep_if_selecting(name);
   }
 }
 
@@ -369,7 +360,12 @@ bool StoredObjects::selects_kept(const kube::LabelSelector& selector, std::strin
 
 // The object may be somebody else's and large, so it is checked alone and not kept.
 void StoredObjects::note_not_judged(const Item& item) {
-  if (not_judged(policy_, question_about(item)).empty()) return;
+  const std::vector<policy::NotJudged> files = not_judged(policy_, question_about(item));
+  if (files.empty()) return;
+  for (const policy::NotJudged& file : files)
+    if (const auto text = item.request.object.data().find(file.key);
+        text && !tempo::recognize(*text).is_evident)
+      bystanders_.insert(item.file() + '/' + file.key);
   Namespace none;
   take(check_all(policy_, options_, {{item.file(), item.manifest()}}), none);
 }
@@ -407,6 +403,7 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
     CheckResult& earlier = *std::ranges::find(results, result.file, &CheckResult::file);
     std::ranges::move(result.findings, std::back_inserter(earlier.findings));
     if (earlier.blocked_edits.empty()) earlier.blocked_edits = std::move(result.blocked_edits);
+    if (earlier.audited_edits.empty()) earlier.audited_edits = std::move(result.audited_edits);
   }
 }
 
@@ -435,36 +432,15 @@ void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespa
            *std::ranges::find(results, at.file, &CheckResult::file));
 }
 
-// A refused upgrade to Tempo 3 can leave the old compactor beside the new tempo.yaml.
-void StoredObjects::note_unread_retention(const discovery::Installation& one, Namespace& objects) {
-  policy::Setup setup{.image_tag = one.tempo_version};
-  if (!one.overrides.empty()) setup.texts.push_back({policy::TextFormat::overrides, one.overrides});
-  for (const discovery::WorkloadContainer& reader : one.readers) {
-    if (auto what = unread_retention(policy_, options_.tempo, setup, one.config, reader.process))
-      note_for_object(reader.place, *std::move(what), objects);
-  }
-}
-
-// A manager has one time for all its keys. So where the tenants share the ConfigMap, that time
-// counts only for a workload that rolls for them too.
-void StoredObjects::note_not_restarted(const discovery::Installation& one, Namespace& objects) {
-  using discovery::TempoFile;
-  const auto config = std::ranges::find(one.files, discovery::Content::config, &TempoFile::kind);
-  if (config == one.files.end() || options_.tempo.upgraded_from) return;
-  const auto& updated = objects[file_of_text(config->file)].updated;
-  if (!updated.contains(config->key)) return;
-  const bool holds_tenants = std::ranges::any_of(one.files, [&](const TempoFile& file) {
-    return file.kind == discovery::Content::overrides && file.object == config->object;
-  });
-  for (const discovery::WorkloadContainer& reader : one.readers) {
-    const std::string file = file_of_text(reader.place.file);
-    const Kept& workload = objects[file];
-    const bool is_behind = workload.rolled && *workload.rolled < updated.at(config->key);
-    if (is_behind && reader.process.replicas != 0 &&
-        (!holds_tenants || workload.has_chart_checksum))
-      note_for_object(reader.place, not_restarted(config->object, file, options_.tempo.kubectl),
-                      objects);
-  }
+// A scan reads no Secret. Tempo's charts label one as they label the workload that mounts it.
+bool StoredObjects::is_guarded_secret(const NotJudgedObject& file, const Kept& workload) const {
+  kube::JsonReader reader;
+  const kube::Object labelled(reader.read({workload.manifest}).value_or(kube::JsonValue()));
+  kube::AdmissionRequest update = stored_request({"", "Secret", "secrets"}, labelled);
+  update.name = file.name;
+  update.operation = kube::Operation::update;
+  return !left_out_.contains(file.namespace_name) && matches(webhook_.objects, labelled.labels()) &&
+         guards_secret(policy_, update, file.key);
 }
 
 void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& objects) {
@@ -474,6 +450,8 @@ void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& obj
       note_missing(gap, objects);
     else
       not_judged_[unseen.file + '/' + unseen.key] = unseen;
+    if (unseen.kind == "Secret" && is_guarded_secret(unseen, objects[file_of_text(gap.place.file)]))
+      guarded_secrets_.insert(unseen.file + '/' + unseen.key);
   }
 }
 
@@ -507,8 +485,10 @@ void StoredObjects::judge_namespace(Namespace& objects) {
   take(std::move(run), objects);
   for (const auto& [file, kept] : objects)
     if (kept.leftovers) note_for_object(place_of_stored(file), *kept.leftovers, objects);
-  for (const discovery::Installation* one : installations)
+  for (const discovery::Installation* one : installations) {
+    note_frozen_overrides(*one, objects);
     if (one->provisioning.is_used()) parts.push_back({*one});
+  }
   ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));
   if (stored_.failures.empty()) judge_provisioning(all, objects);
   std::ranges::move(all.tempos, std::back_inserter(stored_.tempos));
@@ -551,7 +531,7 @@ StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
   for (InstallationFinding& found : shared_storage_findings(policy_, options_, stored_.tempos))
     note_for_object(found.place, std::move(found.what), namespaces_[found.place.namespace_name]);
   judge_neighbours();
-  for (auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(std::move(object));
+  for (const auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(object);
   sum_up_namespaces();
   for (ResolvedInstallation& tempo : stored_.tempos)
     tempo.installation.place.file = file_of_text(tempo.installation.place.file);

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from urllib.parse import parse_qsl, urlsplit
 
 from program import BINARY, Serve, clean_environment, run, wait_until
+from reviews import review
 
 TOKEN = "marker-of-the-token"
 PLURALS = {"Ingress": "ingresses", "NetworkPolicy": "networkpolicies"}
@@ -44,7 +45,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         api = self.server.api
         event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        if api.faults.get("events"):
+        if self.path.endswith("?dryRun=All"):
+            api.dry_runs.append((self.path, event))
+            api.on_dry_run(self)
+        elif api.faults.get("events"):
             api.faults["events"].pop(0)(self)
         else:
             api.events.append(event)
@@ -54,7 +58,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         text = body if isinstance(body, bytes) else json.dumps(body).encode()
         self.send_response(status)
         for name, value in {"Content_Length": len(text), **headers}.items():
-            self.send_header(name.replace("_", "-"), str(value))
+            for line in value if isinstance(value, list) else [value]:
+                self.send_header(name.replace("_", "-"), str(line))
         self.end_headers()
         self.wfile.write(text)
 
@@ -79,6 +84,8 @@ class FakeApiServer:
 
     def __init__(self, certs, folder, address="127.0.0.1", handler=Handler):
         self.objects, self.faults, self.requests, self.events = {}, {}, [], []
+        self.dry_runs = []
+        self.on_dry_run = status(403, {"kind": "Status", "message": 'User "reader" cannot create resource "configmaps"'})
         self.token_file = folder / "token"
         self.token_file.write_text(TOKEN + "\n")
         self._server = http.server.ThreadingHTTPServer((address, 0), handler)
@@ -124,6 +131,17 @@ class FakeApiServer:
 
 def status(code, body=None, **headers):
     return lambda handler: handler.answer(code, {"kind": "Status"} if body is None else body, **headers)
+
+
+def admitted_by(server, phases=("mutate", "validate")):
+    """For `on_dry_run`: the object goes to a running `serve`, whose warnings go to the client."""
+    def admit(handler):
+        path, obj = handler.server.api.dry_runs[-1]
+        body = review(obj, dryRun=True, namespace=path.split("/")[4])
+        warnings = [text for phase in phases for text in server.post(phase, body).review.get("warnings", [])]
+        handler.answer(201, obj, Warning=[f"299 - {json.dumps(text)}" for text in warnings])
+
+    return admit
 
 
 class Scanner(Serve):

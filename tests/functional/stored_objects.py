@@ -1,11 +1,14 @@
 """Objects as a cluster stores them, and the report of a scan of them."""
 
 import base64
+import functools
 import json
+import tempfile
+from pathlib import Path
 
 from support import fast_yaml, objects
 from support.objects import of_kind, selecting, with_container, with_metadata, with_pod, with_spec
-from support.program import run
+from support.program import make_certificates, run
 
 TEMPO = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/instance": "t"}
 POLICY_HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\n"
@@ -42,14 +45,23 @@ def monitor(name, selector, **more):
     return manifest("ServiceMonitor", name, {}, "monitoring.coreos.com/v1", spec=spec)
 
 
+@functools.cache
+def ca_bundle():
+    with tempfile.TemporaryDirectory() as folder:
+        return base64.b64encode((make_certificates(Path(folder)) / "ca.crt").read_bytes()).decode()
+
+
 def webhook(namespace, rules, flags=("--mode=warn",), ready=2):
     """The objects of an installed webhook. The last two are its mutating and its validating configuration."""
     def one(kind, **rest):
         return {"kind": kind, "metadata": {"name": "guard", "namespace": namespace, "uid": f"{kind}-{namespace}"}, **rest}
 
-    registration = fast_yaml.load_all(run("policy", "webhooks", "--service", "guard", "--namespace", namespace).stdout)
+    registration = list(fast_yaml.load_all(run("policy", "webhooks", "--service", "guard", "--namespace", namespace).stdout))
+    for configuration in registration:
+        for entry in configuration["webhooks"]:
+            entry["clientConfig"]["caBundle"] = ca_bundle()
     container = {"args": ["serve", "--policy", "/rules/policy.yaml", *flags, f"--own-namespace={namespace}"],
-                 "volumeMounts": [{"name": "rules", "mountPath": "/rules"}]}
+                 "image": "tempo-admission:0.4.0", "volumeMounts": [{"name": "rules", "mountPath": "/rules"}]}
     pod = {"containers": [container], "volumes": [{"name": "rules", "configMap": {"name": "guard"}}]}
     return [one("ConfigMap", data={"policy.yaml": POLICY_HEAD + rules}), one("Service", spec={"selector": {"app": "guard"}}),
             one("Deployment", status={"readyReplicas": ready} if ready else {},

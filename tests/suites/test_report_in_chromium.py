@@ -67,13 +67,15 @@ def test_only_the_bars_above_a_cap_pass_its_mark(opened):
 def test_a_name_with_markup_is_text_even_without_the_pages_own_policy(opened):
     name = "<img src=missing.png onerror=alert(1)><script>alert(2)</script>"
     page = opened({name: entry(60)}, bypass_csp=True)
-    assert page.locator("img, script").count() == 0 and name in page.locator("#limits tbody th").all_inner_texts()
+    assert page.locator("img, script").count() == 0 and f"tenant {name} would be blocked" in page.locator("h4").all_inner_texts()
 
 
 def test_a_long_name_does_not_widen_the_page_of_a_phone(opened):
     page = opened({"w" * 150: entry(60)}, viewport={"width": 400, "height": 800})
     page.screenshot(path=PICTURES / "phone.png")
     assert page.evaluate("document.documentElement.scrollWidth") == 400
+    verdict = page.locator("#verdict").bounding_box()
+    assert verdict["y"] + verdict["height"] < 800
 
 
 def test_the_print_has_the_last_column_of_each_table(opened):
@@ -84,5 +86,7 @@ def test_the_print_has_the_last_column_of_each_table(opened):
 
 def test_of_a_thousand_tenants_those_above_a_cap_come_first(opened):
     page = opened({f"team-{number:03}": entry(70 if number % 400 == 399 else 1 + number % 50) for number in range(1000)})
-    names = page.locator("#limits tbody th").all_text_contents()
-    assert names[:5] == ["mobile", "shop", "team-399", "team-799", "billing"] and len(names) == 1007
+    assert [name.split()[1] for name in page.locator("h4").all_text_contents()] == ["mobile", "shop", "team-399", "team-799"]
+    assert page.locator("#limits tbody th").count() == 1003
+    printed = subprocess.run(["pdftotext", "-", "-"], input=page.pdf(format="A4"), capture_output=True, check=True).stdout
+    assert printed.count(b"\f") <= 3

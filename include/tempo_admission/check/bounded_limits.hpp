@@ -38,10 +38,13 @@ struct BoundedTenant {
 // The tenants of one Tempo.
 struct BoundedTable {
   Place place;
-  std::set<std::string> notes;  // why something is unknown
+  std::set<std::string> notes;  // why something is unknown, or is not in force
   // The paths of the main limits, and of all other fields that the policy bounds.
   std::vector<std::string> fields = {};
   std::vector<BoundedTenant> tenants = {};
+  std::string name = {};            // of the release, or else of a workload; it may be empty
+  std::string namespace_name = {};  // empty: not known
+  bool is_rate_per_distributor = false;
 };
 
 // The tables have no name and no value from a Secret.

@@ -28,4 +28,8 @@ using Manifests = std::map<std::string, std::string>;
 // Whether the gap is a file that only one ConfigMap could have.
 [[nodiscard]] bool is_missing(const discovery::Installation& installation, const Gap& gap);
 
+// The overrides file, if a container mounts it with subPath; otherwise null. The kubelet never
+// updates such a file (kubernetes.io/docs/concepts/storage/volumes/#configmap).
+[[nodiscard]] const discovery::TempoFile* frozen_overrides(const discovery::Installation& tempo);
+
 }  // namespace tempo_admission::check

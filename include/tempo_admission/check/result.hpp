@@ -135,6 +135,8 @@ struct CheckResult {
   // An error of its own is listed once, under another result that reads the same lines.
   bool shares_denial = false;
   std::vector<BlockedEdit> blocked_edits = {};  // of a stored object
+  // The same for the rules and limits that the policy itself holds in a lower mode.
+  std::vector<BlockedEdit> audited_edits = {};
 
   [[nodiscard]] bool allowed() const {
     return !shares_denial &&
@@ -147,6 +149,10 @@ struct CheckResult {
 [[nodiscard]] inline bool has_fix(const CheckResult& result, const ReportedFinding& reported) {
   return reported.is_fixable() && result.kind != "Secret";
 }
+
+[[nodiscard]] bool keeps_tempo_from_starting(const Diagnostic& problem);
+// The same for a finding that no doubt has lowered to a warning.
+[[nodiscard]] bool prevents_restart(const ReportedFinding& found);
 
 // The tenants that the result's blocked edits name, sorted.
 [[nodiscard]] std::vector<std::string> blocked_tenants(const CheckResult& result);

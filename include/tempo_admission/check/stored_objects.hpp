@@ -79,18 +79,30 @@ struct ObjectReference {
   std::string release = {};  // the label app.kubernetes.io/instance
 };
 
+// Whose next edit is refused.
+struct RefusedEdits {
+  std::set<std::string> objects = {};  // whatever the edit is about
+  std::set<std::string> tenants = {};
+
+  [[nodiscard]] bool empty() const { return objects.empty() && tenants.empty(); }
+};
+
 // What enforcing would mean for one namespace. Objects are named as "KIND/NAME".
 struct NamespaceReadiness {
-  policy::Mode mode = policy::Mode::off;       // the strictest that applies now
-  std::set<std::string> refused = {};          // at their next write
-  std::set<std::string> blocked_tenants = {};  // whose own next edit is refused
+  policy::Mode mode = policy::Mode::off;  // the strictest that applies now
+  RefusedEdits blocked = {};
+  RefusedEdits audited = {};  // once the rules and limits in a lower mode are enforced too
   std::set<std::string> patched = {};
   std::set<std::string> unguarded = {};
+  std::set<std::string> unread_secrets = {};  // that a rule guards
   std::set<std::string> wrongly_scraped = {};
   std::size_t errors = 0;
+  bool cannot_restart = false;    // one of those errors keeps Tempo's next pod from starting
+  bool is_exempt = false;         // the policy leaves the namespace alone
+  bool is_complete = false;       // the scan has listed and judged everything
   bool has_other_policy = false;  // in the installed webhook
   bool has_unsent_rule = false;   // whose objects here the API server does not send
-  bool is_ready = false;
+  bool lacks_answer = false;      // the webhook is known not to answer
 };
 
 // The policy of a scan, beside that of the installed webhook.
@@ -189,6 +201,9 @@ class StoredObjects {
   void note_for_object(const Place& place, Diagnostic what, Namespace& objects);
   void note_unread_retention(const discovery::Installation& one, Namespace& objects);
   void note_not_restarted(const discovery::Installation& one, Namespace& objects);
+  void note_frozen_overrides(const discovery::Installation& tempo, Namespace& objects);
+  [[nodiscard]] bool is_guarded_secret(const NotJudgedObject& file, const Kept& workload) const;
+  void note_unjudged_file(const NotJudgedObject& file);
   void note_gaps(const discovery::Installation& one, Namespace& objects);
   void note_missing(const Gap& gap, Namespace& objects);
   // `is_sent`: the selectors of the webhook let the update through to it.
@@ -217,6 +232,8 @@ class StoredObjects {
   std::map<std::string, Namespace, std::less<>> namespaces_;
   std::set<std::string> mounted_;  // the files of the objects that Tempo containers mount
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
+  std::set<std::string> bystanders_;  // the keys of those among them that may be another product's
+  std::set<std::string> guarded_secrets_;  // and of those that the webhook checks
   std::vector<discovery::ExposedServices> exposed_services_;
   discovery::ExternalReferences external_references_{.is_one_cluster = true};
   StoredReport stored_;

@@ -71,6 +71,9 @@ struct TenantLimits {
     const auto own = block.find(path);
     return (own != block.end() ? own : omitted.find(path))->second;
   }
+  [[nodiscard]] bool is_rate_per_distributor() const {
+    return of("*", "ingestion.rate_strategy").value == "local";
+  }
 };
 
 // A value is known only if all versions and charts that may run agree on it.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tempo_admission/kube/admission_review.hpp"
@@ -29,6 +30,10 @@ struct NotJudged {
 // Why no rule selects this key of a ConfigMap for the request's operation; no reason if one does.
 [[nodiscard]] NotJudged unguarded(const Policy& policy, const kube::AdmissionRequest& request,
                                   const std::string& key);
+
+// Whether the API server sends the request's Secret to a rule for this key.
+[[nodiscard]] bool guards_secret(const Policy& policy, const kube::AdmissionRequest& request,
+                                 std::string_view key);
 
 // The keys of a ConfigMap that decide() judges; empty for other kinds.
 [[nodiscard]] std::vector<std::string> judged_keys(const Policy& policy, const Question& question);

@@ -26,6 +26,9 @@ inline constexpr std::size_t pem_limit_bytes = std::size_t{256}
 // Error: the algorithms that the server needs, whatever its certificate, and that OpenSSL lacks.
 [[nodiscard]] Result<void> check_tls_profile();
 
+// When the last certificate of a bundle of CAs ends. Error: it has none that can be read.
+[[nodiscard]] Result<std::chrono::system_clock::time_point> end_of_bundle(std::string_view pem);
+
 // A certificate chain and the key that matches it. Immutable and cheap to copy; threads may share
 // one.
 class TlsIdentity {

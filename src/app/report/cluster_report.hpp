@@ -10,6 +10,7 @@
 
 #include "app/command.hpp"
 #include "app/webhook_state.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/bounded_limits.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 
@@ -42,6 +43,10 @@ struct ClusterReport {
   std::optional<RecentWrites> recent_writes = {};  // nullopt: they were not asked for
   std::vector<check::BoundedTable> limits = {};    // only for HTML
 };
+
+[[nodiscard]] inline bool is_of_whole_cluster(const ScanCommand& command) {
+  return command.namespaces.empty() || is_one_of("", command.namespaces);
+}
 
 // The whole output of one scan.
 [[nodiscard]] std::string write_scan(ClusterReport report, const ScanCommand& command);

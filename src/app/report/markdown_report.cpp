@@ -1,6 +1,7 @@
 // The report as Markdown, for the summary page of a CI job.
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <memory>
 #include <span>
 #include <string>
@@ -9,6 +10,7 @@
 
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
+#include "app/report/verdict.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/loss.hpp"
@@ -47,6 +49,7 @@ class MarkdownWriter : public ReportWriter {
         not_judged_ += "| " + markdown_text(place_of(object)) + " | " +
                        markdown_text(why_not_judged(object)) + " |\n";
     summary_ += part;
+    std::ranges::move(obstacles_to_restart(part), std::back_inserter(obstacles_));
     if (listed_ == Listed::of_cluster)
       for (CheckResult& result : part.results)
         unannotated_ += std::erase_if(result.findings, is_told_by_release);
@@ -63,6 +66,8 @@ class MarkdownWriter : public ReportWriter {
   std::string end() override {
     std::string text;
     const std::string head = "| where | | what | code |\n| --- | --- | --- | --- |\n";
+    if (!obstacles_.empty() && listed_ != Listed::of_cluster)  // A scan's verdict has said it.
+      text += "**" + markdown_text(cannot_restart_line(obstacles_)) + "**\n\n";
     if (!losses_.empty())
       text += "**This change may lose stored traces.**\n\n" + head + losses_ + '\n';
     if (!lines_.empty()) text += head + lines_ + '\n';
@@ -92,7 +97,8 @@ class MarkdownWriter : public ReportWriter {
   std::size_t unannotated_ = 0;  // Services that the scan lists by release
   std::size_t installations_ = 0;
   bool has_objects_ = false;
-  std::string not_judged_;  // the rows of the first max_findings
+  std::string not_judged_;              // the rows of the first max_findings
+  std::vector<std::string> obstacles_;  // to a restart of Tempo
   Summary summary_;
   std::size_t findings_ = 0;
   std::string losses_;  // these two have the rows of the first max_findings

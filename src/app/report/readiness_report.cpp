@@ -16,6 +16,7 @@
 #include "app/report/cluster_report.hpp"
 #include "app/report/report.hpp"
 #include "app/report/table.hpp"
+#include "app/report/verdict.hpp"
 #include "app/webhook_state.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
@@ -34,24 +35,31 @@ std::string first_and_more(const std::set<std::string>& objects) {
          (objects.size() == 1 ? "" : " and " + std::to_string(objects.size() - 1) + " more");
 }
 
-bool blocks_edits(const check::NamespaceReadiness& row) {
-  return !row.refused.empty() || !row.blocked_tenants.empty();
+std::string names_of_refused(const check::RefusedEdits& edits, Tenants tenants) {
+  Lines parts;
+  if (!edits.objects.empty()) parts.push_back(first_and_more(edits.objects));
+  if (!edits.tenants.empty())
+    parts.push_back(tenants == Tenants::counted
+                        ? counted(edits.tenants.size(), "tenant")
+                        : named_tenants({edits.tenants.begin(), edits.tenants.end()}));
+  return joined(parts, "; ");
 }
 
-std::string refused_cell(const check::NamespaceReadiness& row) {
-  if (row.blocked_tenants.empty()) return first_and_more(row.refused);
-  const std::string tenants =
-      named_tenants({row.blocked_tenants.begin(), row.blocked_tenants.end()});
-  return row.refused.empty() ? tenants : first_and_more(row.refused) + "; " + tenants;
+// What is blocked already is not repeated as audited.
+std::string refused_cell(const check::NamespaceReadiness& row, Tenants tenants) {
+  check::RefusedEdits audited = row.audited;
+  for (const std::string& object : row.blocked.objects) audited.objects.erase(object);
+  for (const std::string& tenant : row.blocked.tenants) audited.tenants.erase(tenant);
+  Lines parts;
+  if (!row.blocked.empty()) parts.push_back(names_of_refused(row.blocked, tenants));
+  if (!audited.empty()) parts.push_back("audited: " + names_of_refused(audited, tenants));
+  return parts.empty() ? "none" : joined(parts, "; ");
 }
 
-std::string why_not_ready(const check::NamespaceReadiness& row) {
-  if (row.has_other_policy) return "this policy is not installed yet";
-  if (row.has_unsent_rule) return "some writes bypass the webhook";
-  if (!row.wrongly_scraped.empty()) return "scrapes of " + first_and_more(row.wrongly_scraped);
-  if (blocks_edits(row)) return "edits would be refused";
-  if (row.errors > 0) return counted(row.errors, "stored error") + " to fix";
-  return row.unguarded.empty() ? "the scan is incomplete" : "an object is not guarded";
+std::string readiness_cell(const check::NamespaceReadiness& row) {
+  if (row.is_exempt) return "exempt";
+  const std::string why = why_not_ready(row);
+  return why.empty() ? "ready" : "not ready: " + why;
 }
 
 // The further lines of a hint are to be pasted, and stay with the finding.
@@ -102,10 +110,9 @@ std::string time_for_people(std::chrono::sys_seconds time) {
 }
 
 std::string scope_line(const ClusterReport& report, const ScanCommand& command) {
-  const bool is_whole = command.namespaces.empty() || is_one_of("", command.namespaces);
   return "Cluster " + report.cluster + ", " +
-         (is_whole ? "all namespaces" : "only " + joined(command.namespaces)) + ", scanned on " +
-         time_for_people(report.time) + '.';
+         (is_of_whole_cluster(command) ? "all namespaces" : "only " + joined(command.namespaces)) +
+         ", scanned on " + time_for_people(report.time) + '.';
 }
 
 Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
@@ -124,35 +131,43 @@ Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
   return lines;
 }
 
-Table readiness_table(const check::StoredReport& scan) {
+Table readiness_table(const check::StoredReport& scan, Tenants tenants) {
   Table rows{
       {"namespace", "mode", "errors", "would refuse", "would patch", "not guarded", "to enforce"}};
   for (const auto& [name, row] : scan.namespaces)
     rows.push_back({name, std::string(to_string(row.mode)), std::to_string(row.errors),
-                    refused_cell(row),
+                    refused_cell(row, tenants),
                     row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
-                    first_and_more(row.unguarded),
-                    row.is_ready ? "ready" : "not ready: " + why_not_ready(row)});
+                    first_and_more(row.unguarded), readiness_cell(row)});
   return rows;
 }
 
 Table blocked_table(const check::CheckReport& report) {
   Table rows{{"blocked", "object", "why", "code"}};
-  for (const CheckResult& result : report.results)
-    for (const check::BlockedEdit& edit : result.blocked_edits)
-      rows.push_back({edit.tenant.empty() ? "every edit" : "tenant " + edit.tenant,
+  for (const CheckResult& result : report.results) {
+    const auto add = [&](const check::BlockedEdit& edit, const char* mark) {
+      rows.push_back({(edit.tenant.empty() ? "every edit" : "tenant " + edit.tenant) + mark,
                       title_of(result), reason_cell(edit), edit.reason.code});
+    };
+    for (const check::BlockedEdit& edit : result.blocked_edits) add(edit, "");
+    for (const check::BlockedEdit& edit : result.audited_edits) add(edit, " (audited)");
+  }
   return rows;
 }
 
 std::string blocked_line(const check::StoredReport& scan) {
-  if (std::ranges::any_of(scan.namespaces,
-                          [](const auto& entry) { return blocks_edits(entry.second); }))
-    return "An enforcing webhook refuses any edit of a tenant named here, unless that edit fixes "
-           "the problem. Other tenants can still be edited, except in an object whose every edit "
-           "is blocked. No traces are stopped.";
-  return scan.failures.empty() ? "Nobody: nothing that is stored would get the next edit refused."
-                               : "That is not known, because the scan is incomplete.";
+  const auto has_any = [&](check::RefusedEdits check::NamespaceReadiness::* edits) {
+    return std::ranges::any_of(scan.namespaces,
+                               [&](const auto& entry) { return !(entry.second.*edits).empty(); });
+  };
+  const bool has_audited = has_any(&check::NamespaceReadiness::audited);
+  if (!has_audited && !has_any(&check::NamespaceReadiness::blocked)) return {};
+  std::string line =
+      "An enforcing webhook refuses an edit of a blocked tenant, unless the edit fixes the "
+      "violation. The tenant can still send traces.";
+  if (has_audited)
+    line += " An audited tenant is blocked only once you enforce that rule or limit.";
+  return line;
 }
 
 Table recent_writes_table(const RecentWrites& writes) {
@@ -176,7 +191,8 @@ std::string recent_writes_line(const RecentWrites& writes) {
   const std::string expiry = " Events usually expire after an hour.";
   if (!writes.oldest) return "No Event records a write that was refused, or would be." + expiry;
   return "These writes were refused, or would be. Their Events reach back to " +
-         time_for_people(*writes.oldest) + '.' + expiry;
+         time_for_people(*writes.oldest) + '.' + expiry +
+         " The users' names come from those Events, which others can write too.";
 }
 
 }  // namespace tempo_admission::app

@@ -1,5 +1,5 @@
-// The words and tables with which a scan answers: is the webhook on, who would be blocked, and
-// where may it enforce? The formats for people share them.
+// The words and tables with which a scan answers: how is the webhook set up, who would be blocked,
+// and where may it enforce? The formats for people share them.
 #pragma once
 
 #include <chrono>
@@ -33,12 +33,16 @@ inline constexpr const char* report_title = "Tempo admission report";
 // The state of the webhook, the policy of the scan, and what the scan could not know.
 [[nodiscard]] Lines status_lines(const ClusterReport& report, const ScanCommand& command);
 
+// A page that lists the tenants elsewhere only counts them in the table.
+enum class Tenants : bool { named, counted };
+
 // A row for each namespace.
-[[nodiscard]] Table readiness_table(const check::StoredReport& scan);
+[[nodiscard]] Table readiness_table(const check::StoredReport& scan,
+                                    Tenants tenants = Tenants::named);
 
 // A row for each reason to refuse the next edit of a tenant or an object.
 [[nodiscard]] Table blocked_table(const check::CheckReport& report);
-// The sentence that introduces that table, or stands for an empty one.
+// What it means to be blocked; empty if nobody is, or would be.
 [[nodiscard]] std::string blocked_line(const check::StoredReport& scan);
 
 // The latest come first.

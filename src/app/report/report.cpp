@@ -70,6 +70,7 @@ void redact_urls(CheckReport& report) {
     for (ReportedFinding& found : result.findings) redact_urls(found);
     for (SuppressedReport& suppressed : result.suppressed) redact_urls(suppressed.reported);
     for (check::BlockedEdit& edit : result.blocked_edits) redact_urls(edit.reason);
+    for (check::BlockedEdit& edit : result.audited_edits) redact_urls(edit.reason);
   }
 }
 

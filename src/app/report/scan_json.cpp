@@ -4,10 +4,14 @@
 #include <cstddef>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <vector>
 
 #include "app/report/cluster_report.hpp"
 #include "app/report/json_parts.hpp"
+#include "app/report/verdict.hpp"
+#include "app/webhook_probe.hpp"
 #include "app/webhook_state.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -22,12 +26,15 @@ nlohmann::ordered_json readiness_json(const check::StoredReport& scan) {
     rows.push_back({{"namespace", name},
                     {"mode", to_string(row.mode)},
                     {"errors", row.errors},
-                    {"wouldRefuse", row.refused},
+                    {"wouldRefuse", row.blocked.objects},
                     {"wouldPatch", row.patched},
                     {"notGuarded", row.unguarded},
-                    {"ready", row.is_ready},
+                    {"ready", !row.is_exempt && why_not_ready(row).empty()},
                     {"wronglyScraped", row.wrongly_scraped},
-                    {"blockedTenants", row.blocked_tenants}});
+                    {"blockedTenants", row.blocked.tenants},
+                    {"auditedObjects", row.audited.objects},
+                    {"auditedTenants", row.audited.tenants},
+                    {"exempt", row.is_exempt}});
   return rows;
 }
 
@@ -39,10 +46,11 @@ nlohmann::ordered_json policy_json(const check::UsedPolicy& used) {
           {"notSent", used.unsent}};
 }
 
-nlohmann::ordered_json blocked_edits_json(const check::CheckReport& report) {
+nlohmann::ordered_json edits_json(const check::CheckReport& report,
+                                  std::vector<check::BlockedEdit> check::CheckResult::* listed) {
   auto edits = nlohmann::ordered_json::array();
   for (const check::CheckResult& result : report.results)
-    for (const check::BlockedEdit& edit : result.blocked_edits)
+    for (const check::BlockedEdit& edit : result.*listed)
       edits.push_back({{"namespace", result.namespace_name},
                        {"kind", result.kind},
                        {"name", result.name},
@@ -52,13 +60,33 @@ nlohmann::ordered_json blocked_edits_json(const check::CheckReport& report) {
   return edits;
 }
 
+nlohmann::ordered_json verdict_json(const Verdict& verdict) {
+  return {{"question", verdict.question},
+          {"answer", lower_case(verdict.answer_in_words())},
+          {"reasons", verdict.reasons}};
+}
+
+nlohmann::ordered_json probe_json(const ProbeResult& probe) {
+  const char* result = "not tested";
+  if (probe.is == ProbeResult::Is::answered) result = "answers";
+  if (probe.is == ProbeResult::Is::unanswered) result = "does not answer";
+  return {{"result", result},
+          {"reason", or_null(probe.reason)},
+          {"nextStep", or_null(probe.next_step)},
+          {"otherMode", or_null(probe.other_mode)},
+          {"otherPolicy", probe.has_other_policy}};
+}
+
 nlohmann::ordered_json webhook_state_json(const WebhookState& webhook) {
   return {{"name", webhook.deployment},
           {"mode", to_string(webhook.mode)},
           {"failurePolicy", webhook.failure_policy()},
           {"registered", !webhook.unsent.lacks_mutating},
           {"replicas", webhook.replicas.desired},
-          {"readyReplicas", webhook.replicas.ready}};
+          {"readyReplicas", webhook.replicas.ready},
+          {"probe", probe_json(webhook.probe)},
+          {"rolloutUnfinished", webhook.replicas.is_rollout_unfinished},
+          {"caBundleProblem", or_null(webhook.unsent.ca_fault)}};
 }
 
 nlohmann::ordered_json recent_writes_json(const RecentWrites& writes) {
@@ -82,10 +110,12 @@ nlohmann::ordered_json recent_writes_json(const RecentWrites& writes) {
 
 std::string scan_members_as_json(const ClusterReport& report) {
   const nlohmann::ordered_json members{
+      {"verdict", verdict_json(verdict_of(report))},
       {"namespaces", readiness_json(report.scan)},
       {"notListed", report.scan.unlisted_kinds},
       {"policy", policy_json(report.scan.policy)},
-      {"blockedEdits", blocked_edits_json(report.scan.report)},
+      {"blockedEdits", edits_json(report.scan.report, &check::CheckResult::blocked_edits)},
+      {"auditedEdits", edits_json(report.scan.report, &check::CheckResult::audited_edits)},
       {"webhook", report.webhook ? webhook_state_json(*report.webhook) : nullptr},
       {"recentWrites", report.recent_writes ? recent_writes_json(*report.recent_writes) : nullptr}};
   std::string text;

@@ -1,6 +1,5 @@
 // What the report of a scan has beyond that of `check`.
 #include "app/command.hpp"
-#include "app/policy_source.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/report/html/html_report.hpp"
 #include "app/report/markdown_text.hpp"
@@ -17,6 +16,7 @@
 #include "app/report/readiness_report.hpp"
 #include "app/report/scan_json.hpp"
 #include "app/report/table.hpp"
+#include "app/report/verdict.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/shell.hpp"
@@ -103,6 +103,10 @@ std::string summary_as_text(const ClusterReport& report, const ScanCommand& comm
     if (const Table rows = recent_writes_table(*report.recent_writes); has_rows(rows))
       text += table_as_text(rows) + '\n';
   }
+  const Verdict verdict = verdict_of(report);
+  text += verdict.headline() + '\n';
+  for (const std::string& reason : verdict.reasons) text += "  " + one_terminal_line(reason) + '\n';
+  text += '\n';
   for (const std::string& line : status_lines(report, command))
     text += one_terminal_line(line) + '\n';
   const Table namespaces = readiness_table(report.scan);
@@ -120,13 +124,15 @@ std::string introduced_table(const std::string& introduction, const Table& rows)
 
 std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& command) {
   const check::StoredReport& scan = report.scan;
-  Lines status = status_lines(report, command);
-  if (!scan.failures.empty()) status.emplace_back("The scan is incomplete.");
+  const Verdict verdict = verdict_of(report);
   std::string text = std::string("# ") + report_title + "\n\n" +
                      markdown_text(scope_line(report, command)) + "\n\n";
-  text += introduced_table(joined(status, " "), readiness_table(scan));
-  text += markdown_section("Who would be blocked",
-                           introduced_table(blocked_line(scan), blocked_table(scan.report)));
+  text += "**" + verdict.headline() + "**\n\n";
+  for (const std::string& reason : verdict.reasons) text += "- " + markdown_text(reason) + '\n';
+  text +=
+      '\n' + introduced_table(joined(status_lines(report, command), " "), readiness_table(scan));
+  if (const Table blocked = blocked_table(scan.report); has_rows(blocked))
+    text += markdown_section("Who would be blocked", introduced_table(blocked_line(scan), blocked));
   if (const auto& writes = report.recent_writes)
     text += markdown_section("Recent writes", introduced_table(recent_writes_line(*writes),
                                                                recent_writes_table(*writes)));

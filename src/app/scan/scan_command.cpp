@@ -19,6 +19,7 @@
 #include "app/report/cluster_report.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/report.hpp"
+#include "app/report/verdict.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/scan/cluster_writer.hpp"
 #include "app/scan/finding_events.hpp"
@@ -78,7 +79,7 @@ ClusterReport report_for_reader(check::StoredReport scan, ScanSetup& setup) {
   const ScanCommand& command = setup.command;
   ClusterReport report{std::move(scan), name_of_cluster(command.cluster), now_in_seconds()};
   if (command.plans_upgrade) return report;
-  name_policy(setup, report);
+  examine_webhook(setup, report);
   if (report.webhook && has_readiness(command.format))
     report.recent_writes = list_recent_writes(setup.api, command, *report.webhook);
   if (command.format == ReportFormat::html)
@@ -93,7 +94,11 @@ int scan_once(ScanSetup& setup) {
   WriteCounters unexposed;
   auto [scan, notes, write_failures] = scan_and_write(setup, annotator, unexposed);
   ClusterReport report = report_for_reader(std::move(scan), setup);
-  if (!has_readiness(command.format)) notes.push_back(policy_line(report.scan.policy));
+  if (!has_readiness(command.format)) {
+    notes.push_back(policy_line(report.scan.policy));
+    const Verdict verdict = verdict_of(report);
+    notes.push_back(verdict.headline() + ' ' + joined(verdict.reasons, " "));
+  }
   print_notes(notes);
   const Summary summary = summarize(report.scan.report);
   if (Lines& failures = report.scan.failures; !failures.empty()) {

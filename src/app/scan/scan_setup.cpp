@@ -1,7 +1,6 @@
 #include "app/scan/scan_setup.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
 
@@ -12,6 +11,7 @@
 #include "app/policy_source.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/unsent_rules.hpp"
+#include "app/webhook_probe.hpp"
 #include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -23,7 +23,6 @@
 #include "tempo_admission/policy/effects.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/policy.hpp"
-#include "tempo_admission/policy/webhooks.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -35,14 +34,12 @@ Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& na
   if (!found) return tl::unexpected(Lines{found.error().message});
   InstalledPolicy& installed = *found;
   fetch_exact_values(api, installed, client::Deadline::clock::now() + command.timeout);
-  WebhookState state = state_of(installed, api, client::Deadline::clock::now() + command.timeout);
-  installed.webhook.annotates = command.webhook.annotates;
-  if (command.webhook.mode) installed.webhook.mode = command.webhook.mode;
-  command.webhook = std::move(installed.webhook);
-  command.policy = std::move(installed.choice);
+  command.webhook.namespaces = installed.webhook.namespaces;
+  command.webhook.objects = installed.webhook.objects;
+  if (!command.webhook.mode) command.webhook.mode = installed.webhook.mode;
+  command.policy = installed.choice;
   command.policy.source = installed.deployment;
-  return ScanSetup{std::move(command), std::move(installed.ready), std::move(api),
-                   std::move(state)};
+  return ScanSetup{std::move(command), installed.ready, std::move(api), installed};
 }
 
 bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed) {
@@ -58,9 +55,8 @@ bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed)
 // Without the namespace's labels, a selector on them is taken to leave the namespace out.
 Lines unsent_in(const std::string& name, const policy::Policy& installed, const UnsentRules& unsent,
                 ScanSetup& setup) {
-  std::string json =
-      nlohmann::json{{"metadata", {{"labels", {{policy::namespace_name_label, name}}}}}}.dump();
-  if (depends_on_labels(unsent)) {
+  std::string json = namespace_without_labels(name);
+  if (depends_on_labels(unsent.registered)) {
     const auto answer =
         setup.api.send({.target = "/api/v1/namespaces/" + client::percent_encoded(name)},
                        client::Deadline::clock::now() + setup.command.timeout);
@@ -80,7 +76,6 @@ void mark_unsent_rules(const policy::Policy& installed, const UnsentRules& unsen
   for (auto& [name, row] : scan.namespaces)
     for (const std::string& line : unsent_in(name, installed, unsent, setup)) {
       row.has_unsent_rule = true;
-      row.is_ready = false;
       if (!is_one_of(line, scan.policy.unsent)) scan.policy.unsent.push_back(line);
     }
 }
@@ -107,8 +102,25 @@ void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
     row.has_other_policy =
         scan.policy.installed == differs || (name == (*found)->choice.own_namespace &&
                                              !is_one_of(name, setup.policy.exempt_namespaces));
-    if (row.has_other_policy) row.is_ready = false;
   }
+}
+
+// Whoever scans is most likely to have rights where Tempo runs.
+ProbeNamespaces namespaces_to_probe(const ScanCommand& command, const check::StoredReport& scan) {
+  if (!is_of_whole_cluster(command))
+    return {.preferred = command.namespaces, .allows_others = false};
+  ProbeNamespaces namespaces;
+  for (const auto& [name, row] : scan.namespaces) namespaces.preferred.push_back(name);
+  return namespaces;
+}
+
+void test_installed(const InstalledPolicy& installed, ScanSetup& setup, ClusterReport& report) {
+  const client::Deadline deadline = client::Deadline::clock::now() + setup.command.timeout;
+  WebhookState& webhook = report.webhook.emplace(state_of(installed, setup.api, deadline));
+  webhook.probe = probe_webhook(setup.api, installed, webhook.unsent,
+                                namespaces_to_probe(setup.command, report.scan), deadline);
+  report.scan.policy.installed = check::UsedPolicy::Installed::same;
+  mark_unsent_rules(setup.policy.policy, webhook.unsent, setup, report.scan);
 }
 
 }  // namespace
@@ -123,19 +135,19 @@ Result<ScanSetup, Lines> set_up_scan(ScanCommand command) {
   return ScanSetup{std::move(command), *std::move(policy), *std::move(api)};
 }
 
-void name_policy(ScanSetup& setup, ClusterReport& report) {
+void examine_webhook(ScanSetup& setup, ClusterReport& report) {
   check::StoredReport& scan = report.scan;
   scan.policy.name = setup.command.policy.source;
   for (const policy::PolicyEffect& row : effects_of(setup.policy.policy, now_in_seconds()))
     scan.policy.effects.push_back(row.line());
-  report.webhook = setup.installed;
   if (setup.installed)
-    scan.policy.installed = check::UsedPolicy::Installed::same;
+    test_installed(*setup.installed, setup, report);
   else if (scan.failures.empty())
     compare_with_installed(setup, report);
   else
     scan.policy.why_unknown = "the scan is incomplete";
-  if (setup.installed) mark_unsent_rules(setup.policy.policy, setup.installed->unsent, setup, scan);
+  if (report.webhook && report.webhook->is_known_not_to_answer())
+    for (auto& [name, row] : scan.namespaces) row.lacks_answer = true;
 }
 
 }  // namespace tempo_admission::app

@@ -5,9 +5,9 @@
 #include <optional>
 
 #include "app/command.hpp"
+#include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
 #include "app/report/cluster_report.hpp"
-#include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/api_server.hpp"
 
@@ -17,13 +17,14 @@ struct ScanSetup {
   ScanCommand command;  // with `--policy installed`, completed by the webhook's settings
   ReadyPolicy policy;
   client::ApiServer api;
-  std::optional<WebhookState> installed = {};  // with `--policy installed`
+  std::optional<InstalledPolicy> installed = {};  // with `--policy installed`
 };
 
 [[nodiscard]] Result<ScanSetup, Lines> set_up_scan(ScanCommand command);
 
-// Says in the report which policy it is of, and how the webhook runs. No namespace stays ready if
-// the installed webhook judges it otherwise.
-void name_policy(ScanSetup& setup, ClusterReport& report);
+// Says in the report which policy it is of, and how the webhook runs. With `--policy installed`,
+// this sends a probe. No namespace stays ready if the webhook judges it otherwise, or does not
+// answer.
+void examine_webhook(ScanSetup& setup, ClusterReport& report);
 
 }  // namespace tempo_admission::app

@@ -145,8 +145,7 @@ void print_tables(const TenantLimits& one, const TenantsCommand& command) {
   note_if_unlisted(one, command);
   std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
   for (const check::MainLimit& column : check::main_limits) rows[0].emplace_back(column.title);
-  if (one.of("*", "ingestion.rate_strategy").value == "local")
-    *std::ranges::find(rows[0], "rate") += " for each distributor";
+  if (one.is_rate_per_distributor()) *std::ranges::find(rows[0], "rate") += " for each distributor";
   if (!one.tokens.empty()) rows[0].emplace_back("tokens");
   for (const std::string& name : names_in(one, command)) {
     Lines& cells = rows.emplace_back(Lines{name});

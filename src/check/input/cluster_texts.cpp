@@ -42,4 +42,15 @@ bool is_missing(const discovery::Installation& installation, const Gap& gap) {
   return gap.source.starts_with("ConfigMap/") && gap.path.find('$') == std::string::npos;
 }
 
+const discovery::TempoFile* frozen_overrides(const discovery::Installation& tempo) {
+  for (const discovery::TempoFile& file : tempo.files) {
+    if (file.kind != discovery::Content::overrides) continue;
+    for (const discovery::WorkloadContainer& reader : tempo.readers)
+      for (const discovery::Mount& mount : reader.mounts)
+        if (mount.is_sub_path && mount.object == file.object && mount.source == file.key)
+          return &file;
+  }
+  return nullptr;
+}
+
 }  // namespace tempo_admission::check

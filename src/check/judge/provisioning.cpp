@@ -72,10 +72,7 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
                         "expose only the gateway, with gateway.ingress or gateway.service.type, "
                         "and move the clients there");
     case frozen_limits:
-      return diagnostic(
-          code::configmap_overrides_not_read, {},
-          "Tempo sees no change of these limits until it restarts: it mounts them with subPath",
-          "mount the ConfigMap " + in_quotes(flaw.name) + " as a directory");
+      return check::frozen_limits(flaw.name);
     case unread_limits:
       break;
   }
@@ -126,6 +123,13 @@ void check_teams(const auto& declared, const TenantLimits& limits,
 }
 
 }  // namespace
+
+Diagnostic frozen_limits(const std::string& config_map) {
+  return diagnostic(
+      code::configmap_overrides_not_read, {},
+      "Tempo sees no change of these limits until it restarts: it mounts them with subPath",
+      "mount the ConfigMap " + in_quotes(config_map) + " as a directory");
+}
 
 Diagnostic unread_limits(const std::string& config_map) {
   return diagnostic(code::configmap_overrides_not_read, {},

@@ -22,6 +22,9 @@ struct InstallationFinding {
 [[nodiscard]] std::vector<InstallationFinding> provisioning_findings(
     const policy::Policy& policy, const CheckOptions& options, const ResolvedInstallations& all);
 
+// For limits that Tempo mounts with subPath.
+[[nodiscard]] Diagnostic frozen_limits(const std::string& config_map);
+
 // For limits in a namespace without a Tempo.
 [[nodiscard]] Diagnostic unread_limits(const std::string& config_map);
 

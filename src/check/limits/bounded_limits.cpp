@@ -8,9 +8,12 @@
 #include <vector>
 
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/policy/multitenancy.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/tenant_bounds.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -40,15 +43,44 @@ std::vector<std::string> fields_to_show(
   return fields;
 }
 
+std::string release_name(const discovery::Installation& tempo) {
+  const std::string label = "app.kubernetes.io/instance";
+  for (const discovery::WorkloadContainer& reader : tempo.readers)
+    for (const std::string& of_pod : reader.labels)
+      if (of_pod.starts_with(label + '=')) return of_pod.substr(label.size() + 1);
+  for (const discovery::TempoFile& file : tempo.files)
+    if (file.labels.contains(label)) return file.labels.at(label);
+  return tempo.name;
+}
+
+bool is_single_tenant(const policy::Policy& policy, const CheckOptions& options,
+                      const ResolvedInstallation& tempo) {
+  const policy::Multitenancy multitenancy =
+      multitenancy_of(policy, setup_with_version(policy, options.tempo, tempo));
+  return !multitenancy.is_on && multitenancy.missing.empty();
+}
+
 BoundedTable bounded_table(const policy::Policy& policy, const CheckOptions& options,
                            const ResolvedInstallation& tempo) {
-  const TenantLimits limits = limits_of_installation(policy, options.tempo, tempo);
+  TenantLimits limits = limits_of_installation(policy, options.tempo, tempo);
   std::vector<std::string> names;
   for (const auto& [name, block] : limits.tenants) names.push_back(name);
+  if (is_single_tenant(policy, options, tempo)) {
+    names = {"single-tenant"};
+    limits.notes.insert("multitenancy is off, so all traces belong to the tenant 'single-tenant'");
+  }
+  if (frozen_overrides(tempo.installation) != nullptr)
+    limits.notes.insert(
+        "the overrides are mounted with subPath, so each pod keeps the limits that it started "
+        "with");
   auto bounds =
       policy::bounds_of_tenants(policy, names, tempo.holder_of(policy::TextFormat::overrides),
                                 tempo.namespace_name(), options.now);
   BoundedTable table{tempo.installation.place, limits.notes, fields_to_show(limits, bounds)};
+  table.name = release_name(tempo.installation);
+  tempo::redact_urls(table.name);
+  table.namespace_name = tempo.namespace_name();
+  table.is_rate_per_distributor = limits.is_rate_per_distributor();
   for (const std::string& name : names) {
     BoundedTenant& tenant = table.tenants.emplace_back(BoundedTenant{name});
     tempo::redact(tenant.name);

@@ -78,6 +78,15 @@ Result<SystemTime> end_of_trusted_chain(SSL_CTX* context, const std::string& ca_
 
 }  // namespace
 
+Result<SystemTime> end_of_bundle(std::string_view pem) {
+  return read_certificates(pem, "CA").map([](const auto& authorities) {
+    SystemTime end;
+    for (const CertificateHandle& authority : authorities)
+      end = std::max(end, time_of(X509_get0_notAfter(authority.get())));
+    return end;
+  });
+}
+
 AlternativeNames alternative_names(const X509* certificate) {
   AlternativeNames names;
   auto* list = static_cast<GENERAL_NAMES*>(

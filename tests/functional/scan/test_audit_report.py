@@ -1,4 +1,4 @@
-"""A scan says whether the webhook is on, who would be blocked, and which writes it would have refused."""
+"""A scan says how the webhook is set up, who would be blocked, and which writes it would have refused."""
 
 import json
 import random
@@ -8,7 +8,7 @@ import pytest
 from audited_cluster import RULES, audited_cluster, entry, overrides_text, refusal_event, tempo
 from fake_api_server import FakeApiServer, Scanner, status
 from reviews import review
-from stored_objects import manifest, overrides, report_of, webhook
+from stored_objects import codes, manifest, overrides, report_of, webhook
 from support.program import run
 
 INSTALLED = ("--policy", "installed")
@@ -53,6 +53,40 @@ def test_a_tenant_is_reported_as_blocked_if_and_only_if_its_next_edit_is_refused
     assert len(seen) > 1
 
 
+def test_an_audited_limit_names_its_tenants_beside_the_blocked_ones(api):
+    rules = RULES + "  - {path: ingestion.rate_limit_bytes, max: 30MB, mode: audit}\n"
+    api.store(*webhook("system", rules, []), *tempo("tempo", {"calm": entry(), "busy": entry(40), "loud": entry(60)}))
+    assert "tenant loud; audited: tenant busy " in printed(api) and "| tenant busy (audited) |" in printed(api, "--format=markdown")
+    report = report_of(api, *INSTALLED)
+    assert report["namespaces"][0]["blockedTenants"] == ["loud"] and "busy" in report["namespaces"][0]["auditedTenants"]
+    assert report["verdict"]["question"] == "May I enforce?"
+
+
+def test_enforcing_only_the_annotations_gets_one_warning_and_still_names_the_tenants(api):
+    rules = RULES + "  mode: audit\nconfigs: [{name: config, mode: audit}]\nlossMode: audit\nworkloadMode: audit\n"
+    api.store(*webhook("system", rules, []), *tempo("tempo", {"loud": entry(60)}))
+    done = api.scan(*INSTALLED)
+    assert done.stderr.count(b"weakens the preset") == 1
+    assert b"audited: tenant loud" in done.stdout and b"these rules only audit: overrides, config" in done.stdout
+
+
+def test_one_event_adds_little_to_the_report(api):
+    event = refusal_event("u" * 20_000, "", "")
+    event["metadata"]["annotations"]["tempo-admission.io/violations"] = json.dumps([{"tenant": str(number)} for number in range(900)])
+    api.store(*webhook("system", ""), event)
+    assert len(printed(api, "--format=html")) < 60_000 and "which others can write" in printed(api)
+
+
+@pytest.mark.parametrize("has_sub_path", [True, False])
+def test_overrides_that_are_mounted_with_a_sub_path_get_a_warning(api, has_sub_path):
+    config_map, pods, *_ = tempo("tempo", {"shop": entry()})
+    key = "overrides.yaml" if has_sub_path else "tempo.yaml"
+    pods["spec"]["template"]["spec"]["containers"][0]["volumeMounts"] += [{"name": "config", "mountPath": f"/conf/{key}", "subPath": key}]
+    api.store(config_map, pods)
+    assert codes(report_of(api)).count("configmap/overrides-not-read") == has_sub_path
+    assert (b"keeps the limits that it started with" in api.scan("--format=html").stdout) == has_sub_path
+
+
 def test_blocked_tenants_are_named_beyond_the_cap_on_findings(api):
     api.store(*audited_cluster({f"team-{number}": entry(60) for number in range(300)}))
     assert len(report_of(api, *INSTALLED)["namespaces"][0]["blockedTenants"]) == 302
@@ -69,13 +103,14 @@ def test_an_error_that_blocks_nobody_is_the_reason_beside_none(api):
 
 
 @pytest.mark.parametrize("ready", [0, 1])
-def test_a_webhook_runs_only_with_a_ready_pod(api, ready):
+def test_the_ready_pods_are_counted(api, ready):
     api.store(*webhook("system", "", ready=ready))
     text = printed(api)
-    assert ("runs" in text, "NO READY POD" in text) == (ready > 0, ready == 0)
-    assert f"It is registered, {ready} of 2 replicas are ready, and its failure policy is Ignore." in text
-    assert report_of(api, *INSTALLED)["webhook"] == {
-        "name": "system/guard", "mode": "warn", "failurePolicy": "Ignore", "registered": True, "replicas": 2, "readyReplicas": ready}
+    assert ("NO READY POD" in text) == (ready == 0)
+    assert f"{ready} of 2 replicas are ready, and its failure policy is Ignore." in text
+    assert report_of(api, *INSTALLED)["webhook"].items() >= {
+        "name": "system/guard", "mode": "warn", "failurePolicy": "Ignore", "registered": True, "replicas": 2,
+        "readyReplicas": ready}.items()
 
 
 def test_a_missing_mutating_configuration_is_named(api):
@@ -116,7 +151,7 @@ def test_no_recent_writes_come_with_a_reason_and_fail_nothing(api, flags, faults
 def test_markdown_begins_with_its_context_and_groups_the_services(api):
     api.store(*audited_cluster())
     page = printed(api, "--format=markdown")
-    assert re.match(r"# .+\n\nCluster .*127\.0\.0\.1.* \d{4}-\d\d-\d\d .*\n\nThe webhook .*\n\n\| namespace ", page)
+    assert re.match(r"# .+\n\nCluster .*127\.0\.0\.1.* \d{4}-\d\d-\d\d .*\n\n\*\*May I enforce\? No.\*\*\n\n- Not ready ", page)
     assert page.count("kubectl") == 2 and "0 patched" not in page and "0 denied" not in page
     warnings = json.loads(printed(api, "--format=json"))["summary"]["warnings"]
     assert f"{warnings} warnings in all, including 4 warnings" in page and page.count("| warning |") == warnings - 4

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <cstdint>
 #include <iterator>
 #include <map>
 #include <memory>
@@ -18,19 +17,18 @@
 #include "app/output.hpp"
 #include "app/program_version.hpp"
 #include "app/report/cluster_report.hpp"
-#include "app/report/html/limit_bars.hpp"
 #include "app/report/html/markup.hpp"
+#include "app/report/html/violations.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/report.hpp"
 #include "app/report/table.hpp"
+#include "app/report/verdict.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/bounded_limits.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/policy/decision.hpp"
-#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
 
@@ -66,13 +64,15 @@ Html plain_table(const Table& table) {
   return html_table("table", table.front(), rows);
 }
 
-enum class Tone : std::uint8_t { neutral, good, bad };
-
-// One of the answers at the top of the page.
-Html answer_card(const char* question, const std::string& answer, Tone tone) {
-  const Html content = Html("dt", question) + Html("dd", answer);
-  if (tone == Tone::neutral) return {"div", content};
-  return tone == Tone::good ? Html("div class=good", content) : Html("div class=bad", content);
+Html verdict_panel(const Verdict& verdict) {
+  Html reasons;
+  for (const std::string& reason : verdict.reasons) reasons += Html("li", reason);
+  const Html answer(
+      "dl", Html("dt", verdict.question) + Html("dd", std::string(verdict.answer_in_words())));
+  const Html content = reasons.empty() ? answer : answer + Html("ul", reasons);
+  if (verdict.answer == Verdict::Answer::yes) return {"div id=verdict class=good", content};
+  if (verdict.answer == Verdict::Answer::no) return {"div id=verdict class=bad", content};
+  return {"div id=verdict", content};
 }
 
 Html failures_section(const std::vector<std::string>& messages) {
@@ -80,15 +80,6 @@ Html failures_section(const std::vector<std::string>& messages) {
   for (const std::string& message : messages) paragraphs += Html("p", message);
   return titled_section("section id=failures", "The run failed, so this report is incomplete",
                         paragraphs);
-}
-
-// The lines after the first are a command or YAML to paste.
-Html hint_as_html(std::string_view hint) {
-  if (hint.empty()) return {};
-  const Html first("small", std::string(take_line(hint)));
-  Html lines;
-  while (!hint.empty()) lines += Html("code", std::string(take_line(hint)));
-  return lines.empty() ? first : first + Html("pre", lines);
 }
 
 Html finding_row(const CheckResult& result, const ReportedFinding& found) {
@@ -101,6 +92,21 @@ Html finding_row(const CheckResult& result, const ReportedFinding& found) {
                     Html("td", what.code)};
 }
 
+Html findings_table(const Html& rows) {
+  if (rows.empty()) return {};
+  return html_table("table class=findings", std::array{"severity", "where", "problem", "code"},
+                    rows);
+}
+
+Html restart_section(const CheckReport& report) {
+  Html rows;
+  for (const CheckResult& result : report.results)
+    for (const ReportedFinding& found : result.findings)
+      if (prevents_restart(found)) rows += finding_row(result, found);
+  return titled_section("section id=restart", "Errors that stop Tempo", findings_table(rows));
+}
+
+// It lists what no section above it has.
 Html findings_section(const CheckReport& report, const Summary& summary) {
   Html errors;
   Html warnings;
@@ -109,15 +115,14 @@ Html findings_section(const CheckReport& report, const Summary& summary) {
     for (const ReportedFinding& found : result.findings) {
       if (is_told_by_release(found))
         ++unannotated;
-      else
+      else if (!prevents_restart(found) && !is_violation_by_tenant(found.finding.what))
         (found.finding.what.severity == Severity::error ? errors : warnings) +=
             finding_row(result, found);
     }
-  Html content("p", counts_of_findings(summary, unannotated) +
-                        (summary.old ? "; " + left_out(*summary.old) : "") + '.');
-  if (const Html rows = errors + warnings; !rows.empty())
-    content += html_table("table", std::array{"severity", "where", "problem", "code"}, rows);
-  return titled_section("section id=findings", "Findings", content);
+  const Html content("p", counts_of_findings(summary, unannotated) +
+                              (summary.old ? "; " + left_out(*summary.old) : "") + '.');
+  return titled_section("section id=findings", "Other findings",
+                        content + findings_table(errors + warnings));
 }
 
 Html not_judged_section(const CheckReport& report) {
@@ -165,46 +170,23 @@ Html services_section(const CheckReport& report, std::size_t patched) {
   return titled_section("section id=services", "Annotations that Services would get", content);
 }
 
-// The limits can fill many screens, so they are last.
-Html findings_and_limits(const CheckReport& report, const Summary& summary,
-                         std::vector<check::BoundedTable> limits) {
+// `introduction` may be empty.
+Html urgent_sections(const CheckReport& report, const TenantSections& tenants,
+                     const std::string& introduction = {}) {
+  if (tenants.violators.empty()) return restart_section(report);
+  return restart_section(report) +
+         titled_section(
+             "section id=violations", "Tenants that violate the policy",
+             (introduction.empty() ? Html() : Html("p", introduction)) + tenants.violators);
+}
+
+Html closing_sections(const CheckReport& report, const Summary& summary,
+                      const TenantSections& tenants) {
   return findings_section(report, summary) + not_judged_section(report) +
-         titled_section("section id=limits", "Limits of each tenant",
-                        limits_as_bars(std::move(limits), report));
-}
-
-Html change_card(std::size_t services) {
-  return answer_card(
-      "What would change?",
-      services == 0 ? "No Service" : "Annotations on " + counted(services, "Service"),
-      Tone::neutral);
-}
-
-Html webhook_card(const ClusterReport& report) {
-  const char* const question = "Is the webhook on?";
-  if (report.scan.policy.installed == check::UsedPolicy::Installed::none)
-    return answer_card(question, "No, it is not registered", Tone::bad);
-  if (!report.webhook) return answer_card(question, "Not known", Tone::neutral);
-  if (report.webhook->replicas.ready == 0)
-    return answer_card(question, "No, no pod is ready", Tone::bad);
-  if (report.webhook->mode == policy::Mode::off)
-    return answer_card(question, "No, its mode is off", Tone::bad);
-  if (!report.scan.policy.unsent.empty()) return answer_card(question, "Only in part", Tone::bad);
-  const policy::Mode mode = report.webhook->mode;
-  return answer_card(question, "Yes, in " + std::string(to_string(mode)) + " mode",
-                     mode == policy::Mode::enforce ? Tone::good : Tone::neutral);
-}
-
-Html blocked_card(const check::StoredReport& scan, const Summary& summary) {
-  const char* const question = "Whose edits would be blocked?";
-  std::size_t objects = 0;
-  for (const auto& [name, row] : scan.namespaces) objects += row.refused.size();
-  std::vector<std::string> blocked;
-  if (summary.blocked_tenants > 0) blocked.push_back(counted(summary.blocked_tenants, "tenant"));
-  if (objects > 0) blocked.push_back(counted(objects, "whole object"));
-  if (!blocked.empty()) return answer_card(question, joined(blocked, " and "), Tone::bad);
-  return scan.failures.empty() ? answer_card(question, "Nobody's", Tone::good)
-                               : answer_card(question, "Not known", Tone::neutral);
+         titled_section(
+             "section id=limits",
+             tenants.violators.empty() ? "Limits of each tenant" : "Limits of the other tenants",
+             tenants.others);
 }
 
 class HtmlWriter : public ReportWriter {
@@ -215,6 +197,7 @@ class HtmlWriter : public ReportWriter {
     summary_ += part;
     std::ranges::move(part.results, std::back_inserter(whole_.results));
     std::ranges::move(part.not_judged, std::back_inserter(whole_.not_judged));
+    whole_.files += part.files;
     return {};
   }
 
@@ -228,27 +211,34 @@ class HtmlWriter : public ReportWriter {
     const std::string scope = counted(summary_.files, "file") + ", checked against the policy " +
                               command_.policy.source + " on " +
                               time_for_people(command_.options.now) + '.';
+    const TenantSections tenants = tenant_sections(whole_, limits_);
     return whole_page(report_title, scope,
-                      failures_section(messages) + Html("dl", cards()) +
+                      verdict_panel(verdict()) + failures_section(messages) +
+                          urgent_sections(whole_, tenants) +
                           services_section(whole_, services_lacking_annotations(whole_)) +
-                          findings_and_limits(whole_, summary_, std::move(limits_)));
+                          closing_sections(whole_, summary_, tenants));
   }
 
  private:
-  [[nodiscard]] Html cards() const {
+  // A check that passes only by --fail-on is not green.
+  [[nodiscard]] Verdict verdict() const {
+    Verdict verdict{"Is all well?", Verdict::Answer::yes};
+    if (const auto obstacles = obstacles_to_restart(whole_); !obstacles.empty())
+      verdict.reasons.push_back(cannot_restart_line(obstacles));
+    if (summary_.denied > 0)
+      verdict.reasons.push_back("An enforcing webhook would refuse " +
+                                std::to_string(summary_.denied) + " of " +
+                                std::to_string(summary_.selected) + " checked.");
+    if (summary_.not_judged > 0 || summary_.selected == 0) {
+      verdict.answer = Verdict::Answer::unknown;
+      verdict.reasons.emplace_back(summary_.not_judged > 0
+                                       ? "Some of Tempo's settings may not have been checked."
+                                       : "Nothing of Tempo was found.");
+    }
     const bool passes = failures().empty() && exit_code(summary_, command_.fail_on) == exit_ok;
-    Html all =
-        answer_card("Does the check pass?", passes ? "Yes" : "No",
-                    passes ? Tone::good : Tone::bad) +
-        answer_card("What would be refused?",
-                    summary_.denied == 0 ? "Nothing"
-                                         : std::to_string(summary_.denied) + " of " +
-                                               std::to_string(summary_.selected) + " checked",
-                    summary_.denied == 0 ? Tone::neutral : Tone::bad);
-    // Helm values have no Services to look at, so a count of 0 would prove nothing.
-    if (const std::size_t services = services_lacking_annotations(whole_); services > 0)
-      all += change_card(services);
-    return all;
+    if (!passes || summary_.errors > 0) verdict.answer = Verdict::Answer::no;
+    verdict.reasons.emplace_back(passes ? "The check passes." : "The check fails.");
+    return verdict;
   }
 
   const ReportCommand& command_;
@@ -264,20 +254,19 @@ std::string scan_as_html(const ClusterReport& report, const ScanCommand& command
   const Summary summary = summarize(scan.report);
   std::size_t patched = 0;
   for (const auto& [name, row] : scan.namespaces) patched += row.patched.size();
-  Html content = failures_section(scan.failures);
-  content += Html("dl", webhook_card(report) + blocked_card(scan, summary) + change_card(patched));
+  const TenantSections tenants = tenant_sections(scan.report, report.limits);
+  Html content = verdict_panel(verdict_of(report));
   content += Html("p id=status", joined(status_lines(report, command), " "));
-  content +=
-      titled_section("section id=namespaces", "Namespaces", plain_table(readiness_table(scan)));
-  content +=
-      titled_section("section id=blocked", "Who would be blocked",
-                     Html("p", blocked_line(scan)) + plain_table(blocked_table(scan.report)));
+  content += failures_section(scan.failures);
+  content += urgent_sections(scan.report, tenants, blocked_line(scan));
+  content += titled_section("section id=namespaces", "Namespaces",
+                            plain_table(readiness_table(scan, Tenants::counted)));
   if (const auto& writes = report.recent_writes)
     content += titled_section(
         "section id=writes", "Recent writes",
         Html("p", recent_writes_line(*writes)) + plain_table(recent_writes_table(*writes)));
   content += services_section(scan.report, patched);
-  content += findings_and_limits(scan.report, summary, report.limits);
+  content += closing_sections(scan.report, summary, tenants);
   return whole_page(report_title, scope_line(report, command), content);
 }
 

@@ -3,17 +3,12 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
-#include <set>
 #include <string>
-#include <tuple>
 #include <vector>
 
 #include "app/report/html/markup.hpp"
-#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/check/bounded_limits.hpp"
-#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
-#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -25,38 +20,6 @@ using Standing = BoundedLimit::Standing;
 
 // report.css draws the mark of the cap at this share of a bar's track.
 constexpr double share_of_cap = 0.6;
-
-bool breaks_a_bound(const BoundedTenant& tenant) {
-  return std::ranges::any_of(tenant.limits, [](const BoundedLimit& limit) {
-    return limit.standing() != Standing::within;
-  });
-}
-
-bool has_known_limit(const BoundedTenant& tenant) {
-  return std::ranges::any_of(tenant.limits,
-                             [](const BoundedLimit& limit) { return limit.number.has_value(); });
-}
-
-std::set<std::string> tenants_with_errors(const check::CheckReport& report) {
-  std::set<std::string> names;
-  for (const check::CheckResult& result : report.results) {
-    for (const check::BlockedEdit& edit : result.blocked_edits) names.insert(edit.tenant);
-    for (const check::ReportedFinding& found : result.findings)
-      if (found.finding.what.severity == Severity::error)
-        names.insert(found.finding.what.tenant_name);
-  }
-  return names;
-}
-
-// The largest finite number of each column, and at least 1.
-std::vector<double> largest_numbers(const BoundedTable& table) {
-  std::vector<double> largest(table.fields.size(), 1);
-  for (const BoundedTenant& tenant : table.tenants)
-    for (std::size_t column = 0; column < largest.size(); ++column)
-      if (const auto number = tenant.limits[column].number; number && std::isfinite(*number))
-        largest[column] = std::max(largest[column], *number);
-  return largest;
-}
 
 // The words repeat what the colour says, for print and for those who cannot tell colours apart.
 std::string bounds_text(const BoundedLimit& limit) {
@@ -76,54 +39,61 @@ Html bar_of(const BoundedLimit& limit, double largest_in_column) {
   return {"span class=bar", Html::filling(*limit.number / largest_in_column)};
 }
 
-Html limit_cell(const BoundedLimit& limit, double largest_in_column) {
+Html value_with_bar(const BoundedLimit& limit, double largest_in_column) {
   Html content = Html(limit.text) + bar_of(limit, largest_in_column);
   if (const std::string bounds = bounds_text(limit); !bounds.empty())
     content += Html("small", bounds);
-  if (limit.standing() != Standing::within) return {"td class=bad", content};
-  return limit.number ? Html("td", content) : Html("td class=quiet", content);
-}
-
-Html bars_of_tempo(const BoundedTable& table) {
-  Html section("h3", "Tempo at " + table.place.text());
-  for (std::string note : table.notes) {
-    tempo::redact_urls(note);
-    section += Html("p class=quiet", "Note: " + note + '.');
-  }
-  std::vector<std::string> headings{"tenant"};
-  for (const std::string& path : table.fields) headings.push_back(check::title_of_field(path));
-  const std::vector<double> largest = largest_numbers(table);
-  Html rows;
-  for (const BoundedTenant& tenant : table.tenants) {
-    if (!has_known_limit(tenant)) continue;
-    Html cells("th scope=row", tenant.name == "*" ? "* (all others)" : tenant.name);
-    for (std::size_t column = 0; column < largest.size(); ++column)
-      cells += limit_cell(tenant.limits[column], largest[column]);
-    rows += Html("tr", cells);
-  }
-  return section + (rows.empty() ? Html("p", "No limit is known.")
-                                 : html_table("table class=limits", headings, rows));
+  if (limit.standing() != Standing::within) return {"div class=bad", content};
+  return limit.number ? Html("div", content) : Html("div class=quiet", content);
 }
 
 }  // namespace
 
-Html limits_as_bars(std::vector<BoundedTable> tables, const check::CheckReport& report) {
-  if (tables.empty()) return {};
-  const std::set<std::string> with_errors = tenants_with_errors(report);
-  for (BoundedTable& table : tables)
-    std::ranges::stable_sort(table.tenants, {}, [&](const BoundedTenant& tenant) {
-      return std::tuple(!breaks_a_bound(tenant), !with_errors.contains(tenant.name),
-                        tenant.name == "*");
-    });
-  std::ranges::stable_partition(tables, [](const BoundedTable& table) {
-    return std::ranges::any_of(table.tenants, breaks_a_bound);
+bool breaks_a_bound(const BoundedTenant& tenant) {
+  return std::ranges::any_of(tenant.limits, [](const BoundedLimit& limit) {
+    return limit.standing() != Standing::within;
   });
-  Html all(
-      "p",
-      "These are settings, not usage. A coloured bar shows a limit as a share of that tenant's "
-      "cap, which is the mark. A grey bar has no cap, and only compares the tenants.");
-  for (const BoundedTable& table : tables) all += bars_of_tempo(table);
-  return all;
+}
+
+bool has_known_limit(const BoundedTenant& tenant) {
+  return std::ranges::any_of(tenant.limits,
+                             [](const BoundedLimit& limit) { return limit.number.has_value(); });
+}
+
+LimitBars::LimitBars(const BoundedTable& table) : table_(table), largest_(table.fields.size(), 1) {
+  for (const BoundedTenant& tenant : table.tenants)
+    for (std::size_t column = 0; column < largest_.size(); ++column)
+      if (const auto number = tenant.limits[column].number; number && std::isfinite(*number))
+        largest_[column] = std::max(largest_[column], *number);
+}
+
+Html LimitBars::of_tenant(const BoundedTenant& tenant) const {
+  Html bars;
+  for (std::size_t column = 0; column < largest_.size(); ++column)
+    bars += Html("div", Html("small", title_of_column(column)) +
+                            value_with_bar(tenant.limits[column], largest_[column]));
+  return {"div class=bars", bars};
+}
+
+Html LimitBars::table_of(const std::vector<const BoundedTenant*>& tenants) const {
+  std::vector<std::string> headings{"tenant"};
+  for (std::size_t column = 0; column < largest_.size(); ++column)
+    headings.push_back(title_of_column(column));
+  Html rows;
+  for (const BoundedTenant* tenant : tenants) {
+    Html cells("th scope=row", tenant->name == "*" ? "* (all others)" : tenant->name);
+    for (std::size_t column = 0; column < largest_.size(); ++column)
+      cells += Html("td", value_with_bar(tenant->limits[column], largest_[column]));
+    rows += Html("tr", cells);
+  }
+  return html_table("table class=limits", headings, rows);
+}
+
+std::string LimitBars::title_of_column(std::size_t column) const {
+  const std::string& path = table_.fields[column];
+  const bool is_per_distributor =
+      table_.is_rate_per_distributor && path == "ingestion.rate_limit_bytes";
+  return check::title_of_field(path) + (is_per_distributor ? " per distributor" : "");
 }
 
 }  // namespace tempo_admission::app

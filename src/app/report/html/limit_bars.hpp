@@ -1,17 +1,36 @@
-// Draws each tenant's limits as bars beside the policy's caps.
+// Draws the limits of one Tempo's tenants as bars beside the policy's caps.
 #pragma once
 
+#include <cstddef>
+#include <string>
 #include <vector>
 
 #include "app/report/html/markup.hpp"
 #include "tempo_admission/check/bounded_limits.hpp"
-#include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::app {
 
-// Tenants that are outside a bound, or have an error in the report, come first, and so do their
-// Tempos. The result is empty without tables.
-[[nodiscard]] Html limits_as_bars(std::vector<check::BoundedTable> tables,
-                                  const check::CheckReport& report);
+inline constexpr const char* legend_of_bars =
+    "Bars show settings, not usage. The mark on a bar is the cap. A grey bar has no cap, and only "
+    "compares the tenants.";
+
+[[nodiscard]] bool breaks_a_bound(const check::BoundedTenant& tenant);
+[[nodiscard]] bool has_known_limit(const check::BoundedTenant& tenant);
+
+// Borrows the table. Its tenants share one scale for each limit.
+class LimitBars {
+ public:
+  explicit LimitBars(const check::BoundedTable& table);
+
+  // Each bar has its own title, so that the bars can wrap on a phone.
+  [[nodiscard]] Html of_tenant(const check::BoundedTenant& tenant) const;
+  [[nodiscard]] Html table_of(const std::vector<const check::BoundedTenant*>& tenants) const;
+
+ private:
+  [[nodiscard]] std::string title_of_column(std::size_t column) const;
+
+  const check::BoundedTable& table_;
+  std::vector<double> largest_;  // the largest finite number of each column, and at least 1
+};
 
 }  // namespace tempo_admission::app

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/line_index.hpp"
 
 namespace tempo_admission::app {
 
@@ -50,6 +51,15 @@ class Html {
  private:
   std::string markup_;
 };
+
+// The lines of a hint after the first are a command or YAML to paste.
+[[nodiscard]] inline Html hint_as_html(std::string_view hint) {
+  if (hint.empty()) return {};
+  const Html first("small", std::string(take_line(hint)));
+  Html lines;
+  while (!hint.empty()) lines += Html("code", std::string(take_line(hint)));
+  return lines.empty() ? first : first + Html("pre", lines);
+}
 
 // A table that scrolls by itself on a narrow screen. `rows` are `tr` elements.
 [[nodiscard]] Html html_table(Tag table, const auto& headings, const Html& rows) {

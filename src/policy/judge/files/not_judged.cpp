@@ -193,6 +193,14 @@ NotJudged unguarded(const Policy& policy, const kube::AdmissionRequest& request,
   return found;
 }
 
+bool guards_secret(const Policy& policy, const kube::AdmissionRequest& request,
+                   std::string_view key) {
+  const Review review{{request}, policy.model()};
+  return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
+    return rule.wants_secrets && is_one_of(key, rule.keys) && !why_not_selected(review, rule);
+  });
+}
+
 std::vector<std::string> judged_keys(const Policy& policy, const Question& question) {
   const kube::Object& object = question.request.object;
   std::vector<std::string> keys;

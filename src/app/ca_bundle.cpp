@@ -1,0 +1,39 @@
+#include "app/ca_bundle.hpp"
+
+#include <chrono>
+#include <string>
+#include <string_view>
+
+#include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/server/tls_identity.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+// Without a bundle, the API server trusts its system's CAs. Those can vouch for a URL, but issue
+// no certificate for the name of a Service.
+std::string fault_of_bundle(kube::JsonValue client_config, std::chrono::sys_seconds now) {
+  const std::string_view bundle = client_config["caBundle"].string_or_empty();
+  if (bundle.empty()) return client_config["url"].string() ? "" : "is empty";
+  const auto end = server::end_of_bundle(decode_base64(bundle).value_or(""));
+  if (!end) return "has no readable certificate";
+  return *end > now ? "" : "expired at " + rfc3339_text(floor<std::chrono::seconds>(*end));
+}
+
+}  // namespace
+
+std::string fault_of_ca_bundles(const kube::Object& configuration, std::chrono::sys_seconds now) {
+  for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
+    if (webhook["rules"].size_hint() == 0) continue;  // The chart has retired it.
+    if (const std::string fault = fault_of_bundle(webhook["clientConfig"], now); !fault.empty())
+      return "the caBundle of the webhook " + in_quotes(webhook["name"].string_or_empty()) + ' ' +
+             fault;
+  }
+  return {};
+}
+
+}  // namespace tempo_admission::app

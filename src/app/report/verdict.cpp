@@ -1,0 +1,173 @@
+#include "app/report/verdict.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "app/policy_source.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/report/report.hpp"
+#include "app/webhook_probe.hpp"
+#include "app/webhook_state.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+constexpr std::size_t max_names_in_reason = 3;
+
+// The reasons of a verdict, by what they mean for it.
+struct Observations {
+  Lines faults;
+  Lines unknowns;
+  Lines good;
+};
+
+// What is wrong in the namespace itself, apart from the state of the webhook and of the scan.
+std::string fault_in(const check::NamespaceReadiness& row) {
+  if (row.is_exempt) return {};
+  if (row.cannot_restart) return "Tempo cannot restart";
+  if (row.has_other_policy) return "this policy is not installed yet";
+  if (row.has_unsent_rule) return "some writes bypass the webhook";
+  if (!row.wrongly_scraped.empty())
+    return "scrapes of " +
+           first_few(Lines(row.wrongly_scraped.begin(), row.wrongly_scraped.end()), 1);
+  if (!row.blocked.empty()) return "edits would be refused";
+  if (!row.audited.empty()) return "an audited rule or limit is violated";
+  if (row.errors > 0) return counted(row.errors, "stored error") + " to fix";
+  return row.unguarded.empty() ? "" : "an object is not guarded";
+}
+
+void observe_webhook(const ClusterReport& report, Observations& seen) {
+  if (report.scan.policy.installed == check::UsedPolicy::Installed::none) {
+    seen.faults.emplace_back("No webhook is registered. Install or upgrade its release.");
+    return;
+  }
+  if (!report.webhook) {
+    seen.unknowns.emplace_back(
+        "The webhook was not tested. Scan with --policy installed to test it.");
+    return;
+  }
+  const WebhookState& webhook = *report.webhook;
+  switch (webhook.probe.is) {
+    case ProbeResult::Is::answered:
+      seen.good.push_back(probe_line(webhook));
+      break;
+    case ProbeResult::Is::unanswered:
+      seen.faults.push_back(probe_line(webhook));
+      break;
+    case ProbeResult::Is::not_tested:
+      seen.unknowns.push_back(probe_line(webhook));
+  }
+  std::ranges::move(problems_of(webhook), std::back_inserter(seen.faults));
+  if (report.scan.namespaces.empty() && !report.scan.policy.unsent.empty())
+    seen.faults.emplace_back("Some writes bypass the webhook.");
+  if (!webhook.unsent.is_complete)
+    seen.unknowns.emplace_back(
+        "A webhook configuration cannot be listed, so some writes may bypass the webhook.");
+}
+
+void observe_faults_of_namespaces(const check::StoredReport& scan, Observations& seen) {
+  std::map<std::string, Lines> by_fault;
+  for (const auto& [name, row] : scan.namespaces)
+    if (const std::string fault = fault_in(row); !fault.empty() && !row.cannot_restart)
+      by_fault[fault].push_back(name);
+  std::size_t named = 0;
+  std::size_t others = 0;
+  for (const auto& [fault, names] : by_fault) {
+    if (++named > max_names_in_reason)
+      others += names.size();
+    else
+      seen.faults.push_back("Not ready in " + first_few(names, max_names_in_reason) + ": " + fault +
+                            '.');
+  }
+  if (others > 0) seen.faults.push_back("Not ready in " + counted(others, "more namespace") + '.');
+}
+
+void observe_namespaces(const check::StoredReport& scan, Observations& seen) {
+  observe_faults_of_namespaces(scan, seen);
+  bool are_all_ready = true;
+  bool is_any_exempt = false;
+  std::size_t unread_secrets = 0;
+  for (const auto& [name, row] : scan.namespaces) {
+    are_all_ready &= why_not_ready(row).empty();
+    is_any_exempt |= row.is_exempt;
+    unread_secrets += row.unread_secrets.size();
+  }
+  if (!scan.failures.empty())
+    seen.unknowns.emplace_back("The scan is incomplete.");
+  else if (scan.namespaces.empty())
+    seen.good.emplace_back("The scan found no object of Tempo.");
+  else if (are_all_ready)
+    seen.good.emplace_back(is_any_exempt ? "Every namespace is ready or exempt."
+                                         : "Every namespace is ready.");
+  if (unread_secrets > 0)
+    seen.good.push_back("The scan did not read " + counted(unread_secrets, "Secret") +
+                        " with a tempo.yaml, which a rule checks when it is written.");
+}
+
+bool enforces_everything(const ClusterReport& report) {
+  const auto is_enforced = [](const auto& entry) {
+    const check::NamespaceReadiness& row = entry.second;
+    return row.is_exempt || (row.mode == policy::Mode::enforce && row.audited.empty());
+  };
+  return report.webhook && report.webhook->mode == policy::Mode::enforce &&
+         report.webhook->audited_rules.empty() &&
+         std::ranges::all_of(report.scan.namespaces, is_enforced);
+}
+
+}  // namespace
+
+std::string_view Verdict::answer_in_words() const {
+  if (answer == Answer::unknown) return "Not known";
+  return answer == Answer::yes ? "Yes" : "No";
+}
+
+Verdict verdict_of(const ClusterReport& report) {
+  Observations seen;
+  if (const Lines obstacles = obstacles_to_restart(report.scan.report); !obstacles.empty())
+    seen.faults.push_back(cannot_restart_line(obstacles));
+  observe_webhook(report, seen);
+  observe_namespaces(report.scan, seen);
+
+  Verdict verdict{enforces_everything(report) ? "Is all well?" : "May I enforce?"};
+  if (!seen.faults.empty())
+    verdict.answer = Verdict::Answer::no;
+  else if (seen.unknowns.empty())
+    verdict.answer = Verdict::Answer::yes;
+  for (Lines* reasons : {&seen.faults, &seen.unknowns, &seen.good})
+    std::ranges::move(*reasons, std::back_inserter(verdict.reasons));
+  return verdict;
+}
+
+std::string why_not_ready(const check::NamespaceReadiness& row) {
+  if (std::string fault = fault_in(row); !fault.empty() || row.is_exempt) return fault;
+  if (row.lacks_answer) return "the webhook does not answer";
+  return row.is_complete ? "" : "the scan is incomplete";
+}
+
+Lines obstacles_to_restart(const check::CheckReport& report) {
+  Lines obstacles;
+  for (const CheckResult& result : report.results) {
+    const auto found = std::ranges::find_if(result.findings, check::prevents_restart);
+    if (found == result.findings.end()) continue;
+    std::string name =
+        result.written == Written::object ? title_of(result) : file_of(result, *found);
+    if (obstacles.empty() || obstacles.back() != name) obstacles.push_back(std::move(name));
+  }
+  return obstacles;
+}
+
+std::string cannot_restart_line(const Lines& obstacles) {
+  return "Tempo cannot restart with " + first_few(obstacles, max_names_in_reason) +
+         ". Fix that first.";
+}
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,213 @@
+#include "app/webhook_probe.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <future>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/cluster_access.hpp"
+#include "app/installed_webhook.hpp"
+#include "app/output.hpp"
+#include "app/unsent_rules.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/chart_range.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/probe.hpp"
+#include "tempo_admission/policy/webhooks.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+constexpr const char* check_the_route =
+    "Check the caBundle, the Service's endpoints, and any firewall or NetworkPolicy between the "
+    "API server and the pods.";
+
+ProbeResult not_tested(std::string reason, std::string next_step) {
+  return {ProbeResult::Is::not_tested, std::move(reason), std::move(next_step)};
+}
+
+// Returns nullopt if neither the image's tag nor the Deployment's label is a version.
+std::optional<bool> answers_probes(const InstalledPolicy& installed) {
+  for (std::string version : {installed.image_tag, installed.version_label}) {
+    if (version.starts_with('v')) version.erase(0, 1);
+    const auto is = [&](const std::string& range) {
+      return matches(kube::parse_chart_range("release " + range).value(), "release-" + version);
+    };
+    if (is("<0.4")) return false;
+    if (is(">=0.4")) return true;
+  }
+  return std::nullopt;
+}
+
+// `unsent` has the webhooks without what all their selectors demand.
+policy::RegisteredWebhooks with_whole_selectors(const InstalledPolicy& installed,
+                                                const UnsentRules& unsent) {
+  const auto add = [](const kube::LabelSelector& common, kube::LabelSelector& selector) {
+    std::ranges::copy(common.requirements, std::back_inserter(selector.requirements));
+  };
+  policy::RegisteredWebhooks registered = unsent.registered;
+  for (auto* webhooks : {&registered.mutating, &registered.validating})
+    for (policy::Webhook& webhook : *webhooks) {
+      add(installed.webhook.namespaces, webhook.namespaces);
+      add(installed.webhook.objects, webhook.objects);
+    }
+  return registered;
+}
+
+// The JSON of each namespace that takes new objects, by name; empty if they cannot be listed.
+std::map<std::string, std::string> active_namespaces(client::ApiServer& api,
+                                                     client::Deadline deadline) {
+  std::map<std::string, std::string> by_name;
+  kube::JsonReader reader;
+  const auto visit = [&](std::string_view json) -> Result<void> {
+    const kube::Object listed(reader.read({json}).value_or(kube::JsonValue()));
+    if (listed.deletion_timestamp().empty()) by_name.emplace(listed.name(), json);
+    return {};
+  };
+  if (!api.list("/api/v1/namespaces", visit, deadline)) by_name.clear();
+  return by_name;
+}
+
+// Namespaces are listed only if their names are not enough, because that takes another right.
+std::optional<policy::Probe> find_probe(client::ApiServer& api, const policy::Policy& policy,
+                                        const policy::RegisteredWebhooks& registered,
+                                        ProbeNamespaces namespaces, client::Deadline deadline) {
+  kube::JsonReader reader;
+  const auto probe_in = [&](const std::string& json) {
+    return probe_for(policy, registered,
+                     kube::Object(reader.read({json}).value_or(kube::JsonValue())).labels());
+  };
+  std::vector<std::string>& names = namespaces.preferred;
+  if (namespaces.allows_others) names.emplace_back("default");
+  if (!depends_on_labels(registered))
+    for (const std::string& name : names)
+      if (auto probe = probe_in(namespace_without_labels(name))) return probe;
+
+  const auto listed = active_namespaces(api, deadline);
+  if (namespaces.allows_others)
+    for (const auto& [name, json] : listed) names.push_back(name);
+  for (const std::string& name : names)
+    if (auto probe = listed.contains(name) ? probe_in(listed.at(name)) : std::nullopt) return probe;
+  return std::nullopt;
+}
+
+Result<client::Response, client::Failure> send_probe(client::ApiServer& api,
+                                                     const policy::Probe& probe,
+                                                     client::Deadline deadline) {
+  constexpr std::chrono::seconds silent_wait{1};
+  const std::string path = collection_path({"", {}, probe.resource}, probe.namespace_name);
+  auto response = std::async(std::launch::async, [&] {
+    return api.send({.method = "POST",
+                     .target = path + "?dryRun=All",
+                     .headers = {{"Content-Type", "application/json"}},
+                     .body = probe.object},
+                    deadline);
+  });
+  if (response.wait_for(silent_wait) == std::future_status::timeout)
+    print_notes({"waiting for the webhook to answer a dry run"});
+  return response.get();
+}
+
+std::vector<policy::ProbeAnswer> answers_in(const client::Response& response) {
+  std::vector<policy::ProbeAnswer> answers;
+  for (const auto& [name, value] : response.headers)
+    if (lower_case(name) == "warning")
+      if (auto answer = policy::probe_answer_in(value)) answers.push_back(*std::move(answer));
+  return answers;
+}
+
+// The API server writes `failed calling webhook "NAME": CAUSE` if a webhook fails closed.
+ProbeResult result_of_error(const client::Response& response, const policy::Probe& probe) {
+  constexpr std::string_view failed_call = "failed calling webhook \"";
+  const std::string error = client::refusal_text(response);
+  if (const auto start = error.find(failed_call); start != std::string::npos) {
+    const auto end_of_name = error.find('"', start + failed_call.size());
+    if (error.substr(0, end_of_name).ends_with(".tempo-admission.io"))
+      return {ProbeResult::Is::unanswered, "the API server " + error.substr(start),
+              check_the_route};
+  }
+  const std::string place = " in the namespace " + in_quotes(probe.namespace_name);
+  if (response.status == 403 && error.find("cannot create resource") != std::string::npos)
+    return not_tested("its test is a dry run, and you may not create " + probe.resource + place,
+                      "Run this command as a user with that permission.");
+  return not_tested("the dry run" + place + " failed with " + error,
+                    "Remove that cause, or scan another namespace with -n.");
+}
+
+// Silence proves a failed call only if every pod knows the probe, and the phase is registered.
+ProbeResult result_of_silence(const std::vector<std::string>& phases,
+                              const InstalledPolicy& installed, const UnsentRules& unsent) {
+  const std::string silence = "a dry run passed without an answer to " + joined(phases, " or ");
+  if (!answers_probes(installed).has_value())
+    return not_tested(silence + ", but its image may be older than 0.4.0, which gives none",
+                      "Give the Deployment its version in the label app.kubernetes.io/version.");
+  if (installed.replicas.is_rollout_unfinished)
+    return not_tested(silence + ", but the earlier pods may be older than 0.4.0, which give none",
+                      "Run this command again after the rollout.");
+  if (!unsent.is_complete && !is_one_of("/validate", phases))
+    return not_tested(silence + ", and you may not see whether that is registered",
+                      "Ask for the right to list mutatingwebhookconfigurations.");
+  return {ProbeResult::Is::unanswered, silence, check_the_route};
+}
+
+ProbeResult result_of(const client::Response& response, const policy::Probe& probe,
+                      const InstalledPolicy& installed, const UnsentRules& unsent) {
+  // A rule may ask for a name that is taken. The API server finds that out after both phases.
+  constexpr unsigned already_exists = 409;
+  if (!response.is_success() && response.status != already_exists)
+    return result_of_error(response, probe);
+  const policy::Policy as_served =
+      capped_at(installed.webhook.mode.value_or(policy::Mode::enforce), installed.ready.policy);
+  const std::vector<policy::ProbeAnswer> answers = answers_in(response);
+  ProbeResult result{ProbeResult::Is::answered};
+  std::vector<std::string> silent;
+  for (const kube::Phase phase : probe.phases) {
+    const policy::ProbeAnswer expected = answer_to_probe(as_served, phase);
+    if (std::ranges::count(answers, expected) > 0) continue;
+    const auto given = std::ranges::find(answers, expected.phase, &policy::ProbeAnswer::phase);
+    if (given == answers.end()) {
+      silent.push_back('/' + expected.phase);
+      continue;
+    }
+    if (given->mode != expected.mode) result.other_mode = given->mode;
+    result.has_other_policy |= given->digest != expected.digest;
+  }
+  return silent.empty() ? result : result_of_silence(silent, installed, unsent);
+}
+
+}  // namespace
+
+ProbeResult probe_webhook(client::ApiServer& api, const InstalledPolicy& installed,
+                          const UnsentRules& unsent, ProbeNamespaces namespaces,
+                          client::Deadline deadline) {
+  if (answers_probes(installed) == false)
+    return not_tested("its Deployment is older than 0.4.0", "Upgrade its release.");
+  const auto probe =
+      find_probe(api, installed.ready.policy, with_whole_selectors(installed, unsent),
+                 std::move(namespaces), deadline);
+  if (!probe)
+    return not_tested(
+        "no harmless object was found that the API server would send it from these namespaces",
+        "Apply an object that a rule selects with 'kubectl apply --dry-run=server', and look for "
+        "it in the webhook's log.");
+  const auto response = send_probe(api, *probe, deadline);
+  if (!response) return not_tested(response.error().message, "Run this command again.");
+  return result_of(*response, *probe, installed, unsent);
+}
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,77 @@
+// Finds the stored files whose settings Tempo's pods may not run with.
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "check/judge/provisioning.hpp"
+#include "check/judge/unread_retention.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/cluster_texts.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+// `workload` is "NAMESPACE/KIND/NAME".
+Diagnostic not_restarted(const std::string& config_map, const std::string& workload,
+                         const ShellCommand& kubectl) {
+  const auto slash = workload.find('/');
+  const ShellCommand restart = kubectl.with(
+      {"-n", workload.substr(0, slash), "rollout", "restart", workload.substr(slash + 1)});
+  return diagnostic(
+      code::scan_not_restarted, {},
+      config_map +
+          " was updated after the last rollout; the pods may still run with the old tempo.yaml",
+      "restart them with:\n" + restart.text());
+}
+
+}  // namespace
+
+// A refused upgrade to Tempo 3 can leave the old compactor beside the new tempo.yaml.
+void StoredObjects::note_unread_retention(const discovery::Installation& one, Namespace& objects) {
+  policy::Setup setup{.image_tag = one.tempo_version};
+  if (!one.overrides.empty()) setup.texts.push_back({policy::TextFormat::overrides, one.overrides});
+  for (const discovery::WorkloadContainer& reader : one.readers) {
+    if (auto what = unread_retention(policy_, options_.tempo, setup, one.config, reader.process))
+      note_for_object(reader.place, *std::move(what), objects);
+  }
+}
+
+// A manager has one time for all its keys. So where the tenants share the ConfigMap, that time
+// counts only for a workload that rolls for them too.
+void StoredObjects::note_not_restarted(const discovery::Installation& one, Namespace& objects) {
+  using discovery::TempoFile;
+  const auto config = std::ranges::find(one.files, discovery::Content::config, &TempoFile::kind);
+  if (config == one.files.end() || options_.tempo.upgraded_from) return;
+  const auto& updated = objects[file_of_text(config->file)].updated;
+  if (!updated.contains(config->key)) return;
+  const bool holds_tenants = std::ranges::any_of(one.files, [&](const TempoFile& file) {
+    return file.kind == discovery::Content::overrides && file.object == config->object;
+  });
+  for (const discovery::WorkloadContainer& reader : one.readers) {
+    const std::string file = file_of_text(reader.place.file);
+    const Kept& workload = objects[file];
+    const bool is_behind = workload.rolled && *workload.rolled < updated.at(config->key);
+    if (is_behind && reader.process.replicas != 0 &&
+        (!holds_tenants || workload.has_chart_checksum))
+      note_for_object(reader.place, not_restarted(config->object, file, options_.tempo.kubectl),
+                      objects);
+  }
+}
+
+// The limits of tempo-tenants get this finding from provisioning_findings().
+void StoredObjects::note_frozen_overrides(const discovery::Installation& tempo,
+                                          Namespace& objects) {
+  const discovery::TempoFile* overrides = frozen_overrides(tempo);
+  if (overrides == nullptr || objects[file_of_text(overrides->file)].has_team_limits) return;
+  note_for_object({overrides->file, 1, overrides->namespace_name},
+                  frozen_limits(overrides->object.substr(overrides->object.find('/') + 1)),
+                  objects);
+}
+
+}  // namespace tempo_admission::check
