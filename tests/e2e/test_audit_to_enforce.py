@@ -68,7 +68,7 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
 
     assert report().endswith(shown_output("Get the report"))
     reader.type(shell_blocks(AUDIT["Share the report"])[0].replace(">", " ".join([*ONLY_OURS, ">"])))
-    assert "Yes, in audit mode" in (reader.folder / "report.html").read_text()
+    assert "The webhook answers the API server." in (reader.folder / "report.html").read_text()
     for heading in ("Policy reports", "Annotating existing Services"):
         add_values(SCANNING[heading], reader)
         reader.type(UPGRADE)

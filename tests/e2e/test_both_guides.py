@@ -59,7 +59,7 @@ def test_audit_enforce_a_deleted_key_and_the_way_back(cluster, installation, gui
 
     def step(mode, rules, expected):
         status = guide.change(reader, installation, mode, rules)
-        assert f"runs in the mode {mode}" in status and "The webhook receives all that the rules select." in status
+        assert f"is set to {mode} mode" in status and "The webhook is registered for all that the rules select." in status
         assert ("An outage of the webhook refuses nothing" in status) == (mode == "audit")
         wait_until(lambda: effects() == expected, f"exactly these effects: {expected}")
 
