@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tempo_admission/catalog/pages.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 
 namespace tempo_admission {
 
@@ -48,6 +49,21 @@ inline std::vector<const FindingInfo*> findings_of(
     for (const std::string_view prefix : prefixes)
       if (info->code.starts_with(prefix)) found.push_back(info);
   return found;
+}
+
+// What each finding says of its bad example. `diagnostics_of` takes a FindingExample.
+inline std::string record_of(const std::vector<const FindingInfo*>& findings,
+                             const auto& diagnostics_of) {
+  std::ostringstream record;
+  for (const FindingInfo* info : findings)
+    for (const Diagnostic& found : Diagnostics(diagnostics_of(bad_example(*info)))) {
+      if (found.code != info->code) continue;
+      record << found.code << (found.severity == Severity::error ? " error " : " warning ")
+             << found.position.line << ':' << found.position.column
+             << (found.path.empty() ? "" : " ") << found.path << "\n  " << found.message << '\n';
+      if (!found.hint.empty()) record << "  hint: " << found.hint << '\n';
+    }
+  return record.str();
 }
 
 // The value after "name=", empty if absent.

@@ -9,6 +9,7 @@
 #include <sstream>
 #include <string>
 #include <vector>
+#include <stdexcept>
 
 #include "check/engine.hpp"
 #include "check/input/subject.hpp"
@@ -20,6 +21,8 @@
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
+#include "cases.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 
 namespace tempo_admission::check::finding_examples_test {
 namespace {
@@ -106,7 +109,7 @@ std::string input_of(const FindingExample& example) {
 }
 
 // The last document is written, and the others are stored.
-std::string codes_of_review(const policy::Policy& policy, const FindingExample& example) {
+Diagnostics diagnostics_of_review(const policy::Policy& policy, const FindingExample& example) {
   const std::string text = manifest_of(example);
   const auto subjects = read_manifests(text, LineIndex(text), "default");
   policy::Fetched fetched{.may_read_config_maps = true};
@@ -124,28 +127,27 @@ std::string codes_of_review(const policy::Policy& policy, const FindingExample& 
   admission::Admitter admitter;
   const auto admission = admitter.admit(policy, kube::Phase::validate, {body}, nullptr,
                                         std::chrono::sys_seconds(), fetched);
-  std::string codes;
-  for (const auto& found : admission.decision.findings) codes += found.what.code + "\n";
-  return codes;
+  Diagnostics all;
+  for (const auto& found : admission.decision.findings) all.push_back(found.what);
+  return all;
 }
 
-// One a line.
-std::string codes_found(const FindingExample& example) {
+Diagnostics diagnostics_found(const FindingExample& example) {
   policy::LoadOptions options;
   if (option(example, "mode") == "audit") options.ceiling = policy::Mode::audit;
   auto loaded = policy::load_policy(policy_of(example), options);
-  if (!loaded) return "no policy: " + loaded.error().front().message;
+  if (!loaded) return loaded.error();
   if (documents_of(example).back().starts_with(object_of_review))
-    return codes_of_review(loaded->policy, example);
+    return diagnostics_of_review(loaded->policy, example);
   const std::string text = input_of(example);
   if (const auto subjects = read_manifests(text, LineIndex(text), "default"); !subjects)
-    return subjects.error().code + "\n";
+    return {subjects.error()};
   const bool validates = option(example, "phase") == "validate";
   const InstallationsIn installations({{"example", text}});
   const CheckOptions how{.phase = validates ? std::optional(kube::Phase::validate) : std::nullopt,
                          .installations = installations.all};
   const CheckRun run = check_texts(loaded->policy, how, {{"example", text}});
-  if (!run.failures.empty()) return run.failures.front();
+  if (!run.failures.empty()) throw std::runtime_error(run.failures.front());
   CheckReport report = run.report;
   const auto links = links_in({.installations = installations.survey().installations,
                                .external_references = installations.survey().external_references,
@@ -154,9 +156,16 @@ std::string codes_found(const FindingExample& example) {
     report.results.push_back(std::move(result));
   check_installations(loaded->policy, how,
                       resolve_all(loaded->policy, how, {{"example", text}}).parts, report);
-  std::string codes;
+  Diagnostics all;
   for (const auto& result : report.results)
-    for (const auto& found : result.findings) codes += found.finding.what.code + "\n";
+    for (const auto& found : result.findings) all.push_back(found.finding.what);
+  return all;
+}
+
+// One a line.
+std::string codes_found(const FindingExample& example) {
+  std::string codes;
+  for (const Diagnostic& found : diagnostics_found(example)) codes += found.code + "\n";
   return codes;
 }
 
@@ -183,6 +192,11 @@ std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
 }
 
 ROWS(All, ManifestExamples, findings_of_manifests(), name_of);
+
+TEST(ManifestMessages, AreAsRecorded) {
+  const std::string record = record_of(findings_of_manifests(), diagnostics_found);
+  EXPECT_EQ(record, expected_output("messages/manifest", record));
+}
 
 }  // namespace
 }  // namespace tempo_admission::check::finding_examples_test

@@ -10,6 +10,7 @@
 #include "review.hpp"
 #include "table.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "cases.hpp"
 
 namespace tempo_admission::policy::finding_examples_test {
 namespace {
@@ -114,15 +115,24 @@ TEST_EACH_ROW(TenantExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
 
 ROWS(All, TenantExamples, findings_of({"tenants/"}), name_of);
 
-std::string codes_of_size(const FindingExample& example) {
+Diagnostics diagnostics_in(const Decision& decision) {
+  Diagnostics all;
+  for (const Finding& finding : decision.findings) all.push_back(finding.what);
+  return all;
+}
+
+Diagnostics diagnostics_of_size(const FindingExample& example) {
   auto text = example.text;
   while (text.size() < std::stoul(option(example, "padded-to"))) text += "# a comment that pads\n";
   const auto policy = policy_of(
       policy_text("mode: enforce\ntenants:\n- name: r\n  selector: {}\n  key: overrides.yaml\n"
                   "  format: overrides\n"));
+  return diagnostics_in(validate(policy, create(overrides_map(text))));
+}
+
+std::string codes_of_size(const FindingExample& example) {
   std::string codes;
-  for (const auto& code : codes_of(validate(policy, create(overrides_map(text)))))
-    codes += code + "\n";
+  for (const auto& found : diagnostics_of_size(example)) codes += found.code + "\n";
   return codes;
 }
 
@@ -135,6 +145,21 @@ TEST_EACH_ROW(SizeExamples, TheBadOneGivesTheCodeAndTheGoodOneDoesNot) {
 
 ROWS(All, SizeExamples, findings_of({"overrides/apply-limit", "overrides/configmap-limit"}),
      name_of);
+
+TEST(PolicyMessages, AreAsRecorded) {
+  const std::string record = record_of(findings_of({"policy/"}), [](const FindingExample& example) { const auto loaded = load_policy(example.text, {}); return loaded ? loaded->warnings : loaded.error(); });
+  EXPECT_EQ(record, expected_output("messages/policy", record));
+}
+
+TEST(TenantsMessages, AreAsRecorded) {
+  const std::string record = record_of(findings_of({"tenants/"}), [](const FindingExample& example) { const auto documents = documents_of(example); return diagnostics_in(validate(policy_for(example, documents.front()), review_for(example, documents))); });
+  EXPECT_EQ(record, expected_output("messages/tenants", record));
+}
+
+TEST(SizeMessages, AreAsRecorded) {
+  const std::string record = record_of(findings_of({"overrides/apply-limit", "overrides/configmap-limit"}), diagnostics_of_size);
+  EXPECT_EQ(record, expected_output("messages/size", record));
+}
 
 }  // namespace
 }  // namespace tempo_admission::policy::finding_examples_test

@@ -11,6 +11,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
+#include "cases.hpp"
 
 namespace tempo_admission::tempo::config_examples_test {
 namespace {
@@ -73,6 +74,11 @@ ROWS(All, ConfigExamples, findings_of({"config/"}), [](const auto& instance) {
     if (c == '/' || c == '-') c = '_';
   return name;
 });
+
+TEST(ConfigMessages, AreAsRecorded) {
+  const std::string record = record_of(findings_of({"config/"}), [](const FindingExample& example) { return judged(example).diagnostics; });
+  EXPECT_EQ(record, expected_output("messages/config", record));
+}
 
 }  // namespace
 }  // namespace tempo_admission::tempo::config_examples_test

@@ -12,6 +12,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/findings.hpp"
+#include "cases.hpp"
 
 namespace tempo_admission::tempo::declared_examples_test {
 namespace {
@@ -72,6 +73,11 @@ TEST_EACH_ROW(DeclaredExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
 }
 
 ROWS(All, DeclaredExamples, findings_of({"declared/", "yaml/duplicate-key"}), name_of);
+
+TEST(DeclaredMessages, AreAsRecorded) {
+  const std::string record = record_of(findings_of({"declared/", "yaml/duplicate-key"}), [](const FindingExample& example) { return judge_declared_tenants({{"tenants.yaml", example.text}}, settings_of(example)).diagnostics; });
+  EXPECT_EQ(record, expected_output("messages/declared", record));
+}
 
 }  // namespace
 }  // namespace tempo_admission::tempo::declared_examples_test
