@@ -1,0 +1,6 @@
+apiVersion: tempo-admission.io/v1alpha1
+kind: Policy
+extends: default
+mode: enforce
+lossMode: 'off'
+retention: [{max: 20d}]
