@@ -4,7 +4,6 @@
 // finding refuses the write or only warns.
 #include "admission/rollout.hpp"
 
-#include <chrono>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -38,11 +37,10 @@ bool treats_possible_loss_as_error(const policy::FindingCollector& collector,
 
 }  // namespace
 
-// Returns the options with which to run `check`. If the current time is not given, the latest
-// possible time is used, so that every temporary exception in the policy counts as expired.
+// Returns the options with which to run `check`.
 check::CheckOptions Rollout::options() const {
   return {.phase = question.phase,
-          .now = question.now.value_or(std::chrono::sys_seconds::max()),
+          .now = question.now,
           .namespace_name = std::string(request.namespace_name),
           .tempo = {.asker = policy::Asker::rollout},
           .release = std::string(policy::release_of(request))};

@@ -254,7 +254,8 @@ void StoredObjects::add_confirmations(const Item& item) {
   result.kind = item.kind.kind;
   result.namespace_name = item.request.namespace_name;
   result.name = item.request.name;
-  for (Diagnostic& what : policy::faults_of_confirmations(item.request.object, options_.now))
+  for (Diagnostic& what :
+       policy::faults_of_confirmations(item.request.object, options_.now.value()))
     result.findings.push_back({{"scan", policy::Mode::audit, {}, std::move(what)}});
   if (result.findings.empty() || !stored_.references.emplace(item.file(), item.reference()).second)
     return;

@@ -204,7 +204,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
 // Returns the finding change/not-known with the caller's message and hint. It is for a change that
 // cannot be compared at all, such as an upgrade to an unknown chart.
 std::optional<Loss> unknown_change(const Policy& policy, std::string_view namespace_name,
-                                   std::chrono::sys_seconds now, std::string message,
+                                   std::optional<std::chrono::sys_seconds> now, std::string message,
                                    std::string hint) {
   const Model& model = in_namespace(policy, namespace_name).model();
   if (model.loss_mode == Mode::off) return std::nullopt;

@@ -33,7 +33,8 @@ struct CheckOptions {
   InputKind input = InputKind::manifests;
   std::optional<kube::Phase> phase = {};     // nullopt: mutate, then validate the result
   std::optional<policy::Mode> ceiling = {};  // the mode of findings that no rule makes
-  std::chrono::sys_seconds now = {};
+  // A command always has a time. Without one, all that has an end date counts as expired.
+  std::optional<std::chrono::sys_seconds> now = std::chrono::sys_seconds();
   std::string namespace_name = "default";  // of objects that name none
   policy::Terms tempo = {};
   // tempo.upgraded_from was given; otherwise it is a guess, and the files may say another version.

@@ -87,8 +87,8 @@ struct Loss {
 // off.
 [[nodiscard]] std::optional<Loss> unknown_change(const Policy& policy,
                                                  std::string_view namespace_name,
-                                                 std::chrono::sys_seconds now, std::string message,
-                                                 std::string hint);
+                                                 std::optional<std::chrono::sys_seconds> now,
+                                                 std::string message, std::string hint);
 
 // Returns whether the change may lose traces, even if the user has confirmed the loss. The command
 // `check --fix` asks this about its own edits of the user's files.

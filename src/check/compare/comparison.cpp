@@ -382,7 +382,7 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
                   .name_of = after.name_of};
   for (const InstallationPair& pair : pair_installations(old, now)) {
     CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options);
-    add_access_changes(pair, result.installation, options.now, comparison);
+    add_access_changes(pair, result.installation, options.now.value(), comparison);
     if (pair.before == nullptr) continue;
     comparer.add_refused_changes(pair, TextFormat::declared_tenants, result);
     keep_if_found(std::move(result), report);

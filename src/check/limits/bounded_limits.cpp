@@ -75,7 +75,7 @@ BoundedTable bounded_table(const policy::Policy& policy, const CheckOptions& opt
         "with");
   auto bounds =
       policy::bounds_of_tenants(policy, names, tempo.holder_of(policy::TextFormat::overrides),
-                                tempo.namespace_name(), options.now);
+                                tempo.namespace_name(), options.now.value());
   BoundedTable table{tempo.installation.place, limits.notes, fields_to_show(limits, bounds)};
   table.name = release_name(tempo.installation);
   tempo::redact_urls(table.name);

@@ -210,7 +210,7 @@ class HtmlWriter : public ReportWriter {
       return whole_page(report_title, "Nothing was checked.", failures_section(messages));
     const std::string scope = counted(summary_.files, "file") + ", checked against the policy " +
                               command_.policy.source + " on " +
-                              time_for_people(command_.options.now) + '.';
+                              time_for_people(command_.options.now.value()) + '.';
     const TenantSections tenants = tenant_sections(whole_, limits_);
     return whole_page(report_title, scope,
                       verdict_panel(verdict()) + failures_section(messages) +
