@@ -22,6 +22,7 @@ run_one() {
     fuzz "$name" "$work/crash-" "$work/corpus" -max_total_time="$seconds" || status=1
     summary "$name" "$work/corpus.log"
     if [[ $status -ne 0 ]]; then
+        echo "fuzz: $name died; this is the end of $work/corpus.log"
         tail -n 40 "$work/corpus.log"
         return 1
     fi
@@ -58,7 +59,10 @@ executions() { grep -oE '^#[0-9]+' "$1" | tail -n 1 | tr -d '#'; }
 
 summary() {
     local coverage
-    coverage=$(grep -oE 'cov: [0-9]+ ft: [0-9]+ corp: [0-9]+' "$2" | tail -n 1)
+    coverage=$(grep -oE 'cov: [0-9]+ ft: [0-9]+ corp: [0-9]+' "$2" | tail -n 1) || {
+        echo "fuzz: $1 did not get through its seeds"
+        return
+    }
     echo "fuzz: $1: $(executions "$2") executions, $coverage"
 }
 export -f run_one fuzz executions summary

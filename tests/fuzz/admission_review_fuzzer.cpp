@@ -1,14 +1,19 @@
-// Any bytes as the body of an admission request, both phases, under the built-in policy.
-// nlohmann_json decides independently what is valid JSON, and applies the patches.
+// Any bytes as the body of an admission request, both phases, under the built-in policy without a
+// clock, and under `recommended` with limits, a clock and fetched ConfigMaps, which enforces or
+// audits. nlohmann_json decides independently what is valid JSON, and applies the patches.
+#include <array>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "fuzz/invariant.hpp"
 #include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::policy {
@@ -17,9 +22,65 @@ namespace {
 using fuzz::expect;
 using nlohmann::json;
 
-const Policy& built_in_policy() {
-  static const auto loaded = load_policy(*preset("default"));
-  return loaded->policy;
+constexpr std::string_view policy_with_limits = R"(
+apiVersion: tempo-admission.io/v1alpha1
+kind: Policy
+extends: recommended
+ownersConfirm: true
+exempt: {users: [responder]}
+retention: [{min: 2d, max: 90d}]
+suppressions: [{code: tenants/above-maximum, tenants: [team-b], reason: agreed}]
+tenants:
+- name: overrides
+  deleteProtection: true
+  changes: {maxChange: [{path: ingestion.burst_size_bytes, percent: 50}]}
+  limits:
+  - {path: ingestion.rate_limit_bytes, max: 10MB}
+  - {path: metrics_generator.max_active_series, max: 1000}
+  - {path: global.max_bytes_per_trace, max: 5MB, mode: warn}
+)";
+
+std::string stored_config_map(const std::string& name) {
+  const json labels = {{"app.kubernetes.io/name", "tempo"}};
+  const json data = {
+      {"tempo.yaml",
+       "multitenancy_enabled: true\nstorage: {trace: {backend: gcs, gcs: {bucket_name: a}}}\n"
+       "overrides: {per_tenant_override_config: /runtime-config/overrides.yaml}\n"},
+      {"overrides.yaml", "overrides: {team-a: {compaction: {block_retention: 720h}}}\n"}};
+  return json{{"apiVersion", "v1"},
+              {"kind", "ConfigMap"},
+              {"metadata", {{"name", name}, {"labels", labels}}},
+              {"data", data}}
+      .dump();
+}
+
+struct Webhook {
+  Policy policy;
+  std::optional<std::chrono::sys_seconds> now = {};  // With a clock, it also reads ConfigMaps.
+  Mode mode = Mode::enforce;
+
+  admission::Admission admit(admission::Admitter& admitter, kube::Phase phase,
+                             std::string_view text) const {
+    Fetched fetched{.may_read_config_maps = now.has_value()};
+    auto first = admitter.admit(policy, phase, {.bytes = text}, nullptr, now, fetched);
+    if (first.wanted.empty()) return first;
+    for (const std::string& name : first.wanted)
+      fetched.config_maps[name] = {.json = stored_config_map(name)};
+    return admitter.admit(policy, phase, {.bytes = text}, nullptr, now, fetched);
+  }
+};
+
+Webhook with_limits(Mode mode) {
+  LoadOptions options;
+  options.ceiling = mode;
+  return {load_policy(policy_with_limits, options).value().policy,
+          std::chrono::sys_days(std::chrono::year(2027) / 1 / 1), mode};
+}
+
+const std::array<Webhook, 3>& webhooks() {
+  static const std::array all{Webhook{load_policy(*preset("default")).value().policy},
+                              with_limits(Mode::enforce), with_limits(Mode::audit)};
+  return all;
 }
 
 std::string text_of(const json& value, const char* key) {
@@ -88,25 +149,28 @@ json patched(const json& object, const json& response) {
   }
 }
 
-void check_idempotent(json request, const json& response) {
+void check_idempotent(const Webhook& webhook, json request, const json& response) {
   if (!response.contains("patch")) return;
   request["request"]["object"] = patched(request["request"]["object"], response);
   const std::string again = request.dump();
   admission::Admitter admitter;
-  const auto second = admitter.admit(built_in_policy(), kube::Phase::mutate, {.bytes = again});
+  const auto second = webhook.admit(admitter, kube::Phase::mutate, again);
   expect(second.http_status == 200 && second.decision.patch.empty(),
          "what was patched needs no patch");
 }
 
-void check_phase(std::string_view text, kube::Phase phase) {
+void check_phase(const Webhook& webhook, std::string_view text, kube::Phase phase) {
   admission::Admitter admitter;
-  const auto admission = admitter.admit(built_in_policy(), phase, {.bytes = text});
+  const auto admission = webhook.admit(admitter, phase, text);
   if (admission.http_status != 200) return check_refusal(admission);
   const auto request = json::parse(text, nullptr, false);
   expect(!request.is_discarded(), "what one reader takes the other takes");
   const auto response = checked_response(request, phase, admission.body);
-  check_idempotent(request, response);
-  expect(admitter.admit(built_in_policy(), phase, {.bytes = text}).body == admission.body,
+  expect(
+      webhook.mode != Mode::audit || (response["allowed"] == true && !response.contains("patch")),
+      "audit mode neither refuses nor patches");
+  check_idempotent(webhook, request, response);
+  expect(webhook.admit(admitter, phase, text).body == admission.body,
          "the same bytes give the same answer");
   // Deep enough: a patch for a request whose uid is not as long as all are in the seeds.
   constexpr std::size_t seed_bytes = 36;
@@ -119,7 +183,8 @@ void check_phase(std::string_view text, kube::Phase phase) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace tempo_admission;
   const std::string_view text(reinterpret_cast<const char*>(data), size);
-  policy::check_phase(text, kube::Phase::mutate);
-  policy::check_phase(text, kube::Phase::validate);
+  for (const policy::Webhook& webhook : policy::webhooks())
+    for (const auto phase : {kube::Phase::mutate, kube::Phase::validate})
+      check_phase(webhook, text, phase);
   return 0;
 }
