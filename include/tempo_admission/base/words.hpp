@@ -45,6 +45,13 @@ template <class Words>
   return std::to_string(count) + ' ' + noun + (count == 1 ? "" : "s");
 }
 
+// True for the section itself and what is in it: "read.a" and "read" are at or below "read". Case
+// counts.
+[[nodiscard]] inline bool is_at_or_below(std::string_view path, std::string_view section) {
+  return path.starts_with(section) &&
+         (path.size() == section.size() || path[section.size()] == '.');
+}
+
 // "a", "b" and "c" of "a.b.c", as views into it; none of "".
 [[nodiscard]] inline std::vector<std::string_view> names_in_path(std::string_view path) {
   std::vector<std::string_view> names;

@@ -35,7 +35,6 @@
 #include "policy/model/text_rule.hpp"
 #include "policy/policy_reader.hpp"
 #include "policy/tenants/field_limits.hpp"
-#include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"

@@ -19,7 +19,6 @@
 #include "policy/model/glob_sets.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
-#include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"

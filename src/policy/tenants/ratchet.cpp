@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "policy/tenants/tenant_fields.hpp"
 #include "policy/tenants/tenant_names.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::policy {
@@ -57,13 +58,6 @@ class TenantFields {
 
 // True if Tempo ends with the same value for both; both are the same field.
 [[nodiscard]] bool is_same_value(const tempo::Field& a, const tempo::Field& b);
-
-// True for the section itself and what is in it: "read.a" and "read" are at or below "read". Case
-// counts.
-[[nodiscard]] inline bool is_at_or_below(std::string_view path, std::string_view section) {
-  return path.starts_with(section) &&
-         (path.size() == section.size() || path[section.size()] == '.');
-}
 
 // True if a reference may bring the field: one in place of a key or of a block around it.
 [[nodiscard]] inline bool may_be_set(const tempo::Tenant& fields, std::string_view path) {

@@ -61,10 +61,6 @@ bool takes_all_of(const FieldRow& row, GoNode value, Version version) {
   return takes_all_of(row, value, version, keys_left);
 }
 
-bool is_at_or_below(std::string_view path, std::string_view block) {
-  return path.starts_with(block) && (path.size() == block.size() || path[block.size()] == '.');
-}
-
 // Tempo 2.8 to 2.10 load the blocks of Tempo 3's components, which are optional there. So one is
 // taken to run only if a target names it. The workers then replace the compactor.
 bool is_idle_component(std::string_view top, const ConfigSettings& settings) {

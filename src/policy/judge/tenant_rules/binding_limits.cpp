@@ -19,7 +19,6 @@
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/max_change.hpp"
-#include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
