@@ -138,6 +138,7 @@ add_room(policy
     testing/unselected_write.cpp
     unknown_values.cpp
     verdict/either_reading.cpp
+    verdict/excuses.cpp
     verdict/finding_collector.cpp
     verdict/tenant_findings.cpp
     webhooks/key_condition.cpp

@@ -11,6 +11,7 @@
 #include "policy/judge/files/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
+#include "policy/verdict/excuses.hpp"
 #include "tempo_admission/kube/deletion.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/modes.hpp"
@@ -22,7 +23,10 @@ namespace {
 // Adds what only the API server and its caller get.
 void answer(const Policy& policy, const Question& question, Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
-  if (!decision.findings.empty() || !decision.suppressed.empty()) {
+  const bool has_findings = !decision.findings.empty() || !decision.suppressed.empty();
+  if (question.has_writer() && (has_findings || decision.is_of_exempt_user))
+    decision.excused = excuses_of(question, decision);
+  if (has_findings) {
     const std::string command = take_owners_command(policy, question, decision);
     decision.denial = denial_of(decision, request);
     if (decision.denial)

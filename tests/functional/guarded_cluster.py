@@ -4,7 +4,7 @@ import copy
 import itertools
 import json
 import signal
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from changed_installations import printed_suppressions
@@ -22,6 +22,7 @@ class Written:
     is_allowed: bool
     refusal: str
     warnings: list
+    annotations: dict = field(default_factory=dict, compare=False)
 
     @property
     def confirmations(self):
@@ -103,7 +104,7 @@ class GuardedCluster:
             return old["metadata"]["managedFields"][0].get("time")
         return f"{datetime(2026, 1, 1) + timedelta(seconds=next(self.seconds)):%FT%TZ}"
 
-    def write(self, manifest, phases=("mutate", "validate"), dry_run=False, between=None, manager="helm"):
+    def write(self, manifest, phases=("mutate", "validate"), dry_run=False, between=None, manager="helm", user="alice"):
         """Creates or updates the object. Annotations that the manifest lacks stay, as with Helm and kubectl apply.
 
         `between` is called with the object after the mutating phase, and may change it as a later webhook does.
@@ -114,19 +115,21 @@ class GuardedCluster:
         if old and "annotations" in old["metadata"]:
             new["metadata"]["annotations"] = old["metadata"]["annotations"] | new["metadata"].get("annotations", {})
         new["metadata"]["managedFields"] = [owning(manager, time=self.time_of_write(new, old))]
-        warnings = []
+        warnings, annotations = [], {}
         for phase in phases:
             if new["apiVersion"] == "v1":
-                request = review(new, "UPDATE" if old else "CREATE", old, dryRun=dry_run)
+                request = review(new, "UPDATE" if old else "CREATE", old, dryRun=dry_run,
+                                 userInfo={"username": user, "groups": ["system:authenticated"]})
             else:
                 request = review_of(new, old, dryRun=dry_run)
             response = self.server.post(phase, request, self.connection).review
             warnings += [one for one in response.get("warnings", []) if one not in warnings]
             if not response["allowed"]:
                 return Written(False, response["status"]["message"], warnings)
+            annotations = response.get("auditAnnotations", {}) | annotations
             apply_patch(response, new)
             if between and phase == "mutate":
                 between(new)
         if not dry_run and not name.endswith("-preflight"):
             self.stored[name] = new
-        return Written(True, "", warnings)
+        return Written(True, "", warnings, annotations)

@@ -2,9 +2,13 @@
 // nothing of how it was reached.
 #pragma once
 
+#include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -19,6 +23,10 @@
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
+namespace tempo_admission::tempo {
+struct Tenant;
+}
+
 namespace tempo_admission::policy {
 
 // The findings of a rule that are not listed.
@@ -26,6 +34,10 @@ struct Omitted {
   std::size_t errors = 0;
   std::size_t warnings = 0;
   bool is_cut = false;  // the search ended early, so there may be more
+  // Those of them whose code is known, by code and severity.
+  std::map<std::pair<std::string, Severity>, std::size_t> by_code = {};
+
+  friend bool operator==(const Omitted&, const Omitted&) = default;
 };
 
 // The end of a hint that ends with a command for the shell.
@@ -59,6 +71,8 @@ struct Finding {
   std::size_t expired_confirmations = 0;  // the owners' entries that would have covered it
   // Of a shorter retention: its tenants, without those whose names the writer may not learn.
   std::vector<std::string> losing_tenants = {};
+  // Why this violation is only a warning. FindingCollector::weigh() sets it.
+  Excuse excuse = Excuse::none;
 };
 
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
@@ -94,6 +108,9 @@ enum class Action : std::uint8_t { refuse, warn, record };
          !finding.evidence.has(Evidence::patched_if_enforced);
 }
 
+// Returns the finding that ends a capped list, with its words for these counts.
+[[nodiscard]] Finding with_omitted(Finding end_of_list, Omitted omitted);
+
 // A change to one tenant, for the audit record. Values of secret fields are "<redacted>".
 struct TenantChange {
   // A change of `access` is about a declaration, and has only `after`: a line of
@@ -103,6 +120,32 @@ struct TenantChange {
   std::string field;  // scoped path; empty for added and removed
   std::string before;
   std::string after;
+  bool sets_number = false;                         // `after` is a number, a size or a duration
+  std::shared_ptr<const tempo::Tenant> entry = {};  // of a tenant that is added to the overrides
+};
+
+// The fields that an added tenant sets, as changes without a tenant. Free text is "<redacted>".
+[[nodiscard]] std::vector<TenantChange> first_values_of(const TenantChange& added);
+
+// A violation that a write brings in. An exempt user's write is not judged, so it has a field and
+// its new number in place of a code.
+struct ExcusedViolation {
+  Excuse excuse = Excuse::none;
+  std::string tenant = {};  // empty if there is none, or the writer may not learn it
+  std::string code = {};
+  std::string field = {};
+  std::string value = {};
+
+  std::strong_ordering operator<=>(const ExcusedViolation&) const = default;
+};
+
+// Why a write was admitted despite its violations.
+struct Excused {
+  std::set<ExcusedViolation> violations = {};
+  std::size_t old = 0;  // violations that the stored object has too
+  bool is_cut = false;  // there may be more of both
+
+  [[nodiscard]] bool empty() const { return violations.empty() && old == 0; }
 };
 
 // A rule that selected the object, and what it did or would have done.
@@ -136,6 +179,8 @@ struct Decision {
   std::vector<Finding> findings;  // every broken rule, in policy order
   std::vector<SuppressedFinding> suppressed;  // at most 100 of each rule
   std::size_t suppressed_count = 0;           // all of them
+  // While the rules run, this has only the violations that neither list above has room for.
+  Excused excused;
   std::vector<RuleHit> rules;  // every rule that selected the object; empty: no rule applies
   std::optional<kube::Status> denial;  // present exactly when not allowed
   std::vector<std::string> warnings;   // to the caller: few, each safe as an HTTP Warning header

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <initializer_list>
+#include <string_view>
 
 namespace tempo_admission::policy {
 
@@ -51,7 +52,7 @@ enum class Evidence : std::uint8_t {
 
   retention_limit,  // Every such finding has this fact.
   inherited,        // In addition, the retention follows from both of Tempo's files together.
-  fetched_file,     // In addition, one of the two files was fetched from the cluster.
+  fetched_file,     // One of the two files was fetched from the cluster. Advice can have this too.
 
   // Does the write start pods?
 
@@ -88,6 +89,27 @@ class EvidenceSet {
 [[nodiscard]] constexpr EvidenceSet evidence_if(bool holds, Evidence evidence) {
   return holds ? EvidenceSet{evidence} : EvidenceSet();
 }
+
+// An excuse says why a violation does not refuse a write. If several apply, the first one counts.
+enum class Excuse : std::uint8_t {
+  none,
+  ratchet,
+  confirmation,
+  suppression,
+  undo,
+  severity,       // The code is a warning under this policy.
+  failing_pods,   // A refusal would save no healthy pod.
+  never_refused,  // This kind of write only warns, as the removal of an entry does.
+  dry_run,
+  uncertain,
+  unlabelled,
+  warn_mode,
+  audit_mode,
+  exempt_user
+};
+
+// Returns the word for the log and the audit annotation.
+[[nodiscard]] std::string_view to_string(Excuse excuse);
 
 // Says whether the API server will store the object, or only tries the write. Evidence from other
 // objects weighs less in a dry run, because their updates have not been stored either.

@@ -81,7 +81,11 @@ void downgrade(ReportedFinding& found) {
   what.edits.clear();
   what.no_edits_because.clear();
   found.edits_in_file.clear();
-  if (auto& omitted = found.finding.omitted) omitted->warnings += std::exchange(omitted->errors, 0);
+  if (auto& omitted = found.finding.omitted) {
+    omitted->warnings += std::exchange(omitted->errors, 0);
+    for (const auto& [kind, count] : std::exchange(omitted->by_code, {}))
+      omitted->by_code[{kind.first, Severity::warning}] += count;
+  }
 }
 
 void forget_variables(InputResult& checked, Gaps gaps) {

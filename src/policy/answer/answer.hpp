@@ -37,10 +37,10 @@ namespace tempo_admission::policy {
 
 // What the API server's audit log keeps of a decision. Values depend only on the object: on
 // reinvocation the API server rejects a different value for the same key. Sorted by key. Keys:
-// mode, rules, would-patch, would-deny, denied, findings, tenant-changes, tempo-version; each only
-// if it has a value. At most 4 KiB per value.
-// Both phases write under one webhook name, and the API server keeps the first value of a key. So
-// the findings about a Service before its patch are under mutate-findings and mutate-would-deny.
+// mode, rules, would-patch, would-deny, denied, excused, findings, tenant-changes, tempo-version;
+// each only if it has a value. At most 4 KiB per value. Both phases write under one webhook name,
+// and the API server keeps the first value of a key. So the findings about a Service before its
+// patch are under mutate-findings and mutate-would-deny.
 [[nodiscard]] std::vector<std::pair<std::string, std::string>> audit_annotations(
     const Decision& decision, const Policy& policy, kube::Phase phase,
     const kube::AdmissionRequest& request);

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "policy/answer/finding_text.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
@@ -19,12 +20,13 @@ constexpr std::size_t usual_annotations = 4;
 // The texts of the items; ends in "... and N more" if it would become too long. Those that are only
 // counted are not formatted.
 template <class Items, class TextOf>
-std::string bounded_list(const Items& items, std::string_view separator, const TextOf& text_of) {
+std::string bounded_list(const Items& items, std::string_view separator, const TextOf& text_of,
+                         std::size_t max_bytes = max_value_bytes) {
   std::string list;
   std::size_t more = items.size();
   for (const auto& item : items) {
     const auto& text = text_of(item);
-    if (list.size() + separator.size() + text.size() > max_value_bytes - 32) break;
+    if (list.size() + separator.size() + text.size() > max_bytes - 32) break;
     if (!list.empty()) list += separator;
     list += text;
     --more;
@@ -47,7 +49,11 @@ std::string modes_of(const Decision& decision, const Policy& policy) {
 
 std::string codes_of(const Decision& decision) {
   std::map<std::string_view, std::size_t> counts;
-  for (const auto& finding : decision.findings) ++counts[finding.what.code];
+  for (const auto& finding : decision.findings) {
+    ++counts[finding.what.code];
+    if (!finding.omitted) continue;
+    for (const auto& [kind, count] : finding.omitted->by_code) counts[kind.first] += count;
+  }
   return bounded_list(counts, ",", [](const auto& count) {
     return std::string(count.first) + "=" + std::to_string(count.second);
   });
@@ -89,13 +95,30 @@ std::string confirmed_in(const Decision& decision) {
 }
 
 std::string change_text(const TenantChange& change) {
-  const auto& [what, tenant, field, before, after] = change;
+  const auto& [what, tenant, field, before, after, sets_number, entry] = change;
   if (what == TenantChange::What::access) return one_line(after, max_item_bytes);
   if (what == TenantChange::What::changed)
     return one_line("changed " + tenant + " " + field + ": " + before + " -> " + after,
                     max_item_bytes);
   return one_line((what == TenantChange::What::added ? "added " : "removed ") + tenant,
                   max_item_bytes);
+}
+
+// Each violation has a line, because no tenant's name can forge a line break.
+std::string excuses_in(const Excused& excused) {
+  constexpr std::size_t last_lines_bytes = 80;
+  const auto line_of = [](const ExcusedViolation& one) {
+    std::string line(to_string(one.excuse));
+    if (!one.code.empty()) line += ": " + one.code;
+    if (!one.field.empty()) line += ": " + one.field + '=' + one.value;
+    if (!one.tenant.empty()) line += " for " + one.tenant;
+    return one_line(line, max_item_bytes);
+  };
+  std::string text =
+      bounded_list(excused.violations, "\n", line_of, max_value_bytes - last_lines_bytes);
+  if (excused.old > 0)
+    text += (text.empty() ? "ratchet: " : "\nratchet: ") + counted(excused.old, "old violation");
+  return excused.is_cut ? text + "\nat least these" : text;
 }
 
 std::string held_back_patch(const Decision& decision) {
@@ -119,6 +142,7 @@ std::vector<std::pair<std::string, std::string>> audit_annotations(
   const bool is_before_patch = phase == kube::Phase::mutate && request.is_core("Service");
   if (!decision.suppressed.empty()) add("confirmed", confirmed_in(decision));
   add("denied", errors_of(decision, true));
+  if (!decision.excused.empty()) add("excused", excuses_in(decision.excused));
   add(is_before_patch ? "mutate-findings" : "findings", codes_of(decision));
   add("loses-traces", losses_in(decision));
   add("mode", modes_of(decision, policy));

@@ -178,10 +178,13 @@ void add_summaries(const std::vector<Finding>& findings, std::string_view object
   if (of_versions != findings.end()) add(about_versions(*of_versions), object_name, warnings, more);
   if (const Finding* tolerated = worst_tolerated(findings))
     add(*tolerated, object_name, warnings, more);
+  const bool is_cut = std::ranges::any_of(findings, [](const Finding& one) {
+    return one.omitted && is_warned_of(one) && !is_from_before(one);
+  });
   if (more > 0)
-    warnings.push_back(kube::clean_warning(shortened(object_name, max_name_characters) + " has " +
-                                           counted(more, "more finding") +
-                                           "; run tempo-admission check to see all"));
+    warnings.push_back(kube::clean_warning(
+        shortened(object_name, max_name_characters) + (is_cut ? " has at least " : " has ") +
+        counted(more, "more finding") + "; run tempo-admission check to see all"));
 }
 
 }  // namespace

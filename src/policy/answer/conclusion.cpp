@@ -5,13 +5,16 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "policy/answer/answer.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/verdict/excuses.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -37,8 +40,18 @@ void drop_repeats_of_other_rules(std::vector<Finding>& findings) {
     if (best == nullptr || finding.mode > best->mode) best = &finding;
   }
   std::vector<Finding> kept;
-  for (const Finding& finding : findings)
-    if (strictest[identity(finding)]->rule == finding.rule) kept.push_back(finding);
+  std::set<std::string_view> repeating_rules;
+  for (const Finding& finding : findings) {
+    const bool is_repeat = strictest[identity(finding)]->rule != finding.rule;
+    // The end of a list counts the rule's own findings, unless some of the listed ones were
+    // repeats.
+    if (finding.omitted && !repeating_rules.contains(finding.rule))
+      kept.push_back(finding);
+    else if (is_repeat)
+      repeating_rules.insert(finding.rule);
+    else
+      kept.push_back(finding.omitted ? with_omitted(finding, {.is_cut = true}) : finding);
+  }
   findings = std::move(kept);
 }
 
@@ -126,6 +139,7 @@ void append_part(Decision& part, Decision& decision) {
     std::ranges::move(part.findings, std::back_inserter(decision.findings));
   std::ranges::move(part.suppressed, std::back_inserter(decision.suppressed));
   decision.suppressed_count += part.suppressed_count;
+  if (!part.excused.empty()) append_excuses(std::move(part.excused), decision.excused);
   std::ranges::move(part.changes, std::back_inserter(decision.changes));
   decision.lacks_changes |= part.lacks_changes;
   if (!part.tempo_version) return;

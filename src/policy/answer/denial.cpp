@@ -40,9 +40,9 @@ std::string name_of(const kube::AdmissionRequest& request) {
   return std::string(request.name);
 }
 
-std::string headline(std::size_t errors, const Decision& decision,
+std::string headline(const std::string& errors, const Decision& decision,
                      const kube::AdmissionRequest& request) {
-  std::string text = counted(errors, "error") + " in " + std::string(request.kind.kind) + " " +
+  std::string text = errors + " in " + std::string(request.kind.kind) + " " +
                      std::string(request.namespace_name) + "/" + name_of(request);
   if (decision.tempo_version_from == VersionSource::unknown)
     text += " (Tempo's version is unknown, so each possible one was checked)";
@@ -89,11 +89,18 @@ std::string message_of(const Denying& denying, const Decision& decision,
   if (const Finding& first = *denying.front(); first.evidence.has(Evidence::awaits_config_map) &&
                                                request.operation == kube::Operation::update)
     return "it " + describe_after_field(field_of(first, request), first, max_line_bytes);
-  std::string message = headline(denying.size(), decision, request);
+  std::size_t errors = denying.size();
+  std::string at_least;
+  for (const Finding& finding : decision.findings) {
+    if (!finding.omitted || finding.mode != Mode::enforce) continue;
+    errors += finding.omitted->errors;
+    if (finding.omitted->is_cut) at_least = "at least ";
+  }
+  std::string message = headline(at_least + counted(errors, "error"), decision, request);
   for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i)
     message += lines_of(*denying[i], message);
   if (denying.size() > max_lines)
-    message += "\n  ... and " + std::to_string(denying.size() - max_lines) + " more";
+    message += "\n  ... and " + at_least + std::to_string(errors - max_lines) + " more";
   if (const auto how = how_to_set_version(denying, decision); !how.empty())
     message.append("\n  if another version of Tempo reads this, ").append(how);
   if (const auto whose = whose_demand(denying); !whose.empty()) message += "\n  " + whose;

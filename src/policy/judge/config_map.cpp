@@ -1,7 +1,6 @@
 #include "policy/judge/review.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -81,8 +80,6 @@ Decision& apply_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
   kind_of(rule.format).check(config_map);
   warn_of_unknown_owner(config_map);
   note_spent_effort(config_map);
-  part.findings = config_map.findings.take();
-  config_map.findings.hand_over_suppressed(part);
   if (!config_map.checks_only_changes()) note_retention(config_map);
   check_owners_and_immutability(config_map);
   return part;
@@ -118,9 +115,7 @@ void apply_rules_to_unlabelled(const Review& review, FilesOfWrite& files, Judged
                                 by_rule);
     part.changes.clear();  // nothing was compared with the stored object
     part.rules.front().is_unlabelled = true;
-    const Mode mode = part.rules.front().mode =
-        review.collector().mode_of(rule.mode, {Evidence::unlabelled});
-    for (auto& suppressed : part.suppressed) suppressed.finding.mode = mode;
+    part.rules.front().mode = review.collector().mode_of(rule.mode, {Evidence::unlabelled});
   }
 }
 
@@ -160,7 +155,10 @@ bool check_reading(const Review& review, TextEffort& effort, Variables variables
   const bool is_last = is_last_reading(review, readings);
   if (is_last) apply_rules_for_both_files(review, files);
   std::vector<Decision> of_defaults = check_default_limits(files);
-  for (auto& [i, judged] : by_rule) append_part(judged.decision, decision);
+  for (auto& [i, judged] : by_rule) {
+    std::move(judged.findings).close_into(judged.decision);
+    append_part(judged.decision, decision);
+  }
   for (Decision& part : of_defaults) append_part(part, decision);
   warn_of_stranded_tenants(review, files, decision);
   add_verdicts(by_rule, decision);
@@ -186,10 +184,9 @@ void note_for_object(const Review& review, std::optional<Diagnostic> what, Decis
   if (!what || decision.rules.empty()) return;
   const RuleHit& hit = *std::ranges::max_element(decision.rules, {}, &RuleHit::mode);
   const TextRule& rule = review.rules[hit.rule - review.model.services.size()];
-  TenantFindings findings(review.collector(), rule);
-  findings.note_in_mode(hit.mode, rule.keys.front(), *std::move(what));
-  std::ranges::move(findings.take(), std::back_inserter(decision.findings));
-  findings.hand_over_suppressed(decision);
+  review.collector().add(
+      {.rule = rule.name, .mode = hit.mode, .key = rule.keys.front(), .what = *std::move(what)},
+      decision);
 }
 
 // A manifest that `check` reads may be a copy of a stored object with its record.
@@ -220,8 +217,6 @@ void check_write(Review review, TextEffort& effort, Decision& decision) {
   std::optional<ChangeHistory> history;
   if (records_changes(review)) review.history = &history.emplace(review);
   check_files(review, effort, decision);
-  if (neighbour)
-    std::ranges::move(neighbour->warnings.findings, std::back_inserter(decision.findings));
   if (history) keep_record(review, decision);
   if (review.model.loss_mode != Mode::off) warn_of_half_upgrade(review, decision);
   decision.is_of_copy = review.is_of_copy;

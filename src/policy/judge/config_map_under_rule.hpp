@@ -3,9 +3,11 @@
 
 #include <chrono>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "policy/judge/files/readings.hpp"
@@ -63,9 +65,11 @@ struct ConfigMapUnderRule {
   ChosenVersion stored_version = {};  // the same if the rule did not select the stored object
   const Model& model = review.model;
   TenantFindings findings{review.collector(), rule, review.terms.max_findings,
-                          evidence_if(is_unlabelled, Evidence::unlabelled)};
+                          evidence_if(is_unlabelled, Evidence::unlabelled), review.terms.asker};
+  // The mode, the code and the tenant of each violation of `retention`, even beyond the cap.
+  std::set<std::tuple<Mode, std::string, std::string>> broken_retentions = {};
   TempoVerdict verdict = {};
-  Decision decision = {};  // the rule's part of it
+  Decision decision = {};  // the rule's part of it, which gets `findings` when they are closed
 
   [[nodiscard]] const TextRule& stored_rule() const {
     return earlier_rule != nullptr ? *earlier_rule : rule;

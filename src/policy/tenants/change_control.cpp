@@ -42,7 +42,9 @@ class ChangeFindings {
       : key_(key), findings_(findings), effort_(effort) {}
 
   [[nodiscard]] bool wants(const FindingInfo& info) {
-    return !effort_.is_spent() && noted_[info.code] <= max_findings;
+    const bool has_room = noted_[info.code] <= findings_.cap();
+    if (!has_room) findings_.leave_rest();
+    return has_room && !effort_.is_spent();
   }
 
   void note(const std::string& tenant, Diagnostic what) {
@@ -50,8 +52,8 @@ class ChangeFindings {
     if (findings_.collector().suppresses(what))
       effort_.spend(steps_of(for_finding + 2 * findings_.collector().instructions()),
                     "leaving findings out");
-    else if (++noted_[find_finding(what.code)->code] > max_findings)
-      findings_.leave_rest();
+    else
+      ++noted_[find_finding(what.code)->code];
     findings_.note(key_, std::move(what));
   }
 
@@ -314,8 +316,7 @@ void check_changes(const TextRule& rule, const FileDiff& diff,
   const auto note = [&](Diagnostics faults) { findings.note_all(diff.key, std::move(faults)); };
   if (diff.needs_changer) note(check_changer(rule, request, asker));
   if (diff.unread == FileDiff::Unread::removed) note(check_unread_removal(rule, request));
-  if (diff.unread == FileDiff::Unread::replaced)
-    findings.note_always(diff.key, check_unread_change(rule, request, asker));
+  if (diff.unread == FileDiff::Unread::replaced) note(check_unread_change(rule, request, asker));
   ChangeFindings of_tenants(diff.key, findings, effort);
   check_field_changes(rule, diff.pairs, limits_of, of_tenants);
   if (diff.hides_tenants) check_hidden_changes(rule.changes, diff.pairs, of_tenants);

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "policy/model/limit_value.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::policy {
@@ -51,7 +53,8 @@ TenantChange change_of(const std::string& field, const tempo::Field* before,
           .tenant = {},
           .field = tempo::without_credentials(field),
           .before = shown(before),
-          .after = shown(after)};
+          .after = shown(after),
+          .sets_number = after != nullptr && number_in(after->value).has_value()};
 }
 
 void append_field_changes(const tempo::Tenant& before, const tempo::Tenant& after,
@@ -74,6 +77,21 @@ void append_field_changes(const tempo::Tenant& before, const tempo::Tenant& afte
 
 TenantChange whole_change(TenantChange::What what, const std::string& tenant) {
   return {.what = what, .tenant = recorded_name(tenant), .field = {}, .before = {}, .after = {}};
+}
+
+std::vector<TenantChange> first_values_of(const TenantChange& added) {
+  std::vector<TenantChange> values;
+  if (!added.entry) return values;
+  for (const tempo::Field& field : added.entry->fields) {
+    if (field.value.is_map) continue;  // Its entries are fields of their own.
+    TenantChange& value = values.emplace_back(change_of(field.path, nullptr, &field));
+    const bool has_names_of_tempo =
+        is_one_of(field.path, {"ingestion.rate_strategy", "metrics_generator.processors"});
+    if (!value.sets_number && !has_names_of_tempo &&
+        !std::holds_alternative<bool>(field.value.value))
+      value.after = "<redacted>";
+  }
+  return values;
 }
 
 TenantsByName by_name(const std::vector<tempo::Tenant>& tenants) {
@@ -100,11 +118,13 @@ std::vector<TenantPair> pair_tenants(const std::vector<tempo::Tenant>& before,
   return pairs;
 }
 
-std::vector<TenantChange> changes_between(const std::vector<TenantPair>& pairs) {
+std::vector<TenantChange> changes_between(const std::vector<TenantPair>& pairs,
+                                          const tempo::SharedJudgement& new_file) {
   std::vector<TenantChange> changes;
   for (const auto& [before, after] : pairs) {
     if (!before)
-      changes.push_back(whole_change(TenantChange::What::added, after->name));
+      changes.emplace_back(whole_change(TenantChange::What::added, after->name)).entry = {
+          new_file, new_file ? after : nullptr};
     else if (!after)
       changes.push_back(whole_change(TenantChange::What::removed, before->name));
     else

@@ -47,8 +47,10 @@ using TenantsByName = std::map<std::string_view, const tempo::Tenant*>;
 [[nodiscard]] std::vector<TenantPair> pair_tenants(const std::vector<tempo::Tenant>& before,
                                                    const std::vector<tempo::Tenant>& after);
 
-// Credentials appear as "<redacted>", wherever they are written.
-[[nodiscard]] std::vector<TenantChange> changes_between(const std::vector<TenantPair>& pairs);
+// Credentials appear as "<redacted>", wherever they are written. An added tenant shares its entry
+// with `new_file`, so that only a reader of its values pays for them.
+[[nodiscard]] std::vector<TenantChange> changes_between(
+    const std::vector<TenantPair>& pairs, const tempo::SharedJudgement& new_file = {});
 
 // A tenant that was added or removed.
 [[nodiscard]] TenantChange whole_change(TenantChange::What what, const std::string& tenant);

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "policy/verdict/excuses.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -93,10 +94,11 @@ void join_verdicts(Decision& joint, const Decision& other) {
   }
 }
 
-// Only the expanded reading looks for lost traces, and for retentions that a tenant inherits from
-// tempo.yaml. These findings hold whether or not Tempo expands variables.
+// Only the expanded reading looks for lost traces, for retentions that a tenant inherits from
+// tempo.yaml, and at the neighbour. These findings hold whether or not Tempo expands variables.
 bool holds_in_both_readings(const Finding& finding) {
-  return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited);
+  return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited) ||
+         finding.evidence.has(Evidence::fetched_file);
 }
 
 // Moves the findings that hold in both readings out of the decision, and returns them.
@@ -118,7 +120,22 @@ bool finds_an_error(const Decision& decision) {
   });
 }
 
+// Findings beyond the cap cannot be compared one by one, and an error may hold in one reading only.
+// So a count stands only if the other reading has the same, or has none while these are warnings.
+void doubt_differing_counts(Decision& reading, const Decision& other) {
+  for (Finding& end : reading.findings) {
+    if (!end.omitted) continue;
+    const auto twin = std::ranges::find_if(other.findings, [&](const Finding& one) {
+      return one.omitted && one.rule == end.rule && one.mode == end.mode;
+    });
+    if (twin == other.findings.end() ? end.omitted->errors > 0 : twin->omitted != end.omitted)
+      end = with_omitted(end, {.is_cut = true});
+  }
+}
+
 Decision joined_readings(Decision literal, Decision expanded, const FindingCollector& collector) {
+  doubt_differing_counts(literal, expanded);
+  doubt_differing_counts(expanded, literal);
   const auto only_expanded = only_in(expanded, literal);
   const auto only_literal = only_in(literal, expanded);
   const Mode expanded_error_mode = strictest_error_mode(only_expanded);
@@ -146,6 +163,8 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
     joint.suppressed = std::move(expanded.suppressed);
     joint.suppressed_count = expanded.suppressed_count;
   }
+  expanded.excused.old -= std::min(expanded.excused.old, joint.excused.old);
+  append_excuses(std::move(expanded.excused), joint.excused);
   // Each rule that selected the object in either reading is listed once.
   for (const RuleHit& hit : expanded.rules)
     if (std::ranges::count(joint.rules, hit.rule, &RuleHit::rule) == 0) joint.rules.push_back(hit);

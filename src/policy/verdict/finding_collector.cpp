@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -151,6 +152,28 @@ void make_old_warning(const Model& model, Finding& finding) {
   problem.severity = Severity::warning;
 }
 
+// A violation is what the catalog, the policy or the evidence makes an error, or a default beyond a
+// limit. Advice is one only if it is about a demand of the policy.
+bool is_violation(const Model& model, const Finding& finding, bool is_raised) {
+  const Diagnostic& problem = finding.what;
+  if (finding.evidence.has(Evidence::advice) && !problem.from_policy) return false;
+  return problem.severity == Severity::error || is_raised || is_error_in_policy(model, problem) ||
+         problem.code == code::configmap_defaults_above_limit.code;
+}
+
+// Returns why a violation is a warning. Evidence that lowers a finding and is not named here
+// counts as a doubt, so a new row of the table cannot leave a violation without an excuse.
+Excuse excuse_for_warning(EvidenceSet evidence, Enforcement enforcement, const Model& model) {
+  if (evidence.has(Evidence::old) || evidence.has(Evidence::old_annotation)) return Excuse::ratchet;
+  if (evidence.has(Evidence::undo)) return Excuse::undo;
+  if (enforcement != Enforcement::warn) return Excuse::severity;
+  if (evidence.has(Evidence::protects_no_pod)) return Excuse::failing_pods;
+  if (evidence.has(Evidence::advice)) return Excuse::never_refused;
+  const FindingCollector of_real_write(model, /*now=*/std::nullopt);
+  return of_real_write.enforcement_of(evidence) == Enforcement::warn ? Excuse::uncertain
+                                                                     : Excuse::dry_run;
+}
+
 // Returns "ingestion.rate_limit_bytes" for the path "shop.ingestion.rate_limit_bytes".
 std::string_view path_without_tenant(const Diagnostic& problem) {
   const std::string_view path = problem.path;
@@ -221,18 +244,22 @@ Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) co
   return severity_in_policy(model_, problem, problem.severity);
 }
 
-// Gives the finding its final severity and mode, and marks it if its fault is old.
+// Gives the finding its final severity and mode, marks an old fault, and notes the excuse.
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
   const Outcomes outcomes(finding.evidence, model_, write_);
   finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
   const Severity severity = severity_of(problem, finding.evidence);
+  const bool needs_excuse = is_violation(
+      model_, finding, outcomes.has(Outcome::may_raise) && is_error(code::change_loses_traces));
   if (counts_as_old(outcomes, severity))
     make_old_warning(model_, finding);
   else
     problem.severity = severity;
   // The severity is right by now. This call also clears the flags that say that Tempo would stop.
   if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
+  if (problem.severity == Severity::warning && (needs_excuse || finding.excuse != Excuse::none))
+    finding.excuse = excuse_for_warning(finding.evidence, enforcement_of(finding.evidence), model_);
 }
 
 // Returns the policy's suppression that turns the problem off, or null. `handling` comes from the

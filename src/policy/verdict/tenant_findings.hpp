@@ -6,11 +6,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -20,6 +22,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
@@ -30,36 +33,52 @@ inline constexpr std::size_t max_findings = 100;
 
 class TenantFindings {
  public:
-  // The order in which surplus findings are dropped; those that stop Tempo never are.
+  // The order in which surplus findings are dropped; the heaviest never are.
   enum Weight : std::uint8_t { of_old, of_warning, of_error, heaviest };
 
   // `cap` raises the number of findings that are kept. All findings get the `shared` evidence.
   TenantFindings(const FindingCollector& collector, const TextRule& rule, std::size_t cap = 0,
-                 EvidenceSet shared = {})
-      : rule_(rule), cap_(std::max(max_findings, cap)), collector_(collector), shared_(shared) {}
+                 EvidenceSet shared = {}, Asker asker = Asker::api_server)
+      : rule_(rule),
+        cap_(std::max(max_findings, cap)),
+        collector_(collector),
+        shared_(shared),
+        asker_(asker) {}
 
   // Makes room for so many findings in all.
   void reserve(std::size_t count) { noted_.findings.reserve(count); }
-  void note(const std::string& key, Diagnostic what, EvidenceSet evidence = {});
+  // Every finding of the rule comes through here, to be weighed and then listed or counted. Returns
+  // false if the policy has turned it off. After close_into() it throws std::logic_error, so that
+  // the review fails as an internal error and no finding vanishes.
+  bool add(Finding finding, const Handling& handling = {});
+  // These are short forms of add(), in the rule's mode or in that of a limit.
+  void note(const std::string& key, Diagnostic what, EvidenceSet evidence = {}) {
+    note_in_mode(rule_.mode, key, std::move(what), evidence);
+  }
+  void note_in_mode(Mode mode, const std::string& key, Diagnostic&& what,
+                    EvidenceSet evidence = {}) {
+    add({.mode = mode, .key = key, .what = std::move(what), .evidence = evidence});
+  }
   void note_all(const std::string& key, Diagnostics faults);
-  // What must not be crowded out by other findings, whatever its severity; a few for each key.
-  void note_always(const std::string& key, Diagnostics faults);
-  // For a limit in a lower mode than the rule's. Such findings have a cap of their own, so that
-  // they crowd out no other. Returns whether there is room for more.
-  bool note_in_mode(Mode mode, const std::string& key, Diagnostic what, EvidenceSet evidence = {});
   // Says that the file is for a Tempo that is not known here: further findings have no edits.
   void withhold_edits() { withholds_edits_ = true; }
   // Says that the write is an undo: a limit that it newly breaks gets that as its evidence.
   void excuse_limits() { excuses_limits_ = true; }
-  // True if no further error would be kept: the verdict is known, and looking for more of them only
-  // costs time.
-  [[nodiscard]] bool is_full() const { return kept_[of_error] >= cap_; }
+  // A search asks this after each finding in `mode`. A review stops once no further error would be
+  // listed, and a command goes on to count them. If the result is false, the list says that it is
+  // cut.
+  [[nodiscard]] bool wants_more(Mode mode);
+  // The same for a search that pays for each finding. Mere counting is free, so that it cannot
+  // starve a later check.
+  [[nodiscard]] bool wants_more(Mode mode, Effort& effort, std::uint64_t instructions);
+  [[nodiscard]] std::size_t cap() const { return cap_; }
   // Says that the budget ended in keys that are not the rule's: that search has its own verdict.
   void excuse_spent_effort() { covers_spent_effort_ = true; }
   // True after that, or if yaml/too-costly was noted, whether or not it was kept.
   [[nodiscard]] bool covers_spent_effort() const { return covers_spent_effort_; }
   // Says that not all findings were looked for.
-  void leave_rest() { is_cut_ = true; }
+  void leave_rest() { leave_rest(rule_.mode); }
+  void leave_rest(Mode mode) { rest_[collector_.mode_of(mode, shared_)].omitted.is_cut = true; }
   // The cap limits descriptions, not the verdict: counts the findings of a file that are beyond it,
   // and records an error if one of them is a new error. `tenant_name` looks up a tenant of the
   // file.
@@ -67,27 +86,42 @@ class TenantFindings {
                      const std::function<bool(const tempo::UnlistedFinding&)>& is_old,
                      const std::function<std::string_view(std::uint32_t)>& tenant_name = {});
 
-  // The rule's finding with the shared evidence, not yet weighed.
-  [[nodiscard]] Finding finding(Mode mode, std::string key, Diagnostic what,
-                                EvidenceSet evidence = {}) const {
-    if (excuses_limits_ && evidence.empty() && breaks_a_limit(what)) evidence.add(Evidence::undo);
-    evidence.add(shared_);
-    return {rule_.name, mode, std::move(key), std::move(what), evidence};
-  }
   [[nodiscard]] const FindingCollector& collector() const { return collector_; }
-  // Adds the findings that the policy has turned off to the decision; call it once.
-  void hand_over_suppressed(Decision& decision);
+  // The findings so far, without most of those beyond the cap.
+  [[nodiscard]] std::span<const Finding> listed() const { return noted_.findings; }
+  // Those that refuse the write. They are valid until the next add().
+  [[nodiscard]] std::vector<const Diagnostic*> refusals() const;
 
-  // Returns the findings in the order they were added; call it once. Findings above the cap are
-  // counted in a finding of their own: warnings are dropped first, findings that stop Tempo never.
-  [[nodiscard]] std::vector<Finding> take();
+  // Appends the findings in the order they were added, the suppressed ones, and for each mode a
+  // finding that counts those beyond the cap.
+  void close_into(Decision& decision) &&;
 
  private:
-  // Counts findings that were not kept, of which `errors` are errors.
-  void count_more(std::size_t findings, std::size_t errors) {
-    more_ += findings;
-    more_errors_ += std::min(errors, findings);
+  // Findings compete for room only within a group: see group_of().
+  using Group = std::tuple<Mode, bool, bool, std::string>;
+  struct Rest {
+    Omitted omitted;
+    bool has_new = false;
+  };
+
+  [[nodiscard]] static Group group_of(const Finding& finding);
+  [[nodiscard]] Group plain_group(Mode mode) const {
+    return {collector_.mode_of(mode, shared_), false, false, {}};
   }
+  [[nodiscard]] std::size_t seen(Mode mode, Weight weight) const;
+  // True while a command counts errors for which the list has no room.
+  [[nodiscard]] bool is_counting(Mode mode) const;
+  void require_open() const;
+  void cap_latest_finding();
+  void cap_latest_suppressed();
+  void omit(const Finding& finding);
+  void drop_over_cap(const Group& group);
+  void record_unlisted(const tempo::UnlistedFinding& unlisted, std::string_view tenant,
+                       const std::function<bool(const tempo::UnlistedFinding&)>& is_old,
+                       Excuse if_new);
+  void count_unlisted(std::size_t count,
+                      const std::map<std::pair<std::string_view, Severity>, std::size_t>& by_code);
+  void list_unlisted_error();
   // Records an error that was not kept, so that the verdict includes it.
   void note_unlisted_error(const std::string& key, std::string_view code, Position position);
   void note_repeat(const std::string& key, const tempo::UnlistedFinding& unlisted,
@@ -96,30 +130,29 @@ class TenantFindings {
   void note_by_code(const std::string& key, const tempo::UnlistedFinding& unlisted,
                     std::string_view tenant, const char* hint);
   [[nodiscard]] bool has_room_beside_old() const {
-    return kept_[of_old] > 0 && kept_[of_warning] < cap_;
+    return seen(rule_.mode, of_old) > 0 && seen(rule_.mode, of_warning) < cap_;
   }
-  void end_list();
+  void end_list(Mode mode, Rest rest);
 
   const TextRule& rule_;
   std::size_t cap_;
   FindingCollector collector_;
   EvidenceSet shared_;
+  Asker asker_;
   std::set<std::pair<Position, std::string>> suppressed_;  // with their codes; of the current file
   struct {
     std::vector<Finding> findings;
     std::vector<SuppressedFinding> suppressed;
     std::size_t suppressed_count = 0;
   } noted_;
-  std::array<std::size_t, heaviest> kept_{};  // by weight
-  std::size_t errors_apart_ = 0;
-  std::size_t warnings_apart_ = 0;
-  std::size_t more_ = 0;
-  std::size_t more_errors_ = 0;  // of more_
+  std::vector<SuppressedFinding> listed_suppressed_;
+  std::map<Group, std::array<std::size_t, heaviest>> seen_;  // by weight
+  std::map<Mode, Rest> rest_;
+  Excused excused_;  // of the findings that are not listed
   bool withholds_edits_ = false;
   bool excuses_limits_ = false;
-  bool is_cut_ = false;
+  bool is_closed_ = false;
   bool covers_spent_effort_ = false;
-  std::vector<Finding> always_;
   std::optional<Finding> unlisted_error_;  // the first
 };
 

@@ -36,7 +36,8 @@ def write(serve, policy, certs, tmp_path):
                                              (None, "removed team-a")])
 def test_the_change_is_in_the_log_and_the_audit_annotation(write, new, change):
     annotations, line = write(GOOD_TENANT, new)
-    assert annotations == {"mode": "exempt", "tenant-changes": change}
+    excused = "exempt-user: ingestion.rate_limit_bytes=70000000 for team-a" if new else "exempt-user"
+    assert annotations == {"mode": "exempt", "tenant-changes": change, "excused": excused}
     assert (line["user"], line["exemptUser"], line["tenantsCompared"]) == ("responder", True, True)
     assert [logged["tenant"] for logged in line["tenantChanges"]] == ["team-a"] and "findings" not in line
 

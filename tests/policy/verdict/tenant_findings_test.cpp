@@ -2,6 +2,7 @@
 #include "policy/answer/conclusion.hpp"
 
 #include <gmock/gmock.h>
+#include <stdexcept>
 
 namespace tempo_admission::policy::tenant_findings_test {
 namespace {
@@ -13,6 +14,12 @@ Diagnostic what(std::string code, Severity severity, bool tempo_rejects = false)
   diagnostic.message = "m";
   diagnostic.tempo_rejects = tempo_rejects;
   return diagnostic;
+}
+
+std::vector<Finding> closed(TenantFindings& findings) {
+  Decision decision;
+  std::move(findings).close_into(decision);
+  return decision.findings;
 }
 
 class Cap : public testing::Test {
@@ -33,24 +40,24 @@ class Cap : public testing::Test {
 
 TEST_F(Cap, KeepsAHundredWithoutAWord) {
   note(100, "a/w", Severity::warning);
-  EXPECT_THAT(findings.take(), testing::SizeIs(100));
+  EXPECT_THAT(closed(findings), testing::SizeIs(100));
 }
 
 TEST_F(Cap, IsLiftedForThoseWhoFixEverything) {
   TenantFindings all(FindingCollector(model, std::nullopt), rule, 1000);
   for (int i = 0; i < 300; ++i) all.note("k", what("a/w", Severity::warning, false));
-  EXPECT_THAT(all.take(), testing::SizeIs(300));
+  EXPECT_THAT(closed(all), testing::SizeIs(300));
 }
 
 TEST_F(Cap, IsReportedWhereWarningsAloneReachIt) {
   note(103, "a/w", Severity::warning);
-  EXPECT_EQ(findings.take().back().what.message, "and 3 more findings");
+  EXPECT_EQ(closed(findings).back().what.message, "and 3 more findings");
 }
 
 TEST_F(Cap, DropsWarningsFirstAndCountsThem) {
   note(60, "a/w", Severity::warning);
   note(60, "a/e", Severity::error);
-  const auto all = findings.take();
+  const auto all = closed(findings);
   EXPECT_EQ(count(all, "a/e"), 60);
   EXPECT_EQ(count(all, "a/w"), 40);
   EXPECT_EQ(all.back().what.message, "and 20 more findings");
@@ -59,9 +66,27 @@ TEST_F(Cap, DropsWarningsFirstAndCountsThem) {
 TEST_F(Cap, KeepsEverythingThatTempoRefuses) {
   note(50, "a/e", Severity::error);
   note(150, "a/t", Severity::error, true);
-  const auto all = findings.take();
+  const auto all = closed(findings);
   EXPECT_EQ(count(all, "a/t"), 150);
   EXPECT_EQ(count(all, "a/e"), 0);
+}
+
+TEST_F(Cap, LetsNoOldFaultThatStopsTempoDisplaceAnError) {
+  for (int i = 0; i < 150; ++i)
+    findings.note("k", what("a/t", Severity::error, true), {Evidence::old});
+  note(1, "a/e", Severity::error);
+  EXPECT_EQ(count(closed(findings), "a/e"), 1);
+}
+
+TEST_F(Cap, SparesEveryLoss) {
+  note(150, "a/e", Severity::error);
+  note(3, "change/loses-traces", Severity::warning);
+  EXPECT_EQ(count(closed(findings), "change/loses-traces"), 3);
+}
+
+TEST_F(Cap, FailsTheReviewForAFindingThatComesTooLate) {
+  closed(findings);
+  EXPECT_THROW(note(1, "a/e", Severity::error), std::logic_error);
 }
 
 TEST_F(Cap, AddsWhatOthersCounted) {
@@ -70,12 +95,12 @@ TEST_F(Cap, AddsWhatOthersCounted) {
   result.more_diagnostics = 7;
   Effort effort(100);
   findings.note_unlisted("key", result, effort, [](const auto&) { return false; });
-  EXPECT_EQ(findings.take().back().what.message, "and 7 more findings");
+  EXPECT_EQ(closed(findings).back().what.message, "and 7 more findings");
 }
 
 TEST_F(Cap, TellsAnOldFaultAsAWarning) {
   findings.note("k", what("a/t", Severity::error, true), {Evidence::old});
-  const auto all = findings.take();
+  const auto all = closed(findings);
   EXPECT_EQ(all[0].what.severity, Severity::warning);
   EXPECT_TRUE(all[0].what.tempo_rejects);
 }
@@ -86,7 +111,7 @@ TEST_F(Cap, SaysThatAFaultIsOldInFrontOfABlockToPaste) {
   findings.note("k", old, {Evidence::old});
   Decision part;
   part.rules.emplace_back();
-  part.findings = findings.take();
+  part.findings = closed(findings);
   Decision decision;
   append_part(part, decision);
   const auto& all = decision.findings;

@@ -127,12 +127,9 @@ class ConfigJudge {
   void check_limits_in(Mode mode, Effort& effort) {
     // Returns whether there is room for more.
     const auto report = [&](const Diagnostic& what, bool was_there) {
-      if (mode < config_map_.rule.mode)
-        return findings_.note_in_mode(
-            mode, text_->key, what,
-            evidence_if(was_there && config_map_.has_ratchet(), Evidence::old));
-      note(what, was_there);
-      return !findings_.is_full();
+      findings_.note_in_mode(mode, text_->key, Diagnostic(what),
+                             evidence_if(was_there && config_map_.has_ratchet(), Evidence::old));
+      return findings_.wants_more(mode);
     };
     for (const auto& limit : config_map_.limits_in(mode)) {
       if (!limit.versions.contains(new_config().contents.version)) continue;

@@ -16,7 +16,6 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
-#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/setting.hpp"
@@ -83,9 +82,6 @@ struct Neighbour {
   // A check sets this flag if its verdict depends on the file, and it could not read all of the
   // file. Only then does remark() tell the user.
   bool was_needed_in_vain = false;
-  // Collects the warnings that only both files together reveal. Its findings are appended to the
-  // review's decision at the end.
-  Decision warnings;
 };
 
 // Returns whether the review has a neighbour that should hold tempo.yaml.

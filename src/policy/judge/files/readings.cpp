@@ -117,6 +117,13 @@ const tempo::OverridesJudgement& Readings::overrides(const ConfigMapText& text,
   return judgement;
 }
 
+tempo::SharedJudgement Readings::owner_of(const tempo::OverridesJudgement* judgement) const {
+  for (const auto& [text, entries] : overrides_)
+    for (const auto& entry : entries)
+      if (entry.judgement.get() == judgement) return entry.judgement;
+  return nullptr;
+}
+
 bool may_hold_tenants(const tempo::OverridesJudgement& judgement) {
   return judgement.tempo_accepts != true || judgement.hides_tenants || !judgement.tenants.empty();
 }

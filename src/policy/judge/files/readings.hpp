@@ -99,6 +99,8 @@ class Readings {
   [[nodiscard]] const tempo::OverridesJudgement& overrides(const ConfigMapText& text,
                                                            const TextRule& rule,
                                                            const ChosenVersion& version);
+  // Keeps such a result alive beyond the review; null for any other.
+  [[nodiscard]] tempo::SharedJudgement owner_of(const tempo::OverridesJudgement* judgement) const;
   // Where the object says that its declaration is provisioned; empty if it does not say.
   [[nodiscard]] std::string_view backend() const {
     return object_.annotations().find(tempo::backend_annotation).value_or("");

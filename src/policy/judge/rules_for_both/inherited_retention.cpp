@@ -1,6 +1,5 @@
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 
-#include <cstddef>
 #include <optional>
 #include <set>
 #include <string>
@@ -39,9 +38,8 @@ std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluat
 class InheritedRetention {
  public:
   explicit InheritedRetention(ConfigMapUnderRule& evaluation) : evaluation_(evaluation) {
-    for (const ConfigMapUnderRule* finished : evaluation.files.evaluations())
-      for (const Finding& finding : finished->decision.findings)
-        if (finding.evidence.has(Evidence::retention_limit)) remember_if_new(finding);
+    for (ConfigMapUnderRule* finished : evaluation.files.evaluations())
+      reported_.merge(finished->broken_retentions);
   }
 
   // Checks a ConfigMap that holds both files, or whose other file is in the setup.
@@ -87,7 +85,6 @@ class InheritedRetention {
                                  .fetched = fetched_format_};
     for (const Limit& limit : reconciled_retention_limits(evaluation_)) {
       if (!pay_for_limit(limit, after, model, budget)) return;
-      findings_of_limit_ = 0;
       check_inherited_retention(limit, change, [&](RetentionFinding violation) {
         return add_finding(limit.mode, std::move(violation));
       });
@@ -105,15 +102,13 @@ class InheritedRetention {
     if (is_restored_by_undo(evaluation_, violation.diagnostic, RetentionFrom::both_files))
       evidence.add(Evidence::undo);
     violation.diagnostic.tenant_name = violation.tenant;
-    Finding finding =
-        evaluation_.findings.finding(mode, key_, std::move(violation.diagnostic), evidence);
-    if (remember_if_new(finding) &&
-        evaluation_.findings.collector().add(std::move(finding), evaluation_.decision,
-                                             {.path = retention_path}))
-      ++findings_of_limit_;
+    Finding finding{
+        .mode = mode, .key = key_, .what = std::move(violation.diagnostic), .evidence = evidence};
+    const bool is_reported = remember_if_new(finding) &&
+                             evaluation_.findings.add(std::move(finding), {.path = retention_path});
     // The number of findings must not reveal how many tenants the neighbour has.
     const bool are_tenants_fetched = fetched_format_ == TextFormat::overrides;
-    return findings_of_limit_ < (are_tenants_fetched ? 1 : max_findings);
+    return !is_reported || !are_tenants_fetched;
   }
 
   // Returns false if an earlier finding has the same mode, code and tenant.
@@ -127,7 +122,6 @@ class InheritedRetention {
   std::optional<TextFormat> fetched_format_;
   // The mode, the code and the tenant of each finding so far.
   std::set<std::tuple<Mode, std::string, std::string>> reported_;
-  std::size_t findings_of_limit_ = 0;  // The count starts again for each limit.
 };
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <span>
@@ -24,13 +25,12 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
-#include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
-#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -325,8 +325,7 @@ bool is_about_store(std::string_view path) {
 std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* const> evaluations) {
   std::vector<const Diagnostic*> errors;
   for (const ConfigMapUnderRule* evaluation : evaluations)
-    for (const Finding& finding : evaluation->decision.findings)
-      if (denies(finding)) errors.push_back(&finding.what);
+    std::ranges::copy(evaluation->findings.refusals(), std::back_inserter(errors));
   return errors;
 }
 
@@ -386,15 +385,6 @@ bool sees_all_entries(const FilePair& files, const ConfigMapUnderRule& config_ma
           !neighbour->was_needed_in_vain);
 }
 
-// Adds the loss to the findings of one rule. `key` is the ConfigMap's key at which it is reported.
-void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& config_map) {
-  Finding& finding = loss.finding;
-  finding.rule = config_map.rule.name;
-  finding.key = key;
-  finding.evidence.add(evidence_if(config_map.is_unlabelled, Evidence::unlabelled));
-  config_map.findings.collector().add(std::move(finding), config_map.decision, loss.handling);
-}
-
 }  // namespace
 
 void note_lost_traces(const FilesOfWrite& files) {
@@ -424,7 +414,8 @@ void note_lost_traces(const FilesOfWrite& files) {
     // A position in the neighbour's file would mean nothing in this object.
     if (under_rule_of_file == nullptr) loss.finding.what.position = Position();
     ConfigMapUnderRule& reporting = under_rule_of_file != nullptr ? *under_rule_of_file : *primary;
-    add_loss(std::move(loss), after.file(reporting.rule.format).key, reporting);
+    loss.finding.key = after.file(reporting.rule.format).key;
+    reporting.findings.add(std::move(loss.finding), loss.handling);
   }
 }
 

@@ -91,24 +91,19 @@ Diagnostics with_old_marked(Diagnostics warnings, const Diagnostics& stored) {
   return warnings;
 }
 
-// Adds the warnings to `neighbour.warnings`, which the user gets at the end of the review.
+// Reports the first few warnings. The rest and the suppressed ones are not counted, because their
+// number would reveal how many tenants the neighbour has.
 void keep_neighbour_warnings(Diagnostics warnings, const TempoFile& written,
-                             const ConfigMapUnderRule& config_map) {
+                             ConfigMapUnderRule& config_map) {
   constexpr std::size_t max_neighbour_warnings = 20;
-  Decision& kept_warnings = config_map.review.neighbour->warnings;
-  // The collector applies the policy's suppressions and severities.
-  const auto& collector = config_map.findings.collector();
+  std::size_t kept = 0;
   for (Diagnostic& warning : warnings) {
-    if (kept_warnings.findings.size() == max_neighbour_warnings) return;
-    if (collector.suppresses(warning)) continue;
+    if (config_map.findings.collector().suppresses(warning)) continue;
+    if (kept++ == max_neighbour_warnings) return;
     hide_neighbour(config_map.review, warning);
     // Advice never refuses a write, whatever the rule's mode is.
-    collector.add({.rule = config_map.rule.name,
-                   .mode = config_map.rule.mode,
-                   .key = written.text->key,
-                   .what = std::move(warning),
-                   .evidence = {Evidence::advice}},
-                  kept_warnings);
+    config_map.findings.note(written.text->key, std::move(warning),
+                             {Evidence::advice, Evidence::fetched_file});
   }
 }
 
@@ -116,9 +111,9 @@ void keep_neighbour_warnings(Diagnostics warnings, const TempoFile& written,
 
 // Checks the written file together with the neighbour's file, if the write changes the file.
 void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files) {
-  const ConfigMapUnderRule* evaluation = files.evaluation_of(other_format(neighbour.rule.format));
+  ConfigMapUnderRule* evaluation = files.evaluation_of(other_format(neighbour.rule.format));
   if (evaluation == nullptr || !evaluation->is_selected) return;
-  const ConfigMapUnderRule& config_map = *evaluation;
+  ConfigMapUnderRule& config_map = *evaluation;
   // A deployment tool can create a copy of a ConfigMap, to learn whether the real write would be
   // refused. These warnings never refuse, and are left to the real write.
   if (config_map.review.is_of_copy) return;

@@ -11,7 +11,6 @@ namespace tempo_admission::policy {
 // Checks the written file together with the neighbour's file. A mistake only gets a warning,
 // because the user may be about to update the neighbour too. The warnings never quote the
 // neighbour, because the user may have no right to read it.
-// They are added to the `warnings` of the review's neighbour.
 void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

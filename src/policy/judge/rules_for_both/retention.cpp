@@ -1,6 +1,5 @@
 #include "policy/judge/rules_for_both/retention.hpp"
 
-#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -102,9 +101,7 @@ class RetentionJudge {
                    .is_old = is_unchanged});
     check_retention(limit_, format, retentions, stored, [this](RetentionFinding violation) {
       if (!is_needless_advice(violation)) add_finding(std::move(violation));
-      // Warnings must not crowd out an error, so only errors end the search.
-      const bool wants_more_findings = error_count_ < max_per_severity_;
-      return wants_more_findings;
+      return true;  // pay_for_limit() has paid for every tenant.
     });
   }
 
@@ -131,32 +128,19 @@ class RetentionJudge {
     if (!violation.is_old && !violation.is_advice &&
         is_restored_by_undo(config_map_, violation.diagnostic, source))
       evidence.add(Evidence::undo);
-    Finding finding =
-        config_map_.findings.finding(limit_.mode, key_, std::move(violation.diagnostic), evidence);
+    Finding finding{.mode = limit_.mode,
+                    .key = key_,
+                    .what = std::move(violation.diagnostic),
+                    .evidence = evidence};
     if (!violation.field.empty())
       finding.broken_limit = broken_limit(limit_, "the retention", violation.field);
-    add_within_cap(std::move(finding));
-  }
-
-  // Errors and warnings are capped separately. The collector settles the severity while it adds a
-  // finding, so a finding beyond its cap has to be added first and then taken out again.
-  void add_within_cap(Finding finding) {
-    Decision& decision = config_map_.decision;
-    const bool is_added = config_map_.findings.collector().add(std::move(finding), decision,
-                                                               {.path = retention_path});
-    if (!is_added) return;  // The policy suppresses the finding.
-    const bool is_error = decision.findings.back().what.severity == Severity::error;
-    std::size_t& count = is_error ? error_count_ : warning_count_;
-    ++count;
-    if (count > max_per_severity_) decision.findings.pop_back();
+    config_map_.broken_retentions.emplace(limit_.mode, finding.what.code, violation.tenant);
+    config_map_.findings.add(std::move(finding), {.path = retention_path});
   }
 
   ConfigMapUnderRule& config_map_;
   const Limit& limit_;
   const std::string& key_;
-  std::size_t max_per_severity_ = std::max(max_findings, config_map_.review.terms.max_findings);
-  std::size_t error_count_ = 0;
-  std::size_t warning_count_ = 0;
 };
 
 // Checks the new file `text` against each limit. `stored_text` is the file that it replaces, or

@@ -6,7 +6,7 @@
 
 namespace tempo_admission::policy {
 
-// Adds a finding to `config_map.decision` for each retention that breaks a limit. `config_map` is
+// Adds a finding to `config_map.findings` for each retention that breaks a limit. `config_map` is
 // the ConfigMap together with one rule of the policy. Call this after that rule's other checks.
 //
 // A retention depends on two files, tempo.yaml and the overrides file. The rule checks one file.

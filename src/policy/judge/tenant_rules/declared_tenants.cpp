@@ -189,11 +189,9 @@ class DeclaredJudge {
           findings_.note(
               key, what,
               evidence_if(are_errors_old() || revocation_despite(what) != nullptr, Evidence::old));
-          if (!effort.spend(steps_of(for_finding), "describing what is wrong"))
-            note_content(key, yaml::too_costly(effort, {}));
-          const bool is_last = findings_.is_full() || effort.is_spent();
-          if (is_last) findings_.leave_rest();
-          return !is_last;
+          if (findings_.wants_more(config_map_.rule.mode, effort, for_finding)) return true;
+          if (effort.is_spent()) note_content(key, yaml::too_costly(effort, {}));
+          return false;
         });
   }
 

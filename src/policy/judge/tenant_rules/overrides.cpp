@@ -154,16 +154,24 @@ class OverridesJudge {
     for (const Mode mode : {Mode::warn, Mode::audit})
       note_limits_in(mode, text, judgement, ratchet);
     // The cap on findings has hidden these, and must not change the verdict.
-    for (const tempo::Tenant* tenant : lost_rates_) findings_.note(text.key, lost_rate(*tenant));
+    for (const tempo::Tenant* tenant : lost_rates_)
+      findings_.note(text.key, lost_rate(*tenant), evidence_of_lost_rate());
+  }
+
+  [[nodiscard]] EvidenceSet evidence_of_lost_rate() const {
+    const ChangeHistory* history = config_map_.review.history;
+    // A policy that raises the code refuses such an entry in any write.
+    if (history != nullptr && history->is_undo() &&
+        !findings_.collector().is_error(code::overrides_no_rate_limit))
+      return {Evidence::outage, Evidence::undo};
+    return {Evidence::outage};
   }
 
   // The tenants whose missing rate is an error in this update.
   [[nodiscard]] std::set<const tempo::Tenant*> refused_rates(
       const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after) const {
-    const Review& review = config_map_.review;
-    EvidenceSet evidence{Evidence::outage};
-    if (review.history != nullptr && review.history->is_undo()) evidence.add(Evidence::undo);
-    if (findings_.collector().enforcement_of(evidence) != Enforcement::refused_until_confirmed)
+    if (findings_.collector().enforcement_of({Evidence::outage}) !=
+        Enforcement::refused_until_confirmed)
       return {};
     auto lost = tenants_that_lose_their_rate(before, after);
     std::erase_if(lost, [&](const tempo::Tenant* one) {
@@ -213,7 +221,7 @@ class OverridesJudge {
     if (tenant != nullptr) advised.tenant_name = tenant->name;
     const bool loses_rate =
         what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0;
-    EvidenceSet evidence = evidence_if(loses_rate, Evidence::outage);
+    EvidenceSet evidence = loses_rate ? evidence_of_lost_rate() : EvidenceSet();
     if (ratchet.is_old(what, tenant))
       evidence.add(Evidence::old);
     else if (!what.from_policy && ratchet.was_warned_of(what, tenant))
@@ -271,10 +279,10 @@ class OverridesJudge {
       goes_on = goes_on && check_limits(limits, tenant, effort, [&](Diagnostic what) {
                   what.tenant_name = tenant.name;
                   const bool is_old = ratchet.is_old(what, &tenant);
-                  return (spare_operator_entry(config_map_, mode, tenant, what) ||
-                          findings_.note_in_mode(mode, text.key, std::move(what),
-                                                 evidence_if(is_old, Evidence::old))) &&
-                         effort.spend(steps_of(for_finding), "describing what is wrong");
+                  if (!spare_operator_entry(config_map_, mode, tenant, what))
+                    findings_.note_in_mode(mode, text.key, std::move(what),
+                                           evidence_if(is_old, Evidence::old));
+                  return findings_.wants_more(mode, effort, for_finding);
                 });
     if (effort.is_spent()) findings_.note_in_mode(mode, text.key, yaml::too_costly(effort, {}));
   }
@@ -282,11 +290,9 @@ class OverridesJudge {
   // With all the errors that are kept, the verdict is known.
   bool is_to_go_on(const std::string& key) {
     Effort& effort = after_.effort();
-    if (!effort.spend(steps_of(for_finding), "describing what is wrong"))
-      findings_.note(key, yaml::too_costly(effort, {}));
-    const bool is_last = findings_.is_full() || effort.is_spent();
-    if (is_last) findings_.leave_rest();
-    return !is_last;
+    if (findings_.wants_more(config_map_.rule.mode, effort, for_finding)) return true;
+    if (effort.is_spent()) findings_.note(key, yaml::too_costly(effort, {}));
+    return false;
   }
 
   ConfigMapUnderRule& config_map_;

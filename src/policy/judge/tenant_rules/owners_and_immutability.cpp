@@ -12,6 +12,7 @@
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/verdict/tenant_findings.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/deletion.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -20,17 +21,14 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Adds the findings to the decision, and starts each message with `consequence`. A finding is
-// skipped if the decision already has a finding with the same rule and code.
-void add_unless_known(TenantFindings& findings, std::string_view consequence, Decision& decision) {
-  for (auto& finding : findings.take()) {
-    const bool is_reported = std::ranges::any_of(decision.findings, [&](const Finding& reported) {
-      return reported.rule == finding.rule && reported.what.code == finding.what.code;
-    });
-    if (is_reported) continue;
-    finding.what.message.insert(0, consequence);
-    decision.findings.push_back(std::move(finding));
-  }
+// Reports the finding with `consequence` in front, unless the rule already has one with that code.
+void add_unless_known(Finding finding, std::string_view consequence, TenantFindings& findings) {
+  const auto has_same_code = [&](const Finding& other) {
+    return other.what.code == finding.what.code;
+  };
+  if (std::ranges::any_of(findings.listed(), has_same_code)) return;
+  finding.what.message.insert(0, consequence);
+  findings.add(std::move(finding));
 }
 
 bool becomes_immutable(const kube::AdmissionRequest& request) {
@@ -55,21 +53,27 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
   deleted.was_selected = true;  // The rule selects the old object, as in the real request.
   const auto run_usual_checks = kind_of(deleted.rule.format).check;
   run_usual_checks(deleted);
-  add_unless_known(deleted.findings, "a new ownerReference lets Kubernetes delete this ConfigMap: ",
-                   config_map.decision);
+  std::move(deleted.findings).close_into(deleted.decision);
+  constexpr std::string_view consequence =
+      "a new ownerReference lets Kubernetes delete this ConfigMap: ";
+  for (Finding& finding : deleted.decision.findings)
+    add_unless_known(std::move(finding), consequence, config_map.findings);
+  for (SuppressedFinding& suppressed : deleted.decision.suppressed)
+    add_unless_known(std::move(suppressed.finding), consequence, config_map.findings);
 }
 
 // The data of an immutable ConfigMap can never change again. So the user must be among the rule's
 // `allowedChangers`, as for a change of the tenants.
 void check_freeze(ConfigMapUnderRule& config_map) {
-  TenantFindings findings(config_map.review.collector(), config_map.rule);
   // The user is checked only if the request comes from the API server. An offline check has none.
   const auto source_of_request = config_map.review.terms.asker;
   auto refusals = check_changer(config_map.rule, config_map.request, source_of_request);
   // A finding needs a data key as its location, even if it concerns the whole ConfigMap.
   const std::string& reported_key = config_map.rule.keys.front();
-  findings.note_all(reported_key, std::move(refusals));
-  add_unless_known(findings, "immutable: true blocks all later changes: ", config_map.decision);
+  for (Diagnostic& refusal : refusals)
+    add_unless_known(
+        {.mode = config_map.rule.mode, .key = reported_key, .what = std::move(refusal)},
+        "immutable: true blocks all later changes: ", config_map.findings);
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 
 namespace tempo_admission::policy {
 
-// Checks both updates against `config_map.rule`, and adds the findings to `config_map.decision`.
+// Checks both updates against `config_map.rule`, and adds the findings to `config_map.findings`.
 // A user who adds an ownerReference must be allowed to delete the ConfigMap. A user who sets
 // `immutable: true` must be allowed to change the tenants.
 void check_owners_and_immutability(ConfigMapUnderRule& config_map);

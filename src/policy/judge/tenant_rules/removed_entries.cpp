@@ -104,7 +104,7 @@ constexpr std::uint64_t base_steps_per_removal = steps_of(for_tenant);
 constexpr std::uint64_t steps_per_removal_warning = steps_of(for_finding);
 
 // Checks what each removed tenant inherits against the limits in one mode (enforce, warn or audit).
-// The check stops when the budget runs out, or when there is no room for more warnings.
+// The check stops when the budget runs out.
 void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& diff, Effort& budget) {
   const std::vector<Limit> limits = limits_on_values(config_map.tenant_limits_in(mode));
   if (limits.empty()) return;
@@ -119,15 +119,14 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
   // This adds one warning, and returns whether the check may go on.
   const LimitReport warn = [&](Diagnostic breach) {
     blame_removal(breach, stand_in.name, inherited->source);
-    const bool has_room_for_more =
-        config_map.findings.note_in_mode(mode, diff.key, std::move(breach), {Evidence::advice});
-    return has_room_for_more && pay(steps_per_removal_warning);
+    config_map.findings.note_in_mode(mode, diff.key, std::move(breach), {Evidence::advice});
+    return pay(steps_per_removal_warning);
   };
   for (const TenantPair& pair : diff.pairs) {
     if (!is_removed_tenant(pair)) continue;
     stand_in.name = pair.before->name;
     const bool may_go_on = pay(steps_per_removal) && check_limits(limits, stand_in, budget, warn);
-    if (!may_go_on) return;
+    if (!may_go_on) return config_map.findings.leave_rest(mode);
   }
 }
 

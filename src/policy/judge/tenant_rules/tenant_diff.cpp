@@ -318,7 +318,7 @@ class KeyComparison {
   // Lists the changes for the audit log, unless another rule has listed them for the same forms.
   void record_changes_once(const ParsedForm* stored, const ParsedForm* updated, FileDiff& file) {
     if (config_map_.readings.recorded.emplace(stored, updated).second)
-      file.changes = changes_between(file.pairs);
+      file.changes = changes_between(file.pairs, config_map_.readings.after.owner_of(updated));
   }
 
   const ConfigMapUnderRule& config_map_;

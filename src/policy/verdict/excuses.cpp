@@ -1,0 +1,138 @@
+#include "policy/verdict/excuses.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/tempo/secret.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// These bound the work for any input. Tempo refuses a longer name.
+constexpr std::size_t max_excused_violations = 5000;
+constexpr std::size_t max_excused_name_bytes = 256;
+
+void record_for_tenants(Excuse excuse, const Finding& finding, Excused& excused) {
+  if (excuse == Excuse::none) return;
+  if (excuse == Excuse::ratchet) return record_excuse(ExcusedViolation{.excuse = excuse}, excused);
+  const auto record = [&](std::string_view tenant) {
+    record_excuse({.excuse = excuse, .tenant = std::string(tenant), .code = finding.what.code},
+                  excused);
+  };
+  if (finding.losing_tenants.empty()) record(shown_tenant(finding.what));
+  std::ranges::for_each(finding.losing_tenants, record);
+}
+
+Excused numbers_of_exempt_user(const Decision& decision) {
+  Excused excused;
+  for (const TenantChange& change : decision.changes) {
+    const auto record = [&](const TenantChange& set) {
+      if (set.sets_number)
+        record_excuse({.excuse = Excuse::exempt_user,
+                       .tenant = change.tenant,
+                       .field = set.field,
+                       .value = set.after},
+                      excused);
+    };
+    record(change);
+    std::ranges::for_each(first_values_of(change), record);
+    if (excused.is_cut) break;
+  }
+  if (excused.empty()) excused.violations.insert({.excuse = Excuse::exempt_user});
+  excused.is_cut |= decision.lacks_changes;
+  return excused;
+}
+
+// Equal entries merge, so the record does not reveal how many tenants it hides.
+void hide_secret_names(const kube::AdmissionRequest& request, Excused& excused) {
+  for (ExcusedViolation violation : std::exchange(excused.violations, {})) {
+    if (request.is_core("Secret")) violation.tenant.clear();
+    tempo::redact(violation.tenant);
+    tempo::redact_urls(violation.tenant);
+    excused.violations.insert(excused.violations.end(), std::move(violation));
+  }
+}
+
+// The review of an operator resource gets only the listed findings of its files.
+bool may_lack_violations(const kube::AdmissionRequest& request, const Decision& decision) {
+  const bool has_only_lists = !request.kind.group.empty();
+  return (has_only_lists && decision.suppressed_count > decision.suppressed.size()) ||
+         std::ranges::any_of(decision.findings, [&](const Finding& finding) {
+           return finding.omitted && (has_only_lists || finding.omitted->is_cut);
+         });
+}
+
+}  // namespace
+
+std::string_view to_string(Excuse excuse) {
+  static constexpr auto names = std::to_array<std::string_view>(
+      {"", "ratchet", "confirmation", "suppression", "undo", "severity", "failing-pods",
+       "never-refused", "dry-run", "uncertain", "unlabelled", "warn-mode", "audit-mode",
+       "exempt-user"});
+  static_assert(names.size() == static_cast<std::size_t>(Excuse::exempt_user) + 1);
+  return names.at(static_cast<std::size_t>(excuse));
+}
+
+Excuse excuse_of_mode(Mode mode, EvidenceSet evidence) {
+  if (mode == Mode::enforce) return Excuse::none;
+  if (evidence.has(Evidence::unlabelled)) return Excuse::unlabelled;
+  return mode == Mode::warn ? Excuse::warn_mode : Excuse::audit_mode;
+}
+
+void record_excuse(ExcusedViolation violation, Excused& excused) {
+  if (violation.excuse == Excuse::none) return;
+  if (violation.tenant.size() > max_excused_name_bytes) violation.tenant.clear();
+  if (violation.excuse == Excuse::ratchet)
+    ++excused.old;
+  else if (excused.violations.size() < max_excused_violations)
+    excused.violations.insert(std::move(violation));
+  else
+    excused.is_cut = true;
+}
+
+void record_excuse(const Finding& finding, Excused& excused) {
+  if (finding.evidence.has(Evidence::patched_if_enforced)) return;
+  const bool is_error = finding.what.severity == Severity::error;
+  record_for_tenants(is_error ? excuse_of_mode(finding.mode, finding.evidence) : finding.excuse,
+                     finding, excused);
+}
+
+void record_excuse(const SuppressedFinding& suppressed, Excused& excused) {
+  const Finding& finding = suppressed.finding;
+  const Excuse by_policy = is_about_loss(finding.what) ? Excuse::confirmation : Excuse::suppression;
+  const bool is_error = finding.what.severity == Severity::error;
+  record_for_tenants(is_error ? by_policy : std::min(by_policy, finding.excuse), finding, excused);
+}
+
+void append_excuses(Excused part, Excused& excused) {
+  excused.violations.merge(part.violations);
+  excused.old += part.old;
+  excused.is_cut |= part.is_cut;
+}
+
+Excused excuses_of(const Question& question, const Decision& decision) {
+  if (decision.is_of_exempt_user) return numbers_of_exempt_user(decision);
+  // No Tempo reads a copy, and a later webhook may still repair a Service.
+  const bool is_before_patch =
+      question.phase == kube::Phase::mutate && question.request.is_core("Service");
+  if (!decision.allowed || decision.is_of_copy || is_before_patch) return {};
+  Excused excused = decision.excused;
+  for (const Finding& finding : decision.findings) record_excuse(finding, excused);
+  for (const SuppressedFinding& one : decision.suppressed) record_excuse(one, excused);
+  excused.is_cut |= may_lack_violations(question.request, decision);
+  hide_secret_names(question.request, excused);
+  return excused;
+}
+
+}  // namespace tempo_admission::policy
