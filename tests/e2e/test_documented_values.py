@@ -56,7 +56,7 @@ def test_the_log_says_who_changed_a_limit(cluster, reader, installation):
     assert cluster.api.create(tenants(namespace, GOOD_OVERRIDES, "runtime")).ok
     assert cluster.api.replace(tenants(namespace, GOOD_OVERRIDES.replace("1000000", "1500000"), "runtime")).ok
     command, = shell_blocks(OPERATE["Who changed a limit"])
-    _, search = command.strip().split(" | ")  # Only a kubelet could answer the first half.
+    _, search = command.strip().split(" |\n")  # Only a kubelet could answer the first half.
 
     def lines_about_the_change():
         (reader.folder / "log").write_text("".join(replica.process.output() for replica in installation.replicas))

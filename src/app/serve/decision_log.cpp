@@ -12,6 +12,13 @@ namespace {
 
 // Together with the bound on each string this bounds the line for any object: docs/limits.md.
 constexpr std::size_t max_items = 20;
+// The lists for an auditor go on until the line has this size. The lines of both phases of a write
+// then fit into the log's queue together.
+constexpr std::size_t max_record_bytes = (LogChannel::limit_bytes / 2) - (std::size_t{64} << 10);
+
+bool has_room(const TextBuffer& written, std::size_t items) {
+  return items < max_items || written.text().size() < max_record_bytes;
+}
 
 std::uint64_t microseconds(std::chrono::nanoseconds duration) {
   return static_cast<std::uint64_t>(
@@ -84,6 +91,17 @@ void add_finding(JsonWriter& line, const policy::Finding& finding) {
   line.end_object();
 }
 
+void add_finding_count(JsonWriter& line, const policy::Decision& decision) {
+  std::size_t count = 0;
+  bool is_cut = false;
+  for (const policy::Finding& finding : decision.findings) {
+    count += finding.omitted ? finding.omitted->errors + finding.omitted->warnings : 1;
+    is_cut |= finding.omitted && finding.omitted->is_cut;
+  }
+  line.number("findingCount", count);
+  if (is_cut) line.boolean("atLeast", true);
+}
+
 // Losses come first, so that the line which an alert leads to has them however many others it cuts.
 void add_findings(JsonWriter& line, const policy::Decision& decision) {
   if (decision.findings.empty()) return;
@@ -94,20 +112,56 @@ void add_findings(JsonWriter& line, const policy::Decision& decision) {
   for (const policy::Finding& finding : decision.findings)
     if (!policy::is_about_loss(finding.what) && items++ < max_items) add_finding(line, finding);
   line.end_list();
-  line.number("findingCount", decision.findings.size());
+  add_finding_count(line, decision);
 }
 
 bool is_of_access(const policy::TenantChange& change) {
   return change.what == policy::TenantChange::What::access;
 }
 
-void add_tenant_changes(JsonWriter& line, const policy::Decision& decision) {
+void add_excused(JsonWriter& line, const TextBuffer& written, const policy::Excused& excused) {
+  if (excused.empty()) return;
+  line.begin_object("excused");
+  line.begin_list("violations");
+  std::size_t items = 0;
+  for (const policy::ExcusedViolation& one : excused.violations) {
+    if (!has_room(written, items++)) break;
+    line.begin_object();
+    line.text("excuse", to_string(one.excuse));
+    if (!one.code.empty()) line.text("code", one.code);
+    if (!one.tenant.empty()) line.text("tenant", one.tenant);
+    if (!one.field.empty()) line.text("field", one.field).text("new", one.value);
+    line.end_object();
+  }
+  line.end_list();
+  line.number("count", excused.violations.size()).number("oldCount", excused.old);
+  if (excused.is_cut) line.boolean("atLeast", true);
+  line.end_object();
+}
+
+void add_first_values(JsonWriter& line, const TextBuffer& written,
+                      const policy::TenantChange& added) {
+  const auto values = first_values_of(added);
+  if (values.empty()) return;
+  line.begin_list("values");
+  auto value = values.begin();
+  for (; value != values.end() && written.text().size() < max_record_bytes; ++value) {
+    line.begin_object();
+    line.text("field", value->field).text("new", value->after);
+    line.end_object();
+  }
+  line.end_list();
+  if (value != values.end()) line.number("valueCount", values.size());
+}
+
+void add_tenant_changes(JsonWriter& line, const TextBuffer& written,
+                        const policy::Decision& decision) {
   using What = policy::TenantChange::What;
   if (std::ranges::all_of(decision.changes, is_of_access)) return;
   line.begin_list("tenantChanges");
   std::size_t items = 0;
   for (const policy::TenantChange& change : decision.changes) {
-    if (is_of_access(change) || items++ >= max_items) continue;
+    if (is_of_access(change) || !has_room(written, items++)) continue;
     line.begin_object();
     line.text("tenant", change.tenant);
     line.text("change", change.what == What::added     ? "added"
@@ -116,6 +170,7 @@ void add_tenant_changes(JsonWriter& line, const policy::Decision& decision) {
     if (!change.field.empty()) {
       line.text("field", change.field).text("old", change.before).text("new", change.after);
     }
+    add_first_values(line, written, change);
     line.end_object();
   }
   line.end_list();
@@ -155,7 +210,6 @@ void add_verdict(JsonWriter& line, const policy::Policy& policy, kube::Phase pha
   if (decision.tempo_runs) line.boolean("tempoRuns", *decision.tempo_runs);
   if (decision.is_of_exempt_user)
     line.boolean("exemptUser", true).boolean("tenantsCompared", !decision.lacks_changes);
-  add_tenant_changes(line, decision);
   add_access_changes(line, decision);
 }
 
@@ -180,6 +234,8 @@ void DecisionLog::write(const policy::Policy& policy, kube::Phase phase,
   if (admission.http_status == 200) {
     add_who_and_what(line, admission.request);
     add_verdict(line, policy, phase, admission.decision);
+    add_excused(line, line_, admission.decision.excused);
+    add_tenant_changes(line, line_, admission.decision);
   } else {
     line.number("status", admission.http_status).text("error", admission.error);
   }

@@ -1,0 +1,69 @@
+"""The log has every change of a tenant, and the guide's command prints each allowed write once."""
+
+import json
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+from guarded_cluster import GuardedCluster
+from support.program import wait_until
+from support.writes import rate, tenants
+
+RULES = "extends: default\nmode: enforce\ntenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 8MB}]}]\n"
+FIELDS = ("rate_limit_bytes", "burst_size_bytes", "max_traces_per_user")
+
+
+@pytest.fixture
+def cluster(certs, tmp_path):
+    with GuardedCluster(certs, tmp_path, RULES) as started:
+        yield started
+
+
+def logged(cluster, count):
+    wait_until(lambda: len(cluster.server.lines("admission decision")) == count, "each review is logged")
+    return cluster.server.lines("admission decision")
+
+
+def tier(names, value):
+    return tenants({name: {"ingestion": dict.fromkeys(FIELDS, value)} for name in names})
+
+
+def test_three_thousand_tenants_are_added_and_changed(cluster):
+    names = [f"branch-{n}" for n in range(3000)]
+    assert cluster.write(tier(names, 6000000)).is_allowed and cluster.write(tier(names, 7000000)).is_allowed
+    _, added, _, changed = logged(cluster, 4)
+    everything = {(name, f"ingestion.{field}") for name in names for field in FIELDS}
+    assert {(one["tenant"], value["field"]) for one in added["tenantChanges"] for value in one["values"]} == everything
+    assert {(one["tenant"], one["field"]) for one in changed["tenantChanges"] if one["new"] == "7000000"} == everything
+
+
+def test_a_line_is_cut_beside_the_full_count_and_not_dropped(cluster):
+    names = [f"{n:0140}x" for n in range(3300)]
+    cluster.store(tier(names, 6000000))
+    assert cluster.write(tier(names, 7000000)).is_allowed
+    for line in logged(cluster, 2):
+        assert 5000 < len(line["tenantChanges"]) < line["tenantChangeCount"] == 9900
+
+
+def test_a_new_tenant_shows_numbers_and_tempos_names_but_no_free_text(cluster):
+    generator = {"processors": ["span-metrics"], "trace_id_label_name": "private_word", "remote_write_headers": {"X-Key": "123456789"}}
+    assert cluster.write(tenants({"pier": rate(3, metrics_generator=generator)})).is_allowed
+    added, = logged(cluster, 2)[-1]["tenantChanges"]
+    assert {value["new"] for value in added["values"]} == {"3000000", "20000000", "span-metrics", "<redacted>"}
+
+
+@pytest.mark.skipif(not shutil.which("jq"), reason="jq is not installed")
+def test_the_guide_prints_each_allowed_write_once(cluster, tmp_path):
+    page = (Path(__file__).parents[3] / "docs/operations.md").read_text()
+    command = re.search(r"jq .*", page.split("## Who changed a limit")[1])[0]
+    cluster.store(tenants({"pier": 3}))
+    cluster.write(tenants({"pier": 4}), dry_run=True, user="trying")
+    cluster.write(tenants({"pier": 9}), phases=["validate"], user="refused")
+    cluster.write(tenants({"pier": 5}), user="changing")
+    cluster.write(tenants({"pier": 5}), user="repeating")
+    logged(cluster, 7)
+    log = "no JSON\n" + (tmp_path / "serve.log").read_text()
+    printed = json.loads(subprocess.run(["sh", "-c", command], input=log, text=True, capture_output=True, check=True).stdout)
+    assert (printed["user"], printed["tenantChanges"][0]["new"]) == ("changing", "5000000")
