@@ -297,6 +297,7 @@ void StoredObjects::sum_up_namespaces() {
     NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
     Summary summary;
     row.errors += (summary += result).errors;
+    row.is_cut |= summary.is_cut;
     row.cannot_restart |= std::ranges::any_of(result.findings, prevents_restart);
     if (std::ranges::any_of(result.findings, is_certain_wrong_scrape))
       row.wrongly_scraped.insert(name_in_namespace(result));

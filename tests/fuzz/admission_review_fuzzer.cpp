@@ -15,6 +15,7 @@
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
+#include "tempo_admission/policy/probe.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -169,6 +170,11 @@ void check_phase(const Webhook& webhook, std::string_view text, kube::Phase phas
   expect(
       webhook.mode != Mode::audit || (response["allowed"] == true && !response.contains("patch")),
       "audit mode neither refuses nor patches");
+  expect(!is_probe(admission.request) ||
+             (response.contains("warnings") &&
+              probe_answer_in(response["warnings"][0].get<std::string>()) ==
+                  answer_to_probe(webhook.policy, phase)),
+         "a probe is answered in the first warning");
   check_idempotent(webhook, request, response);
   expect(webhook.admit(admitter, phase, text).body == admission.body,
          "the same bytes give the same answer");

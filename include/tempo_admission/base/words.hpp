@@ -45,6 +45,11 @@ template <class Words>
   return std::to_string(count) + ' ' + noun + (count == 1 ? "" : "s");
 }
 
+// What to put before a count, which is only a minimum if the search for it was cut.
+[[nodiscard]] inline std::string at_least_if(bool is_cut) {
+  return is_cut ? "at least " : "";
+}
+
 // True for the section itself and what is in it: "read.a" and "read" are at or below "read". Case
 // counts.
 [[nodiscard]] inline bool is_at_or_below(std::string_view path, std::string_view section) {

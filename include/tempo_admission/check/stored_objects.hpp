@@ -97,6 +97,7 @@ struct NamespaceReadiness {
   std::set<std::string> unread_secrets = {};  // that a rule guards
   std::set<std::string> wrongly_scraped = {};
   std::size_t errors = 0;
+  bool is_cut = false;            // a search ended early, so there may be more errors
   bool cannot_restart = false;    // one of those errors keeps Tempo's next pod from starting
   bool is_exempt = false;         // the policy leaves the namespace alone
   bool is_complete = false;       // the scan has listed and judged everything

@@ -114,17 +114,19 @@ OrderedJson to_json(const check::ListedInstallation& installation) {
 }
 
 OrderedJson to_json(const Summary& summary) {
-  return {{"files", summary.files},
-          {"objects", summary.objects},
-          {"selected", summary.selected},
-          {"allowed", summary.allowed},
-          {"denied", summary.denied},
-          {"patched", summary.patched},
-          {"errors", summary.errors},
-          {"warnings", summary.warnings},
-          {"suppressed", summary.suppressed},
-          {"notJudged", summary.not_judged},
-          {"skippedFiles", summary.skipped.all()}};
+  OrderedJson counts{{"files", summary.files},
+                     {"objects", summary.objects},
+                     {"selected", summary.selected},
+                     {"allowed", summary.allowed},
+                     {"denied", summary.denied},
+                     {"patched", summary.patched},
+                     {"errors", summary.errors},
+                     {"warnings", summary.warnings},
+                     {"suppressed", summary.suppressed},
+                     {"notJudged", summary.not_judged},
+                     {"skippedFiles", summary.skipped.all()}};
+  if (summary.is_cut) counts["atLeast"] = true;
+  return counts;
 }
 
 // One object, written as its parts come.

@@ -85,8 +85,8 @@ class MarkdownWriter : public ReportWriter {
   [[nodiscard]] std::string counts() const {
     if (listed_ == Listed::of_cluster) return counts_of_findings(summary_, unannotated_);
     if (!has_objects_)
-      return subject_of_counts(installations_, summary_) + counted(summary_.errors, "error") +
-             ", " + counted(summary_.warnings, "warning");
+      return subject_of_counts(installations_, summary_) + at_least_if(summary_.is_cut) +
+             counted(summary_.errors, "error") + ", " + counted(summary_.warnings, "warning");
     return counted(summary_.objects, "object") + ", " + std::to_string(summary_.selected) +
            " judged: " + std::to_string(summary_.denied) + " denied, " +
            std::to_string(summary_.patched) + " patched";

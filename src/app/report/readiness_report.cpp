@@ -135,7 +135,8 @@ Table readiness_table(const check::StoredReport& scan, Tenants tenants) {
   Table rows{
       {"namespace", "mode", "errors", "would refuse", "would patch", "not guarded", "to enforce"}};
   for (const auto& [name, row] : scan.namespaces)
-    rows.push_back({name, std::string(to_string(row.mode)), std::to_string(row.errors),
+    rows.push_back({name, std::string(to_string(row.mode)),
+                    at_least_if(row.is_cut) + std::to_string(row.errors),
                     refused_cell(row, tenants),
                     row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
                     first_and_more(row.unguarded), readiness_cell(row)});

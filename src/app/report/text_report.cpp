@@ -180,7 +180,7 @@ void put_counts(TerminalText& text, const std::string& subject, const Summary& s
   if (summary.skipped.all() > 0)
     text.put("skipped: " + skipped_text(summary.skipped), Style::dim).end_line();
   text.put(summary.is_preview ? "nothing was written; these changes would leave " : subject);
-  text.put(summary.is_cut ? "at least " : "").put(counted(summary.errors, "error") + ", ");
+  text.put(at_least_if(summary.is_cut)).put(counted(summary.errors, "error") + ", ");
   text.put(counted(summary.warnings, "warning"));
   if (summary.suppressed > 0) text.put(", " + std::to_string(summary.suppressed) + " suppressed");
   if (summary.not_judged > 0) text.put(", " + std::to_string(summary.not_judged) + " not judged");

@@ -41,7 +41,8 @@ std::string fault_in(const check::NamespaceReadiness& row) {
            first_few(Lines(row.wrongly_scraped.begin(), row.wrongly_scraped.end()), 1);
   if (!row.blocked.empty()) return "edits would be refused";
   if (!row.audited.empty()) return "an audited rule or limit is violated";
-  if (row.errors > 0) return counted(row.errors, "stored error") + " to fix";
+  if (row.errors > 0)
+    return at_least_if(row.is_cut) + counted(row.errors, "stored error") + " to fix";
   return row.unguarded.empty() ? "" : "an object is not guarded";
 }
 

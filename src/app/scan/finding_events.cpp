@@ -48,8 +48,8 @@ std::string event_message(const check::CheckResult& result) {
   };
   const policy::Finding& first = std::ranges::max_element(result.findings, {}, is_error)->finding;
   const Diagnostic& what = first.what;
-  std::string text =
-      counted(summary.errors, "error") + ", " + counted(summary.warnings, "warning") + ": ";
+  std::string text = at_least_if(summary.is_cut) + counted(summary.errors, "error") + ", " +
+                     counted(summary.warnings, "warning") + ": ";
   if (what.position.known()) text += first.key + ':' + std::to_string(what.position.line) + ": ";
   text += policy::message_with_tenant(what) + " [" + what.code + ']' +
           (what.hint.empty() ? "" : "; " + what.hint);

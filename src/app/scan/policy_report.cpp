@@ -1,5 +1,6 @@
 #include "app/scan/policy_report.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -70,9 +71,19 @@ class ReportResults {
 // In these APIs `error` means that an object could not be judged, so our error is `fail`.
 nlohmann::json report_results_of(const CheckResult& result, const std::string& uid) {
   ReportResults results(uid);
+  // The summary has only numbers, so the first result says if they are minimums.
+  const auto is_cut = [](const ReportedFinding& found) {
+    return found.finding.omitted && found.finding.omitted->is_cut;
+  };
+  if (const auto cut = std::ranges::find_if(result.findings, is_cut);
+      cut != result.findings.end()) {
+    policy::Finding notice = cut->finding;
+    notice.what.message = "there are at least as many findings as the summary counts";
+    results.add(notice, "warn");
+  }
   for (const Severity severity : {Severity::error, Severity::warning})
     for (const ReportedFinding& found : result.findings)
-      if (found.finding.what.severity == severity)
+      if (found.finding.what.severity == severity && !is_cut(found))
         results.add(found.finding, severity == Severity::error ? "fail" : "warn");
   for (const SuppressedReport& one : result.suppressed) results.add(one.reported.finding, "skip");
   return results.take();

@@ -151,6 +151,7 @@ Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gau
   JsonWriter line = begin_line(text, LogLevel::info, "scanned");
   line.number("objects", summary.objects).number("selected", summary.selected);
   line.number("errors", summary.errors).number("warnings", summary.warnings);
+  if (summary.is_cut) line.boolean("atLeast", true);
   line.number("notJudged", summary.not_judged).end_line();
   log.append(text.text());
   return {};

@@ -20,17 +20,25 @@ using FindingCounts = std::map<std::pair<std::string, std::string>, std::size_t>
 
 FindingCounts counts_of(const check::CheckResult& result) {
   FindingCounts counts;
-  const auto count = [&counts](const char* severity, const std::string& code, std::size_t number) {
+  const auto count = [&counts](Severity level, const std::string& code, std::size_t number) {
+    const char* severity = level == Severity::error ? "error" : "warning";
     counts[{severity, code}] += number;
     counts[{severity, ""}] += number;
   };
   for (const check::ReportedFinding& found : result.findings) {
     const Diagnostic& what = found.finding.what;
     if (const auto& omitted = found.finding.omitted) {  // it stands for those beyond the cap
-      count("error", what.code, omitted->errors);
-      count("warning", what.code, omitted->warnings);
+      std::map<Severity, std::size_t> without_code{{Severity::error, omitted->errors},
+                                                   {Severity::warning, omitted->warnings}};
+      for (const auto& [kind, number] : omitted->by_code) {
+        count(kind.second, kind.first, number);
+        without_code[kind.second] -= number;
+      }
+      // A series with this finding's own code says that the other counts are minimums.
+      if (omitted->is_cut) ++without_code[Severity::warning];
+      for (const auto& [severity, number] : without_code) count(severity, what.code, number);
     } else {
-      count(what.severity == Severity::error ? "error" : "warning", what.code, 1);
+      count(what.severity, what.code, 1);
     }
   }
   return counts;
