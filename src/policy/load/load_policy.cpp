@@ -419,9 +419,10 @@ Result<LoadedPolicy, Diagnostics> load_policy(std::string_view text, const LoadO
     return refused(diagnostic(code::policy_bad_value, document->root().position(),
                               "a policy file must contain one YAML document"));
   auto file = tree_of(document->root(), PolicyTree::From::file);
+  auto loaded = load_policy_or_values(file, options);
+  if (!loaded) return loaded;  // Its aliases may expand to any size.
   const std::string digest = std::to_string(fnv1a<std::uint64_t>(sorted_text(file)));
-  auto loaded = load_policy_or_values(std::move(file), options);
-  if (loaded) loaded->policy = edited(loaded->policy, [&](Model& model) { model.digest = digest; });
+  loaded->policy = edited(loaded->policy, [&](Model& model) { model.digest = digest; });
   return loaded;
 }
 
