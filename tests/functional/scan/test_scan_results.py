@@ -50,3 +50,11 @@ def test_the_codes_of_an_object_add_up_to_its_findings(api, tmp_path):
         assert scanner.metric("tempo_admission_scan_finding_codes", code="overrides/unknown-field", **errors) > 1
         assert (scanner.metric("tempo_admission_scan_finding_codes", **errors)
                 == scanner.metric("tempo_admission_scan_findings", **errors) > 300)
+
+
+def test_violations_beyond_the_list_are_counted_under_their_own_code(api, policy, tmp_path):
+    api.store(overrides("overrides:\n" + "".join(f"  t{number}: {{}}\n" for number in range(330))))
+    rules = policy("extends: default\ntenants: [{name: overrides, limits: [{path: global.max_bytes_per_trace, max: 1MB}]}]\n")
+    with Scanner(api, tmp_path / "log", "--policy", rules) as scanner:
+        for code in ("tenants/unlimited", "overrides/no-rate-limit"):
+            assert scanner.metric("tempo_admission_scan_finding_codes", code=code) == 330
