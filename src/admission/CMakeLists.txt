@@ -10,6 +10,7 @@ add_room(admission
     reading_cost.cpp
     rollout.cpp
     test_run.cpp
+    unguarded_files.cpp
     unstored_config.cpp
     workload.cpp
     workload_limits.cpp

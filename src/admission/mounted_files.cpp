@@ -290,6 +290,11 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
   MountedVerdict verdict{.setups = std::move(run.setups)};
   for (const Installation& installation : run.installations) {
     add_gaps(installation, read_failures, verdict);
+    for (const discovery::TempoFile& file : installation.files) {
+      const std::string name = config_map_in(file.object);
+      if (const auto role = file_at(run.installations, name, file.key); !role.empty())
+        verdict.files[role] = {.config_map = name, .key = file.key};
+    }
     const auto config =
         std::ranges::find(installation.files, Content::config, &discovery::TempoFile::kind);
     if (config != installation.files.end())

@@ -63,6 +63,14 @@ struct MountedBreach {
   policy::EvidenceSet evidence;
 };
 
+// Says where one of Tempo's files is stored. The key must never be shown.
+struct MountedKey {
+  std::string config_map;
+  std::string key;
+
+  friend bool operator==(const MountedKey&, const MountedKey&) = default;
+};
+
 // Holds the result of checking one workload with its files.
 struct MountedVerdict {
   // Each finding is in one of these three groups.
@@ -78,6 +86,8 @@ struct MountedVerdict {
   // Tempo needs a file from each of these Secrets, which the webhook never fetches.
   std::set<std::string> secrets = {};
 
+  // These files were read. Each is listed under its role, "tempo.yaml" or "overrides".
+  std::map<std::string_view, MountedKey> files = {};
   // This is the name of the ConfigMap with tempo.yaml, or "" if no tempo.yaml was read.
   std::string tempo_config_map_name = {};
   // Each Tempo of the pod has a setup: its version, flags and files. The setups serve the check for

@@ -17,6 +17,7 @@
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
+#include "admission/unguarded_files.hpp"
 #include "admission/unstored_config.hpp"
 #include "admission/workload_limits.hpp"
 #include "admission/workload_losses.hpp"
@@ -278,7 +279,7 @@ bool is_absence_an_error(const Rollout& rollout, const Change& change,
   return !rollout.only_warns(evidence);
 }
 
-// Reports the mounted ConfigMaps and Secrets that were not checked.
+// Reports the mounted ConfigMaps that were not checked.
 void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
                       const MountedVerdict& new_verdict) {
   const bool refuses_absence =
@@ -297,14 +298,6 @@ void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdi
                              subject + " was not checked, because " + reason),
                   {Evidence::advice});
   }
-  // If the policy checks Secrets, their files get a review of their own.
-  if (policy::checks_secrets(rollout.policy)) return;
-  for (const std::string& name : new_verdict.secrets)
-    rollout.add(pod_field,
-                diagnostic(code::configmap_not_read, Position(),
-                           "Tempo's file in the Secret " + in_quotes(name) + " is not checked",
-                           "set secrets: true in the policy's rule 'config'"),
-                {Evidence::unchecked_secret});
 }
 
 // Words one reason why Tempo would not start. An unknown flag is in the request, and so may be
@@ -368,6 +361,7 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   const MountedVerdict old_verdict =
       change.before.runs_like(after) ? new_verdict : files.judge(change.before);
   add_unread_files(rollout, change, old_verdict, new_verdict);
+  check_unguarded_files(rollout, files, old_verdict, new_verdict);
   add_start_failures(rollout, change, old_verdict, new_verdict);
   if (adds_or_removes_large_file(change, old_verdict, new_verdict))
     rollout.add_possible_loss(pod_field);

@@ -7,22 +7,22 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <sstream>
+#include <stdexcept>
 #include <string>
 #include <vector>
-#include <stdexcept>
 
+#include "cases.hpp"
 #include "check/engine.hpp"
 #include "check/input/subject.hpp"
 #include "check/installations.hpp"
 #include "finding_example.hpp"
 #include "table.hpp"
 #include "tempo_admission/admission/admitter.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
-#include "cases.hpp"
-#include "tempo_admission/base/diagnostic.hpp"
 
 namespace tempo_admission::check::finding_examples_test {
 namespace {
@@ -122,6 +122,10 @@ Diagnostics diagnostics_of_review(const policy::Policy& policy, const FindingExa
   if (const std::string checksum = option(example, "stored-checksum"); !checksum.empty()) {
     old = nlohmann::json::parse(written.object);
     old["spec"]["template"]["metadata"]["annotations"].front() = checksum;
+  }
+  if (const std::string mounted = option(example, "stored-mount"); !mounted.empty()) {
+    old = nlohmann::json::parse(written.object);
+    old["spec"]["template"]["spec"]["volumes"][0]["configMap"]["name"] = mounted;
   }
   const std::string body = review_of(written, old);
   admission::Admitter admitter;

@@ -517,6 +517,8 @@ FINDING(manifest_no_retry_hint, "manifest/no-retry-hint", warning,
         "a declared tenant whose entry turns Tempo's retry hint off by omitting it")
 FINDING(manifest_config_not_stored, "manifest/config-not-stored", error,
         "a workload whose checksum is that of a `tempo.yaml` which is not stored")
+FINDING(manifest_leaves_policy, "manifest/leaves-policy", warning,
+        "a workload that mounts a file which no rule selects, in place of a selected one")
 FINDING(manifest_would_not_start, "manifest/would-not-start", error,
         "a workload whose Tempo would not start with the ConfigMaps that it mounts")
 

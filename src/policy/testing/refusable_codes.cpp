@@ -56,7 +56,7 @@ std::optional<bool> can_refuse_by_code(std::string_view name, const Model& model
   if (is_one_of(name, only_advised)) return false;
   if (name == code::configmap_defaults_above_limit.code)
     return std::ranges::any_of(model.texts, enforces_limit_on_defaults);
-  if (name == code::manifest_version_differs.code)
+  if (is_one_of(name, {code::manifest_version_differs.code, code::manifest_leaves_policy.code}))
     return enforces_rollouts_of(workload_group, model);
   if (name == code::manifest_tenant_name.code) return enforces_rollouts_of(operator_group, model);
   return std::nullopt;

@@ -16,7 +16,7 @@ TENANT = json.dumps(LIMITS)
 BASE_POLICY = "extends: default\ntenants: [{name: overrides, limits: [{path: cost_attribution.dimensions, forbidden: true}]}]\n"
 STOP_TEMPO = {"manifest/unknown-flag", "manifest/read-only-path", "manifest/unmounted-overrides"}
 # Only the review of a workload finds these.
-OF_THE_WEBHOOK = {"manifest/config-not-stored", "manifest/would-not-start"}
+OF_THE_WEBHOOK = {"manifest/config-not-stored", "manifest/leaves-policy", "manifest/would-not-start"}
 # These are no findings of a run that ends well: the file could not be judged, and the exit code is 2.
 UNREAD = {"manifest/unreadable": "kind: Service\nmetadata: traces\n",
           "manifest/not-json": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {? [b] : c}\n"}

@@ -1,0 +1,81 @@
+#include "admission/unguarded_files.hpp"
+
+#include <string>
+#include <string_view>
+
+#include "admission/mounted_files.hpp"
+#include "admission/pod_template.hpp"
+#include "admission/rollout.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
+
+namespace tempo_admission::admission {
+namespace {
+
+// The result has no reason if a rule selects the next update of the file.
+policy::NotJudged why_unguarded(const Rollout& rollout, MountedFiles& files,
+                                const MountedKey& file) {
+  const kube::Object stored = files.read(file.config_map).value_or(kube::Object());
+  return policy::unguarded(rollout.policy,
+                           kube::config_map_request(rollout.request.namespace_name, stored, stored),
+                           file.key);
+}
+
+bool has_guarded(std::string_view role, const Rollout& rollout, MountedFiles& files,
+                 const MountedVerdict& verdict) {
+  const auto file = verdict.files.find(role);
+  return file != verdict.files.end() && why_unguarded(rollout, files, file->second).reason.empty();
+}
+
+void report_leaving(Rollout& rollout, std::string_view role, const std::string& place,
+                    const std::string& hint) {
+  rollout.add(
+      pod_field,
+      diagnostic(code::manifest_leaves_policy, Position(),
+                 "the policy would no longer check the " + std::string(role) + ", now in " + place,
+                 hint),
+      {policy::Evidence::workload});
+}
+
+// Only tempo.yaml names the overrides file, so a Secret beside a known tempo.yaml has the tenants.
+void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
+                           const MountedVerdict& new_verdict) {
+  const bool has_tenants = new_verdict.has_read_tempo_yaml();
+  if (new_verdict.secrets.empty() || (!has_tenants && policy::checks_secrets(rollout.policy)))
+    return;
+  const std::string_view role = has_tenants ? "overrides" : "tempo.yaml";
+  const char* hint = has_tenants ? "keep the tenants in a ConfigMap"
+                                 : "set secrets: true in the policy's rule 'config'";
+  for (const std::string& name : new_verdict.secrets) {
+    const std::string place = "the Secret " + in_quotes(name);
+    if (has_guarded(role, rollout, files, old_verdict))
+      report_leaving(rollout, role, place, hint);
+    else
+      rollout.add(pod_field,
+                  diagnostic(code::configmap_not_read, Position(),
+                             "Tempo's file in " + place + " is not checked", hint),
+                  {policy::Evidence::unchecked_secret});
+  }
+}
+
+}  // namespace
+
+void check_unguarded_files(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
+                           const MountedVerdict& new_verdict) {
+  check_mounted_secrets(rollout, files, old_verdict, new_verdict);
+  if (old_verdict.files == new_verdict.files) return;
+  for (const auto& [role, file] : new_verdict.files) {
+    const policy::NotJudged why = why_unguarded(rollout, files, file);
+    if (why.reason.empty() || !has_guarded(role, rollout, files, old_verdict)) continue;
+    report_leaving(rollout, role, "ConfigMap " + in_quotes(file.config_map),
+                   why.labels.empty() ? why.reason : "label it " + joined(why.labels));
+  }
+}
+
+}  // namespace tempo_admission::admission
