@@ -105,6 +105,18 @@ bool has_certain_loss(check::CheckReport& report) {
   return has_loss;
 }
 
+// The errors so far come from the new resource alone. Those of a tenant that only improves pass.
+void tolerate_improvements(const check::WebhookRefusals& improvements, Rollout& rollout) {
+  for (policy::Finding& finding : rollout.decision.findings) {
+    if (!denies_if_enforced(finding) ||
+        !improvements.contains({finding.what.code, finding.what.tenant_name}))
+      continue;
+    finding.evidence.add(policy::Evidence::improved);
+    finding.what.hint = policy::passes_as_improvement;
+    rollout.collector().weigh(finding);
+  }
+}
+
 // Compares the stored resource with the new one, and returns the findings about the change.
 check::CheckReport changes_between(Rollout& rollout, const policy::Policy& check_policy,
                                    check::CheckRun before, check::CheckRun after) {
@@ -120,10 +132,11 @@ check::CheckReport changes_between(Rollout& rollout, const policy::Policy& check
   // refuses the write. In milder modes the write passes, so the comparison must add a finding that
   // the effect on traces is unknown.
   const bool is_enforced = rollout.rule.mode == policy::Mode::enforce;
-  auto report =
+  auto comparison =
       compare(check_policy, options, old_state, new_state, pair_installations(old_state, new_state),
-              is_enforced ? check::Errors::reported : check::Errors::hidden)
-          .report;
+              is_enforced ? check::Errors::reported : check::Errors::hidden);
+  tolerate_improvements(comparison.improvements, rollout);
+  check::CheckReport report = std::move(comparison.report);
   if (!effort.is_spent() || has_certain_loss(report)) return report;
   // The budget ran out before a loss was proven, so the partial report is dropped. The user is told
   // of that if the update touches a field that can lose traces.

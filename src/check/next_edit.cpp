@@ -45,10 +45,13 @@ bool denies_edit(const policy::Decision& stored, policy::Mode enforced) {
 }
 
 // A report lists only the first findings of a file, but must name every tenant that is blocked.
-policy::Terms with_every_tenant_edited(policy::Terms terms) {
+policy::Terms with_every_tenant_edited(policy::Terms terms, const CheckResult& stored) {
   constexpr std::size_t max_blocked_edits = 10'000;  // docs/limits.md lists it
   terms.edits_every_tenant = true;
   terms.max_findings = max_blocked_edits;
+  terms.has_overrides_api = std::ranges::any_of(stored.findings, [](const ReportedFinding& found) {
+    return found.finding.what.detail == Detail::may_gain_processors;
+  });
   return terms;
 }
 
@@ -214,7 +217,7 @@ void StoredObjects::note_effect_of_enforcing(const kube::AdmissionRequest& updat
   if (summary.errors == 0 && result.kind != "Service") return;
   const policy::Mode strictest = strictest_mode(policy_);
   policy::Decision decision = decide_edit(without_namespace_modes(policy_), update,
-                                          with_every_tenant_edited(options_.tempo));
+                                          with_every_tenant_edited(options_.tempo, result));
   const bool is_patched = std::ranges::any_of(decision.rules, [&](const policy::RuleHit& hit) {
     return hit.would_patch && hit.mode == strictest;
   });

@@ -21,6 +21,7 @@ add_room(policy
     change/loss_causes.cpp
     change/loss_messages.cpp
     change/losses.cpp
+    change/removal_digests.cpp
     change/retention_and_storage.cpp
     decide.cpp
     decide_change.cpp
@@ -60,6 +61,7 @@ add_room(policy
     judge/rules_for_both/retention_limits.cpp
     judge/tenant_rules/binding_limits.cpp
     judge/tenant_rules/declared_tenants.cpp
+    judge/tenant_rules/improvements.cpp
     judge/tenant_rules/kept_elsewhere.cpp
     judge/tenant_rules/operator_entries.cpp
     judge/tenant_rules/overrides.cpp

@@ -51,11 +51,12 @@ void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
 }
 
 // Compares the retention and storage of the two setups. The causes point into both states.
-std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
-                                 const RetentionAndStorage& old_state,
+std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& before,
+                                 const ParsedSetup& after, const RetentionAndStorage& old_state,
                                  const RetentionAndStorage& new_state) {
-  // An unreadable file yields no settings to compare. Running pods keep their old settings.
-  if (after.is_unreadable()) return {};
+  // A newly unreadable file is an error of this change, and running pods keep their old settings. A
+  // file that stays unreadable must not hide what the other file loses.
+  if (after.is_less_readable_than(before)) return {};
   std::vector<LossCause> causes = loss_causes_between(old_state, new_state, change.namespace_name);
   mark_onboarded(change, old_state, causes);
   return causes;
@@ -183,7 +184,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const RetentionAndStorage old_state = before.state();
   RetentionAndStorage new_state = after.state();
   if (change.changes_namespace) leave_claims_behind(new_state);
-  std::vector<LossCause> causes = causes_of(change, after, old_state, new_state);
+  std::vector<LossCause> causes = causes_of(change, before, after, old_state, new_state);
   std::optional<ComparisonWithoutEnv> without_env;  // This must outlive the use of `causes`.
   if (has_literal_env_values(change) && !after.is_unreadable())
     without_env.emplace(change, before, after).add_to(causes);

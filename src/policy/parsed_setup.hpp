@@ -63,7 +63,13 @@ class ParsedSetup {
 
   // Returns whether a file is so broken that its settings cannot be extracted.
   [[nodiscard]] bool is_unreadable() const {
-    return has_unreadable_config_ || (overrides_ && !is_readable(*overrides_));
+    return has_unreadable_config_ || has_unreadable_overrides();
+  }
+
+  // The same for a file that could be read in `before`.
+  [[nodiscard]] bool is_less_readable_than(const ParsedSetup& before) const {
+    return (has_unreadable_config_ && !before.has_unreadable_config_) ||
+           (has_unreadable_overrides() && !before.has_unreadable_overrides());
   }
 
   // Returns whether Tempo certainly refuses one of the files. Validating a tempo.yaml costs several
@@ -107,11 +113,16 @@ class ParsedSetup {
   }
 
  private:
+  [[nodiscard]] bool has_unreadable_overrides() const {
+    return overrides_ && !is_readable(*overrides_);
+  }
+
   // Returns the settings in a text of tempo.yaml, which is parsed on the first call.
   tempo::ConfigContents& contents_of(const Text& text) {
     const auto [entry, is_new] = contents_.try_emplace(&text);
     if (is_new)
-      entry->second = tempo::config_contents(text.bytes, {parse_options_}, other_versions_);
+      entry->second =
+          runnable_contents(text.bytes, settings_[&text] = {parse_options_}, other_versions_);
     return entry->second;
   }
 
@@ -120,7 +131,7 @@ class ParsedSetup {
   // work.
   [[nodiscard]] bool refuses(const Text& text,
                              const std::vector<tempo::Version>& other_versions) const {
-    tempo::ConfigSettings settings{parse_options_};
+    tempo::ConfigSettings settings = settings_.at(&text);
     settings.max_diagnostics = 0;
     return tempo::judge_config_of_any(text.bytes, settings, other_versions).tempo_accepts == false;
   }
@@ -182,7 +193,7 @@ class ParsedSetup {
   [[nodiscard]] bool retry_with_older_versions(const Text& text) {
     const std::vector<tempo::Version> older = older_minor_versions();
     const bool all_refuse = refuses(text, older);
-    contents_.at(&text) = tempo::config_contents(text.bytes, {parse_options_}, older);
+    contents_.at(&text) = tempo::config_contents(text.bytes, settings_.at(&text), older);
     return !all_refuse;
   }
 
@@ -211,6 +222,7 @@ class ParsedSetup {
   std::vector<tempo::Version> other_versions_;
   tempo::Version parsed_as_version_;
   std::map<const Text*, tempo::ConfigContents> contents_;
+  std::map<const Text*, tempo::ConfigSettings> settings_;  // The contents were parsed with these.
   std::vector<const Text*> configs_to_validate_;
   std::vector<tempo::ConfigLayer> config_layers_;
   tempo::SharedJudgement overrides_;

@@ -21,6 +21,7 @@
 #include "policy/change/loss_causes.hpp"
 #include "policy/change/losses.hpp"
 #include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/files/readings.hpp"
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
 #include "policy/tenants/lost_rates.hpp"
@@ -40,6 +41,7 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/modules.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -156,21 +158,29 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   return losses_in_workload(model, context, std::move(causes));
 }
 
+// Returns null if Tempo may read an overrides file that was not seen.
+const tempo::OverridesJudgement* known_tenants_of(const ParsedSetup& setup) {
+  if (setup.tenants() != nullptr) return setup.tenants();
+  const Setting path = setup.state().overrides_path;
+  return path.is_known() && path.text.empty() ? &tenants_without_a_file() : nullptr;
+}
+
 // Adds a finding if a tenant loses its rate limit, so that Tempo refuses its spans. The review of
 // the ConfigMap usually finds that. But kustomize creates a new ConfigMap for each edit, and then
 // only the workload's update shows both the old and the new overrides.
 void add_lost_rate(const Model& model, const ChangeContext& context, const ParsedSetup& before,
                    const ParsedSetup& after, std::vector<Loss>& losses) {
   const FindingCollector collector(model, context.now, context.namespace_name, context.write);
-  if (before.tenants() == nullptr || after.tenants() == nullptr) return;
+  if (after.tenants() == nullptr) return;
+  const tempo::OverridesJudgement* old_tenants = known_tenants_of(before);
+  if (old_tenants == nullptr) return;
   // Only the distributor applies rate limits.
   if (!after.runs(tempo::module::distributor)) return;
   // The new ConfigMap already got a warning when it was created. Only a refusal adds anything here.
   if (collector.enforcement_of({Evidence::outage, Evidence::workload}) !=
       Enforcement::refused_until_confirmed)
     return;
-  for (const tempo::Tenant* tenant :
-       tenants_that_lose_their_rate(*before.tenants(), *after.tenants())) {
+  for (const tempo::Tenant* tenant : tenants_that_lose_their_rate(*old_tenants, *after.tenants())) {
     Diagnostic problem = lost_rate(*tenant);
     if (collector.suppresses(problem)) continue;
     // Only the first tenant is reported. Its name is from a stored file, so its line is given

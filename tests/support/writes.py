@@ -55,3 +55,13 @@ class Policy:
         """Returns the codes for which the write is refused."""
         result = self.result(written, stored, user)
         return set() if result["allowed"] else {one["code"] for one in result["findings"] if one["severity"] == "error"}
+
+    def passes_as_pull_request(self, written: list[Tree], stored: list[Tree]) -> bool:
+        """Returns whether `check --base` passes the change of these manifests."""
+        base, change = self.file.with_name("base"), self.file.with_name("change")
+        for folder, manifests in ((base, stored), (change, written)):
+            folder.mkdir(exist_ok=True)
+            (folder / "all.yaml").write_text(yaml.safe_dump_all(manifests))
+        done = run("check", "--policy", self.file, change, "--base", base)
+        assert done.returncode in (0, 1), done.stderr
+        return bool(done.returncode == 0)

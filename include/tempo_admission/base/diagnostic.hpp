@@ -61,6 +61,7 @@ enum class Detail : std::uint8_t {
   depends_on_collector,    // one scrape is by a monitor, and the other by annotations
   advises_replicas,        // the hint is about a number of pods, and not about the finding's field
   lacks_processors,        // nothing gives the metrics-generator a processor
+  may_gain_processors,     // a tenant has none, but Tempo's API for overrides can add one
   probes_closed_port,      // a probe asks a port on which Tempo does not listen
   lacks_receivers,         // other pods reach no receiver of a distributor
   lists_supported_fields,  // no known name is near

@@ -48,6 +48,8 @@ using WebhookRefusals = std::map<std::pair<std::string, std::string>, std::set<s
 struct Comparison {
   CheckReport report;
   WebhookRefusals refusals;
+  // In the same form, the errors that the webhook lets pass because their tenant only improves.
+  WebhookRefusals improvements = {};
   std::vector<std::string> notes = {};
   std::vector<std::pair<std::string, std::string>> access_changes = {};     // each after its place
   std::vector<std::pair<std::string, tempo::ClientRestart>> restarts = {};  // likewise

@@ -64,6 +64,7 @@ struct TenantLimits {
   std::map<std::string, nlohmann::json> tokens = {};  // the active ones, of each declared tenant
   // These two are true only if they are certain.
   bool sends_retry_hints = false;  // to the tenants that have retry_info_enabled
+  bool has_overrides_api = false;
 
   // The limit of a tenant, whether or not it has a block. `omitted` must have the path.
   [[nodiscard]] const Limit& of(const std::string& tenant, std::string_view path) const {

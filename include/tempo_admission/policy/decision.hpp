@@ -77,6 +77,9 @@ struct Finding {
 
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
 
+inline constexpr const char* passes_as_improvement =
+    "this edit only improves the tenant, so it passes";
+
 // As a report prints it: a confirmation follows in a line of its own.
 [[nodiscard]] inline std::string hint_of(const Finding& finding) {
   const std::string& hint = finding.what.hint;

@@ -35,13 +35,15 @@ enum class Evidence : std::uint8_t {
 
   old,             // This is the usual case. The write passes.
   kept_by_edit,    // The write edits the faulty tenant, and so must correct that tenant's errors.
+  improved,        // The write edits the faulty tenant, but only improves it, as a throttle does.
+  just_corrected,  // The last change removed the fault, and another user would undo that change.
   no_worse,        // The fault is worth a reminder at each write, as a nearly full ConfigMap is.
   old_annotation,  // The fault is in the annotations of a Service.
 
   // Does the write lose traces?
 
   outage,     // Tempo would start to refuse all spans of a tenant.
-  undo,       // The write only takes back the last change. This also excuses a broken limit.
+  undo,       // The write only takes back the last change. Its own writer may break a limit so.
   confirmed,  // The user has declared in the policy that this loss is intended.
   // Tempo has two files: tempo.yaml and the per-tenant overrides. A write may hold only one file.
   // The ConfigMap with the other file is then the "neighbour".
@@ -97,6 +99,7 @@ enum class Excuse : std::uint8_t {
   confirmation,
   suppression,
   undo,
+  improvement,
   severity,       // The code is a warning under this policy.
   failing_pods,   // A refusal would save no healthy pod.
   never_refused,  // This kind of write only warns, as the removal of an entry does.

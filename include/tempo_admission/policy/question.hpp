@@ -98,6 +98,8 @@ struct Terms {
   // The made-up update changes nothing, but is judged as if it edited every tenant and kept all
   // faults. `scan` learns from it whose next edit the ratchet would not excuse.
   bool edits_every_tenant = false;
+  // That update has no setup, but an earlier check has seen that Tempo's API for overrides is on.
+  bool has_overrides_api = false;
   // The request's namespace is only a default, because neither the manifest nor the user has named
   // one. The default still selects the rules, but must not decide which tenants the object may own.
   bool assumes_namespace = false;

@@ -13,6 +13,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 
 namespace tempo_admission::app {
@@ -73,7 +74,8 @@ void OldFindings::add(const CheckReport& of_base) {
 }
 
 void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
-                         check::WebhookRefusals refusals) {
+                         check::WebhookRefusals refusals, check::WebhookRefusals improvements) {
+  improvements_ = std::move(improvements);
   refusals_ = std::move(refusals);
   for (const auto& [before, after] : pairs) {
     if (after == nullptr) continue;
@@ -99,11 +101,12 @@ bool OldFindings::take(const std::string& name, const std::string& installation)
   return true;
 }
 
-// A finding that belongs to no installation of today's may block the update of any.
-bool OldFindings::blocks_update(const Diagnostic& what, const std::string& installation) const {
-  const auto refused = refusals_.find({what.code, what.tenant_name});
-  if (refused == refusals_.end() || what.severity != Severity::error) return false;
-  return refused->second.contains(installation) || !earlier_place_.contains(installation);
+// A finding that belongs to no installation of today's may be one of any.
+bool OldFindings::is_among(const check::WebhookRefusals& errors, const Diagnostic& what,
+                           const std::string& installation) const {
+  const auto same = errors.find({what.code, what.tenant_name});
+  if (same == errors.end() || what.severity != Severity::error) return false;
+  return same->second.contains(installation) || !earlier_place_.contains(installation);
 }
 
 // Leaves the finding the installations for which it is new.
@@ -114,13 +117,20 @@ bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
   bool is_old_and_blocks = false;
   std::erase_if(places, [&](const std::string& place) {
     if (!take(name, place)) return false;
-    const bool blocks = blocks_update(what, place);
+    const bool blocks = is_among(refusals_, what, place);
     is_old_and_blocks |= blocks;
     return !blocks;
   });
   // The note comes first, because a hint may end in YAML to paste.
   if (is_old_and_blocks)
     what.hint.insert(0, std::string(old_but_blocking) + (what.hint.empty() ? "" : "; "));
+  const auto is_improved = [&](const std::string& place) {
+    return is_among(improvements_, what, place);
+  };
+  if (!places.empty() && std::ranges::all_of(places, is_improved)) {
+    what.severity = Severity::warning;
+    what.hint = policy::passes_as_improvement;
+  }
   if (!found.installations.empty()) found.installations = places;
   return places.empty();
 }

@@ -26,7 +26,8 @@ class OldFindings {
   void add(const CheckReport& of_base);
   // Says which installation of the base each of today's is, and which errors are reported however
   // old they are. Call it after the last add().
-  void follow(const std::vector<check::InstallationPair>& pairs, check::WebhookRefusals refusals);
+  void follow(const std::vector<check::InstallationPair>& pairs, check::WebhookRefusals refusals,
+              check::WebhookRefusals improvements);
 
   // Each old finding excuses one that is equal, in the same installation. A result that had only
   // such findings goes with them.
@@ -35,6 +36,8 @@ class OldFindings {
   [[nodiscard]] std::size_t count() const { return count_; }  // of those that were left out
 
  private:
+  [[nodiscard]] bool is_among(const check::WebhookRefusals& errors, const Diagnostic& what,
+                              const std::string& installation) const;
   using Side = BaseTree::Side;
 
   [[nodiscard]] std::string name_of(const std::string& file, Side side,
@@ -42,7 +45,6 @@ class OldFindings {
   [[nodiscard]] std::string name_of(const CheckResult& result, const ReportedFinding& found,
                                     Side side) const;
   [[nodiscard]] bool take(const std::string& name, const std::string& installation);
-  [[nodiscard]] bool blocks_update(const Diagnostic& what, const std::string& installation) const;
   [[nodiscard]] bool is_old(const CheckResult& result, ReportedFinding& found);
 
   const BaseTree& tree_;
@@ -52,6 +54,7 @@ class OldFindings {
   // By the place of one of today's installations, that of the base; "" if it is new.
   std::map<std::string, std::string> earlier_place_;
   std::set<std::string> paired_;  // places in the base
+  check::WebhookRefusals improvements_;
   check::WebhookRefusals refusals_;
   std::size_t count_ = 0;
 };

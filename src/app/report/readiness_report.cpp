@@ -165,7 +165,8 @@ std::string blocked_line(const check::StoredReport& scan) {
   if (!has_audited && !has_any(&check::NamespaceReadiness::blocked)) return {};
   std::string line =
       "An enforcing webhook refuses an edit of a blocked tenant, unless the edit fixes the "
-      "violation. The tenant can still send traces.";
+      "violation, only moves values toward their limits, or sets a rate or a burst within them. "
+      "The tenant can still send traces.";
   if (has_audited)
     line += " An audited tenant is blocked only once you enforce that rule or limit.";
   return line;

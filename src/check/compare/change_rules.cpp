@@ -30,6 +30,25 @@ std::string without_tenants(const TextSource& source, const policy::Text& text) 
   return dump(object);
 }
 
+// A Tempo that is known to have had no overrides file ran as with an empty one. Returns the holder
+// of its first file, with that file emptied.
+std::optional<TextSource> before_first_overrides(const ResolvedInstallation& before,
+                                                 const ResolvedInstallation* after) {
+  constexpr auto format = policy::TextFormat::overrides;
+  const policy::Setup& setup = before.setup;
+  const TextSource* written = holder_in(after, format);
+  if (written == nullptr || !written->holder.keys.contains(format) || !setup.gaps.empty() ||
+      setup.containers.empty() || setup.text(policy::TextFormat::config) == nullptr)
+    return std::nullopt;
+  auto object = nlohmann::json::parse(written->object, nullptr, false);
+  if (!object.is_object() || !object["data"].is_object()) return std::nullopt;
+  const policy::Text* text = setup.text(format);
+  object["data"][written->holder.keys.at(format)] = text != nullptr ? text->bytes : "overrides: {}";
+  TextSource emptied = *written;
+  emptied.object = dump(object);
+  return emptied;
+}
+
 // As JSON; empty if it is deleted, and nullopt if it is not known what is there now.
 std::optional<std::string> object_after(const TextSource& stored, const ResolvedInstallation* after,
                                         policy::TextFormat format) {
@@ -66,6 +85,10 @@ policy::Decision decide_update(const policy::Policy& policy, const CheckOptions&
                                const ResolvedInstallation& before,
                                const ResolvedInstallation* after, policy::TextFormat format) {
   const TextSource* stored = holder_in(&before, format);
+  const auto emptied = stored == nullptr && format == policy::TextFormat::overrides
+                           ? before_first_overrides(before, after)
+                           : std::nullopt;
+  if (emptied) stored = &*emptied;
   if (stored == nullptr) return {};
   const auto new_object = object_after(*stored, after, format);
   if (!new_object || *new_object == stored->object) return {};

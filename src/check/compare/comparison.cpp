@@ -129,6 +129,19 @@ bool needs_both_states(const policy::Finding& finding) {
          finding.evidence.has(policy::Evidence::inherited);
 }
 
+// A broken tempo.yaml names no overrides file, so the installation has none to compare. The update
+// of its ConfigMap still shows what the tenants beside it lose.
+void add_losses_beside_broken_config(const InstallationPair& pair, const policy::Decision& update,
+                                     CheckResult& result) {
+  const bool is_said = !result.findings.empty() || !result.suppressed.empty();
+  if (is_said || pair.after == nullptr || update.tempo_accepts != false ||
+      has_secret(*pair.after) || holder_in(pair.after, TextFormat::overrides) != nullptr)
+    return;
+  for (const policy::Finding& finding : update.findings)
+    if (!finding.losing_tenants.empty())
+      result.findings.push_back({.finding = finding, .tenants = finding.losing_tenants});
+}
+
 // No confirmation lifts a limit on retention, so the webhook offers none beside such a refusal.
 void withhold_futile_confirmations(const policy::Decision& update, CheckResult& result) {
   if (std::ranges::none_of(update.findings, policy::denies_for_retention)) return;
@@ -206,6 +219,7 @@ class InstallationComparer {
   void add_refused_changes(const InstallationPair& pair, TextFormat format, CheckResult& result) {
     policy::Decision decision = decide_update(policy_, options_, *pair.before, pair.after, format);
     note_refusals(pair, format, decision);
+    if (pair.after != nullptr) note_improvements(pair.after->installation.place.text(), decision);
     withhold_futile_confirmations(decision, result);
     const ResolvedInstallation& one = pair.after != nullptr ? *pair.after : *pair.before;
     const policy::Text* text = pair.after != nullptr ? one.setup.text(format) : nullptr;
@@ -239,6 +253,20 @@ class InstallationComparer {
             pair.after->installation.place.text());
   }
 
+  // Another rule may refuse what one rule lets pass.
+  void note_improvements(const std::string& installation, const policy::Decision& update) {
+    for (const policy::Finding& finding : update.findings)
+      if (finding.excuse == policy::Excuse::improvement)
+        improvements_[{finding.what.code, finding.what.tenant_name}].insert(installation);
+    for (const policy::Finding& finding : update.findings) {
+      const auto same = improvements_.find({finding.what.code, finding.what.tenant_name});
+      if (same == improvements_.end() || finding.what.severity != Severity::error) continue;
+      same->second.erase(installation);
+      if (same->second.empty()) improvements_.erase(same);
+    }
+  }
+
+  [[nodiscard]] WebhookRefusals take_improvements() { return std::move(improvements_); }
   [[nodiscard]] WebhookRefusals take_refusals() { return std::move(refusals_); }
   [[nodiscard]] std::vector<std::string> take_notes() { return std::move(notes_); }
 
@@ -286,6 +314,7 @@ class InstallationComparer {
     const policy::Decision of_config =
         decide_update(policy_, options_, *pair.before, pair.after, TextFormat::config);
     note_refusals(pair, TextFormat::config, of_config);
+    add_losses_beside_broken_config(pair, of_config, result);
     withhold_futile_confirmations(of_config, result);
     return result;
   }
@@ -319,6 +348,7 @@ class InstallationComparer {
   policy::FindingCollector collector_{policy_.model(), options_.now};
   Errors errors_;
   WebhookRefusals refusals_;
+  WebhookRefusals improvements_;
   std::vector<std::string> notes_;
 };
 
@@ -388,6 +418,7 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
     keep_if_found(std::move(result), report);
   }
   comparison.refusals = comparer.take_refusals();
+  comparison.improvements = comparer.take_improvements();
   comparison.notes = comparer.take_notes();
   return comparison;
 }

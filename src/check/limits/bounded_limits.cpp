@@ -32,6 +32,21 @@ BoundedLimit with_number(std::string_view path, const Limit& limit) {
   return {limit.text, number};
 }
 
+// A tenant without processors generates nothing, so an omitted cap does not make it unlimited.
+BoundedLimit limit_of_tenant(const TenantLimits& limits, const std::string& tenant,
+                             std::string_view path) {
+  const Limit& limit = limits.of(tenant, path);
+  const bool omits_generator_cap =
+      path.starts_with("metrics_generator.") && policy::is_unlimited_at_zero(path) &&
+      (limit.from == Limit::From::unset || limit.from == Limit::From::builtin);
+  if (omits_generator_cap && !limits.has_overrides_api) {
+    const Limit& processors = limits.of(tenant, "metrics_generator.processors");
+    if (processors.from != Limit::From::unknown && processors.value.empty())
+      return {"no processors", std::nullopt};
+  }
+  return with_number(path, limit);
+}
+
 std::vector<std::string> fields_to_show(
     const TenantLimits& limits, const std::map<std::string, policy::BoundsByField>& by_tenant) {
   std::vector<std::string> fields;
@@ -86,8 +101,7 @@ BoundedTable bounded_table(const policy::Policy& policy, const CheckOptions& opt
     tempo::redact(tenant.name);
     tempo::redact_urls(tenant.name);
     for (const std::string& path : table.fields)
-      tenant.limits.emplace_back(with_number(path, limits.of(name, path))).bounds =
-          bounds[name][path];
+      tenant.limits.emplace_back(limit_of_tenant(limits, name, path)).bounds = bounds[name][path];
   }
   return table;
 }

@@ -92,12 +92,27 @@ void withhold_confirmations(std::vector<Finding>& findings) {
   for (Finding& finding : findings) finding.confirmation = finding.owners_entry = std::string();
 }
 
-// Notes in the hint that the stored object had the fault too. The note goes in front, because a
-// hint may end in YAML to paste.
+std::string_view note_on_age(const Finding& finding) {
+  const EvidenceSet evidence = finding.evidence;
+  if (evidence.has(Evidence::old)) return "already present before this change";
+  if (finding.excuse == Excuse::improvement) return passes_as_improvement;
+  if (finding.what.severity != Severity::error) return {};
+  if (evidence.has(Evidence::kept_by_edit))
+    return finding.what.tenant_name.empty()
+               ? ""
+               : "already present, but this edit of the tenant must fix it";
+  if (evidence.has(Evidence::just_corrected))
+    return "this value was just corrected in the cluster, so change it in Git too";
+  return {};
+}
+
+// Notes in the hint that the stored object had the fault too, or was just rid of it. The note goes
+// in front, because a hint may end in YAML to paste.
 void say_if_old(Finding& finding) {
-  if (!finding.evidence.has(Evidence::old)) return;
+  const std::string_view note = note_on_age(finding);
+  if (note.empty()) return;
   std::string& hint = finding.what.hint;
-  hint = "already present before this change" + (hint.empty() ? "" : "; " + hint);
+  hint = std::string(note) + (hint.empty() ? "" : "; " + hint);
 }
 
 // A loss has words of its own for an undo.

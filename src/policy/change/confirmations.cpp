@@ -127,6 +127,19 @@ bool confirms_write(const Suppression& entry, const LossCause& cause,
   return has_word && (entry.tenants.empty() || is_one_of(cause.edited_tenant, entry.tenants));
 }
 
+bool is_by_removal(const LossCause& cause, const ChangeContext& context) {
+  return context.removals != nullptr && cause.removes_overrides &&
+         (cause.tenant.empty() || cause.tenant == cause.edited_tenant);
+}
+
+// Returns whether the entry names the removal of this very entry by its digest.
+bool confirms_removal(const Suppression& entry, const LossCause& cause,
+                      const ChangeContext& context) {
+  return is_by_removal(cause, context) && entry.new_value.starts_with("removal-") &&
+         entry.code == code_of(cause) && is_one_of(cause.edited_tenant, entry.tenants) &&
+         entry.new_value == context.removals->word_for(entry.tenants);
+}
+
 // Returns whether the entry is for this namespace, ConfigMap and Helm release. Each is compared
 // only if both the entry and the context name it.
 bool holds_in(const Suppression& entry, const ChangeContext& context) {
@@ -142,7 +155,8 @@ bool holds_in(const Suppression& entry, const ChangeContext& context) {
 // Returns whether the entry confirms the cause, whether or not it has expired.
 bool covers(const Suppression& entry, const LossCause& cause, const ChangeContext& context) {
   return entry.code.starts_with("change/") && holds_in(entry, context) &&
-         (confirms_values(entry, cause) || confirms_write(entry, cause, context));
+         (confirms_values(entry, cause) || confirms_write(entry, cause, context) ||
+          confirms_removal(entry, cause, context));
 }
 
 // Adds the edited tenants to the entry, unless their names are hidden. Returns how many names do
@@ -257,9 +271,16 @@ void offer_confirmation(std::span<const LossCause> causes, Naming naming,
   if (context.now)
     entry.until = std::chrono::floor<std::chrono::days>(*context.now) + time_to_confirm;
   const std::size_t left_out = add_edited_tenants(causes, entry);
+  // The digest of a fetched entry would let anybody guess its values.
+  const auto is_visible_removal = [&](const LossCause& cause) {
+    return is_by_removal(cause, context) && !hides_edited_tenant(cause) &&
+           !context.has_fetched_entries;
+  };
   if (naming == Naming::by_values) {
     add_confirmed_values(causes, entry);
     add_confirmed_field(causes, entry);
+  } else if (std::ranges::all_of(causes, is_visible_removal)) {
+    entry.new_value = context.removals->word_for(entry.tenants);
   } else {
     const bool is_of_workload = causes.front().evidence.has(Evidence::workload);
     entry.new_value = digest_word(is_of_workload ? "rollout-" : "write-", context);

@@ -81,6 +81,7 @@ struct CauseGroupKey {
   std::string new_value;   // This is empty if the value is hidden.
   bool edits_an_entry;
   bool adds_an_entry;
+  bool is_confirmed_as_removal;
   // The loss shows only together with the "neighbour", the ConfigMap with Tempo's other file.
   bool rests_on_neighbour;
   bool hides_confirmation;
@@ -105,6 +106,8 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .new_value = cause.hidden.after ? "" : suggested_new_value(cause),
           .edits_an_entry = edits_an_entry(cause),
           .adds_an_entry = adds_an_entry(cause),
+          .is_confirmed_as_removal =
+              cause.hidden.after && cause.removes_overrides && !hides_edited_tenant(cause),
           .rests_on_neighbour = cause.rests_on_neighbour(),
           .hides_confirmation = hides_confirmation(cause),
           .hides_edited_tenant = hides_edited_tenant(cause),

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 #include "policy/change/loss_causes.hpp"
+#include "policy/change/removal_digests.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
@@ -35,6 +36,9 @@ struct ChangeContext {
   std::string_view release = {};     // This is the object's Helm release, if it is known.
   // The overrides file was read, so it is known which tenants have an entry in that file.
   bool sees_all_entries = true;
+  // This is set if the request writes the overrides file without tempo.yaml.
+  RemovalDigests* removals = nullptr;
+  bool has_fetched_entries = false;  // The stored object is the original of a preflight copy.
 };
 
 // Groups similar causes, and returns one Loss for each group. A Loss is a finding with its place in

@@ -76,7 +76,7 @@ Decision& apply_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
   const TextRule& rule = config_map.rule;
   Decision& part = config_map.decision;
   part.rules.push_back({.rule = config_map.model.services.size() + place, .mode = rule.mode});
-  if (config_map.is_excused_undo(rule)) config_map.findings.excuse_limits();
+  config_map.findings.mark_broken_limits(config_map.evidence_of_undo(rule));
   kind_of(rule.format).check(config_map);
   warn_of_unknown_owner(config_map);
   note_spent_effort(config_map);

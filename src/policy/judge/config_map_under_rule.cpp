@@ -1,8 +1,10 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/change_record.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/tenant_rules/binding_limits.hpp"
 #include "policy/model/limit_exceptions.hpp"
+#include "policy/tenants/field_limits.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -24,6 +26,17 @@ bool has_same_doubt(const ChosenVersion& a, const ChosenVersion& b) {
   return a.doubt && b.doubt && a.doubt->code == b.doubt->code && a.doubted == b.doubted;
 }
 
+bool has_overrides_api(const ConfigMapUnderRule& config_map) {
+  if (config_map.review.terms.has_overrides_api) return true;
+  TempoFile file = config_map.files.counterpart(config_map, Side::written);
+  if (!file.is_present()) file = config_map.files.in_neighbour(TextFormat::config);
+  const ReadConfig* config = file.config();
+  return config != nullptr && config_map.files.is_one_tempo(*config) &&
+         config->effective(config_map.review.setup.containers)
+             .value("overrides.user_configurable_overrides.enabled")
+             .is_on();
+}
+
 }  // namespace
 
 // Tenants without a label are for the Tempo of their tempo.yaml. A doubt would quote its label.
@@ -37,12 +50,14 @@ ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object,
 }
 
 // A record that anybody could have forged must not lift a limit.
-bool ConfigMapUnderRule::is_excused_undo(const TextRule& limiting) const {
-  if (review.history == nullptr || !review.history->is_undo()) return false;
+EvidenceSet ConfigMapUnderRule::evidence_of_undo(const TextRule& limiting) const {
+  if (review.history == nullptr || !review.history->is_undo()) return {};
+  if (!review.history->is_by_same_writer()) return {Evidence::just_corrected};
   const bool refuses_forgery = model.loss_mode == Mode::enforce && rule.mode == Mode::enforce &&
                                findings.collector().is_error_for(code::configmap_bad_record, {});
-  return refuses_forgery && was_selected && limiting.ratchet &&
-         limiting.format != TextFormat::declared_tenants;
+  return evidence_if(refuses_forgery && was_selected && limiting.ratchet &&
+                         limiting.format != TextFormat::declared_tenants,
+                     Evidence::undo);
 }
 
 void ConfigMapUnderRule::choose_versions() {
@@ -62,6 +77,9 @@ void ConfigMapUnderRule::choose_versions() {
 }
 
 std::vector<Limit> ConfigMapUnderRule::limits_here(std::vector<Limit> limits) const {
+  if (rule.format == TextFormat::overrides &&
+      std::ranges::any_of(limits, is_cap_of_generator, &Limit::path) && has_overrides_api(*this))
+    for (Limit& limit : limits) limit.may_gain_processors = true;
   return limits_at(review.known_namespace(), review.now, std::move(limits));
 }
 
@@ -93,7 +111,7 @@ void ConfigMapUnderRule::note_lowered() {
 }
 
 void ConfigMapUnderRule::check_diff(FileDiff& diff) {
-  BindingLimits limits(*this);
+  BindingLimits limits(*this, rule.mode, readings.after.effort());
   check_changes(rule, diff, request, review.terms.asker, announced(),
                 std::bind_front(&BindingLimits::of, &limits), findings, readings.after.effort());
   std::ranges::move(diff.changes, std::back_inserter(decision.changes));

@@ -79,8 +79,8 @@ struct ConfigMapUnderRule {
   [[nodiscard]] bool has_ratchet_in(Mode mode) const {
     return policy::has_ratchet_in(mode, rule) && earlier_rule == nullptr;
   }
-  // Whether the write is an undo that may break the limits of `limiting`, this rule or another.
-  [[nodiscard]] bool is_excused_undo(const TextRule& limiting) const;
+  // What an undo means for the limits of `limiting`, this rule or another; empty for other writes.
+  [[nodiscard]] EvidenceSet evidence_of_undo(const TextRule& limiting) const;
   // The label, the key or the whole object was removed: in each case its tenants are lost.
   [[nodiscard]] bool is_removed() const { return was_selected && !is_selected; }
   // The update takes an existing object out of the rule. What it writes under the rule's keys is

@@ -66,6 +66,9 @@ struct Limit {
   // places.
   tempo::VersionSet versions = tempo::VersionSet::all();
 
+  // Tempo's API for overrides is known to be on, and can give any tenant a processor.
+  bool may_gain_processors = false;
+
   // A pattern alone judges the text as written. A string is set whatever a reference in it
   // becomes, and so is a list that has one as an item.
   [[nodiscard]] bool refuses_placeholder(const tempo::FieldValue& value) const {

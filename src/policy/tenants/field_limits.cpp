@@ -244,6 +244,8 @@ class LimitCheck {
   void check_unwritten() {
     const auto meaning = zero_means(limit_.path);
     if (meaning != ZeroMeans::unlimited && meaning != ZeroMeans::nothing) return;
+    is_idle_ = is_cap_of_generator(limit_.path) && makes_no_metrics(tenant_);
+    if (is_idle_ && !limit_.may_gain_processors) return;
     if (!allows_zero(limit_))
       return note_absent(code::tenants_value_not_allowed,
                          "is not set, which means 0; " + supported_values(limit_));
@@ -269,6 +271,7 @@ class LimitCheck {
         tenant_fault(info, path + " " + what, tenant_.name + "." + path, position, limit_.reason);
     if (const auto* field = fields_.find(path); field != nullptr && !field->value.secret)
       fault.offending_value = field->value.text.substr(0, max_compared_bytes);
+    if (is_idle_) fault.detail = Detail::may_gain_processors;
     add_scope_of_bound(limit_, tenant_.name, fault);
     goes_on_ = report_(fault);
   }
@@ -279,6 +282,7 @@ class LimitCheck {
   const LimitReport& report_;
   bool goes_on_ = true;
   bool is_set_ = false;
+  bool is_idle_ = false;  // it omits a cap of the generator, and has no processors
 };
 
 bool limits_names(const TextRule& rule) {
@@ -302,6 +306,18 @@ ZeroMeans zero_means(std::string_view path) {
   for (const auto& [known, meaning] : meanings)
     if (known == path) return meaning;
   return ZeroMeans::zero;
+}
+
+bool is_cap_of_generator(std::string_view path) {
+  return path.starts_with("metrics_generator.") && zero_means(path) == ZeroMeans::unlimited;
+}
+
+bool makes_no_metrics(const tempo::Tenant& tenant) {
+  constexpr std::string_view path = "metrics_generator.processors";
+  if (may_be_set(tenant, path) || is_one_of(path, tenant.unread_fields)) return false;
+  const tempo::Field* processors = tenant.field(path);
+  return processors == nullptr ||
+         (list_in(processors->value) != nullptr && list_in(processors->value)->empty());
 }
 
 tempo::FieldValue shown_as_null(tempo::FieldValue zero) {

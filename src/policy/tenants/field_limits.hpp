@@ -24,6 +24,11 @@ enum class ZeroMeans : std::uint8_t {
 };
 [[nodiscard]] ZeroMeans zero_means(std::string_view path);
 
+// True for a field below metrics_generator that is unlimited unless it is set.
+[[nodiscard]] bool is_cap_of_generator(std::string_view path);
+// True if the entry certainly has no processors. It inherits none.
+[[nodiscard]] bool makes_no_metrics(const tempo::Tenant& tenant);
+
 // A zero value with the text that messages show if it was written as null: "null (0s)".
 [[nodiscard]] tempo::FieldValue shown_as_null(tempo::FieldValue zero);
 

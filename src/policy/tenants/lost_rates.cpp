@@ -46,6 +46,11 @@ bool is_wholly_loaded(const tempo::OverridesJudgement& file) {
   return file.tempo_accepts != false && file.is_complete;
 }
 
+// A stored file with a typo still shows which of its tenants had a rate.
+bool shows_old_rates(const tempo::OverridesJudgement& stored) {
+  return is_wholly_loaded(stored) || (stored.is_complete && !stored.tenants.empty());
+}
+
 }  // namespace
 
 // Compares the parsed file before and after the update. Returns the tenants of `after` that are
@@ -54,7 +59,7 @@ std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after) {
   std::set<const tempo::Tenant*> losing_tenants;
   const bool is_same_file = &before == &after;
-  if (is_same_file || !is_wholly_loaded(before) || !is_wholly_loaded(after)) return losing_tenants;
+  if (is_same_file || !shows_old_rates(before) || !is_wholly_loaded(after)) return losing_tenants;
   for (const tempo::Tenant& tenant : after.tenants)
     if (omits_a_rate(tenant) && !has_written_zero(tenant)) losing_tenants.insert(&tenant);
   if (losing_tenants.empty()) return losing_tenants;

@@ -1,6 +1,7 @@
 #include "policy/tenants/tenant_changes.hpp"
 
 #include <algorithm>
+#include <functional>
 
 #include "policy/model/limit_value.hpp"
 #include "policy/tenants/tenant_fields.hpp"
@@ -25,6 +26,18 @@ std::string recorded_name(std::string_view name) {
 
 bool same(const tempo::Field& a, const tempo::Field& b) {
   return a.path == b.path && is_same_value(a, b);
+}
+
+bool are_same_in_any_order(const std::vector<tempo::Field>& a, const std::vector<tempo::Field>& b) {
+  if (a.size() != b.size()) return false;
+  if (std::ranges::equal(a, b, {}, &tempo::Field::path, &tempo::Field::path))
+    return std::ranges::equal(a, b, same);
+  const auto by_path = [](const std::vector<tempo::Field>& fields) {
+    std::vector<std::reference_wrapper<const tempo::Field>> sorted(fields.begin(), fields.end());
+    std::ranges::stable_sort(sorted, {}, &tempo::Field::path);
+    return sorted;
+  };
+  return std::ranges::equal(by_path(a), by_path(b), same);
 }
 
 // Removes comments, blank lines and the end of the document below a tenant.
@@ -134,12 +147,12 @@ std::vector<TenantChange> changes_between(const std::vector<TenantPair>& pairs,
 }
 
 bool has_same_fields(const tempo::Tenant& before, const tempo::Tenant& after) {
-  const auto are_same = [](const std::vector<tempo::Field>& a, const std::vector<tempo::Field>& b) {
-    return std::equal(a.begin(), a.end(), b.begin(), b.end(), same);
-  };
-  return are_same(before.fields, after.fields) &&
-         are_same(before.placeholders, after.placeholders) &&
-         are_same(before.unknown_fields, after.unknown_fields) &&
+  return are_same_in_any_order(before.fields, after.fields) && has_same_unknowns(before, after);
+}
+
+bool has_same_unknowns(const tempo::Tenant& before, const tempo::Tenant& after) {
+  return are_same_in_any_order(before.placeholders, after.placeholders) &&
+         are_same_in_any_order(before.unknown_fields, after.unknown_fields) &&
          before.unread_fields == after.unread_fields;
 }
 

@@ -57,6 +57,8 @@ using TenantsByName = std::map<std::string_view, const tempo::Tenant*>;
 
 // Returns true if both mean the same to every rule, however they are written.
 [[nodiscard]] bool has_same_fields(const tempo::Tenant& before, const tempo::Tenant& after);
+// The same for only what is not known of them: variables, and fields that were not read.
+[[nodiscard]] bool has_same_unknowns(const tempo::Tenant& before, const tempo::Tenant& after);
 // Returns true if both are written alike, comments below them aside. An alias can change the
 // meaning of unchanged YAML.
 [[nodiscard]] bool is_same_block(const tempo::Tenant& before, const tempo::Tenant& after);

@@ -77,9 +77,9 @@ bool may_lack_violations(const kube::AdmissionRequest& request, const Decision& 
 
 std::string_view to_string(Excuse excuse) {
   static constexpr auto names = std::to_array<std::string_view>(
-      {"", "ratchet", "confirmation", "suppression", "undo", "severity", "failing-pods",
-       "never-refused", "dry-run", "uncertain", "unlabelled", "warn-mode", "audit-mode",
-       "exempt-user"});
+      {"", "ratchet", "confirmation", "suppression", "undo", "improvement", "severity",
+       "failing-pods", "never-refused", "dry-run", "uncertain", "unlabelled", "warn-mode",
+       "audit-mode", "exempt-user"});
   static_assert(names.size() == static_cast<std::size_t>(Excuse::exempt_user) + 1);
   return names.at(static_cast<std::size_t>(excuse));
 }

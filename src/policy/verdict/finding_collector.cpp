@@ -79,6 +79,8 @@ constexpr auto evidence_table = [] {
       in_all_situations(Evidence::no_worse, old_if_error),
       // The write edits a tenant and leaves its fault in place. Only a warning is excused.
       in_all_situations(Evidence::kept_by_edit, old_if_warning),
+      // The write only improves the faulty tenant. What remains is worth a warning.
+      in_all_situations(Evidence::improved, warns),
       // The stored Service has the same fault in its annotations.
       in_all_situations(Evidence::old_annotation, warns),
       // The stored workload has the same fault, so a refusal would only block the way out.
@@ -96,6 +98,7 @@ constexpr auto evidence_table = [] {
       // findings and words the answer.
       in_all_situations(Evidence::retention_limit, unchanged),
       in_all_situations(Evidence::inherited, unchanged),
+      in_all_situations(Evidence::just_corrected, unchanged),
       in_all_situations(Evidence::confirmed, unchanged),
       in_all_situations(Evidence::patched_if_enforced, unchanged),
       in_all_situations(Evidence::awaits_config_map, unchanged),
@@ -166,6 +169,7 @@ bool is_violation(const Model& model, const Finding& finding, bool is_raised) {
 Excuse excuse_for_warning(EvidenceSet evidence, Enforcement enforcement, const Model& model) {
   if (evidence.has(Evidence::old) || evidence.has(Evidence::old_annotation)) return Excuse::ratchet;
   if (evidence.has(Evidence::undo)) return Excuse::undo;
+  if (evidence.has(Evidence::improved)) return Excuse::improvement;
   if (enforcement != Enforcement::warn) return Excuse::severity;
   if (evidence.has(Evidence::protects_no_pod)) return Excuse::failing_pods;
   if (evidence.has(Evidence::advice)) return Excuse::never_refused;

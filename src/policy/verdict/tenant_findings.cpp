@@ -55,8 +55,10 @@ bool TenantFindings::add(Finding finding, const Handling& handling) {
   if (what.code == code::yaml_too_costly.code && finding.mode == rule_.mode)
     covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
-  if (excuses_limits_ && finding.evidence.empty() && breaks_a_limit(what))
-    finding.evidence.add(Evidence::undo);
+  if (!of_undo_.empty() && breaks_a_limit(what) &&
+      !finding.evidence.has(Evidence::retention_limit) &&
+      collector_.enforcement_of(finding.evidence) != Enforcement::warn)
+    finding.evidence.add(of_undo_);
   finding.evidence.add(shared_);
   finding.rule = rule_.name;
   if (collector_.follows_from_name(what)) {

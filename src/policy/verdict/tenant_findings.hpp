@@ -62,8 +62,9 @@ class TenantFindings {
   void note_all(const std::string& key, Diagnostics faults);
   // Says that the file is for a Tempo that is not known here: further findings have no edits.
   void withhold_edits() { withholds_edits_ = true; }
-  // Says that the write is an undo: a limit that it newly breaks gets that as its evidence.
-  void excuse_limits() { excuses_limits_ = true; }
+  // For an undo: a limit that it breaks gets this evidence, unless it passes anyway. The rules on
+  // retention add theirs themselves, because it depends on the neighbour.
+  void mark_broken_limits(EvidenceSet of_undo) { of_undo_ = of_undo; }
   // A search asks this after each finding in `mode`. A review stops once no further error would be
   // listed, and a command goes on to count them. If the result is false, the list says that it is
   // cut.
@@ -150,7 +151,7 @@ class TenantFindings {
   std::map<Mode, Rest> rest_;
   Excused excused_;  // of the findings that are not listed
   bool withholds_edits_ = false;
-  bool excuses_limits_ = false;
+  EvidenceSet of_undo_;
   bool is_closed_ = false;
   bool covers_spent_effort_ = false;
   std::optional<Finding> unlisted_error_;  // the first

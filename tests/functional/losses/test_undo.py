@@ -32,8 +32,8 @@ def test_an_undo_warns_and_is_not_counted_as_a_loss(cluster):
 @pytest.mark.parametrize(("minutes", "is_allowed"), [(58, True), (62, False), (-10, False)])
 def test_it_is_open_for_an_hour(cluster, minutes, is_allowed):
     cluster.write(config_of(RAISED))
-    seconds, rest = annotations_of_config(cluster)[RECORD].split(".", 1)
-    annotations_of_config(cluster)[RECORD] = f"{int(seconds) - minutes * 60}.{rest}"
+    seconds, rest = annotations_of_config(cluster)[RECORD].split("-", 1)
+    annotations_of_config(cluster)[RECORD] = f"{int(seconds) - minutes * 60}-{rest}"
     assert cluster.write(config_of(START)).is_allowed == is_allowed
 
 

@@ -1,5 +1,6 @@
 """A prompt undo may restore what breaks a limit, and nothing else that the policy refuses."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -50,8 +51,8 @@ def test_it_passes_with_a_warning_for_an_hour(changed, name):
     undone = cluster.write(stored, dry_run=True)
     assert undone.is_allowed and "this undoes the last change, so it passes" in str(undone.warnings), undone
     annotations = cluster.stored[stored["metadata"]["name"]]["metadata"]["annotations"]
-    seconds, rest = annotations[RECORD].split(".", 1)
-    annotations[RECORD] = f"{int(seconds) - 3700}.{rest}"
+    seconds, rest = annotations[RECORD].split("-", 1)
+    annotations[RECORD] = f"{int(seconds) - 3700}-{rest}"
     assert not cluster.write(stored).is_allowed
 
 
@@ -75,3 +76,32 @@ def test_a_minimum_holds_for_a_tenant_that_has_come_to_rely_on_the_change(change
     cluster = changed({"retention": [{"min": "90d"}]}, config_of(START), config_of(Values(retention=90)))
     assert cluster.write(runtime_of(Values())).is_allowed
     assert "tenants/below-minimum" in cluster.write(config_of(START)).refusal
+
+
+@pytest.mark.parametrize("name", REPAIRS)
+def test_another_user_is_told_to_change_it_in_git(changed, name):
+    assert "just corrected in the cluster, so change it in Git too" in changed(*REPAIRS[name]).write(REPAIRS[name][1], user="sync").refusal
+
+
+def with_writer(part):
+    def rewrite(one):
+        annotations = one["metadata"]["annotations"]
+        assert len(annotations[RECORD]) <= 200 and annotations[RECORD].count(".") == 5
+        annotations[RECORD] = re.sub(r"-\w+", part, annotations[RECORD], count=1)
+
+    return rewrite
+
+
+def test_nobody_can_record_a_change_under_another_name(changed):
+    cluster = changed(capped(), *ENTRY)
+    alice = re.search(r"-\w+", cluster.stored["tempo"]["metadata"]["annotations"][RECORD])[0]
+    assert "configmap/bad-record" in cluster.write(tenants({"mail": 8}), user="sync", between=with_writer(alice)).refusal
+    assert cluster.write(tenants({"mail": 8}), between=with_writer(alice)).is_allowed
+
+
+@pytest.mark.parametrize(("user", "between"), [("sync", None), ("alice", with_writer(""))], ids=["another writer", "no writer"])
+@pytest.mark.parametrize(("rules", "passes"), [({}, True), ({"retention": [{"min": "60d"}]}, False)])
+def test_any_other_record_excuses_a_loss_and_no_limit(changed, user, between, rules, passes):
+    cluster = changed(rules, config_of(START), config_of(START))
+    assert cluster.write(config_of(replace(START, retention=60)), user=user, between=between).is_allowed
+    assert cluster.write(config_of(START)).is_allowed == passes

@@ -4,7 +4,7 @@ import pytest
 from changed_installations import Tempo, config_map_of
 from policy_cases import RATE, validated, verdict
 from support.objects import modified, with_labels
-from support.writes import Policy, tenants
+from support.writes import Policy, rate, tenants
 
 OLD_PATH = "compactor.compaction.block_retention"
 NEW_PATH = "backend_worker.compaction.block_retention"
@@ -34,7 +34,8 @@ def test_validate_says_where_a_limit_lapses(policy, path, versions, words):
 
 def test_only_the_limits_that_start_with_a_version_are_new_in_its_upgrade(tmp_path):
     limits = [{"path": "metrics_generator.max_cardinality_per_label", "max": 70}, {"path": RATE, "max": 5}]
-    policy, stored = Policy(tmp_path, {"tenants": [{"name": "overrides", "limits": limits}]}), tenants({"maps": 1})
+    policy = Policy(tmp_path, {"tenants": [{"name": "overrides", "limits": limits}]})
+    stored = tenants({"maps": rate(1, metrics_generator={"processors": ["span-metrics"]})})
     assert policy.refusals(modified(stored, with_labels({"app.kubernetes.io/version": "3.0.3"})), stored) == {"tenants/unlimited"}
 
 

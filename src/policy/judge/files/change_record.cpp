@@ -37,11 +37,13 @@ std::string_view record_text_of(const kube::Object& object) {
   return object.annotations().find(record_annotation).value_or("");
 }
 
-// Returns a text of the form "SECONDS.BEFORE.AFTER.NEIGHBOUR.change.keeps". The last word says
-// whether the change may shorten a retention.
+// Returns a text of the form "SECONDS-WRITER.BEFORE.AFTER.NEIGHBOUR.change.keeps". The last word
+// says whether the change may shorten a retention. Release 0.3.0 would store a record with another
+// number of parts unchecked, so the writer shares a part with the seconds.
 std::string text_of_record(const ChangeRecord& record) {
-  return std::to_string(record.time.time_since_epoch().count()) + '.' + record.before + '.' +
-         record.after + '.' + record.neighbour_digest + (record.is_undo ? ".undo" : ".change") +
+  return std::to_string(record.time.time_since_epoch().count()) + '-' + record.writer + '.' +
+         record.before + '.' + record.after + '.' + record.neighbour_digest +
+         (record.is_undo ? ".undo" : ".change") +
          (record.shortens_nothing ? ".keeps" : ".may-shorten");
 }
 
@@ -55,12 +57,20 @@ std::optional<ChangeRecord> record_of(const kube::Object& object, const std::str
   if (parts.size() != part_count || parts[2] != digest) return std::nullopt;
   std::uint32_t seconds = 0;
   std::from_chars(parts[0].data(), parts[0].data() + parts[0].size(), seconds);
-  return ChangeRecord{.time = std::chrono::sys_seconds(std::chrono::seconds(seconds)),
-                      .before = std::string(parts[1]),
-                      .after = digest,
-                      .neighbour_digest = std::string(parts[3]),
-                      .is_undo = parts[4] == "undo",
-                      .shortens_nothing = parts[5] == "keeps"};
+  const auto hyphen = parts[0].find('-');
+  return ChangeRecord{
+      .time = std::chrono::sys_seconds(std::chrono::seconds(seconds)),
+      .writer = std::string(hyphen == std::string_view::npos ? "" : parts[0].substr(hyphen + 1)),
+      .before = std::string(parts[1]),
+      .after = digest,
+      .neighbour_digest = std::string(parts[3]),
+      .is_undo = parts[4] == "undo",
+      .shortens_nothing = parts[5] == "keeps"};
+}
+
+std::string digest_of_writer(std::string_view username) {
+  constexpr std::size_t digits = 32;
+  return username.empty() ? "" : crypto::sha256_hex(username).substr(0, digits);
 }
 
 std::string digest_of_neighbour(const Neighbour* neighbour) {
@@ -97,6 +107,7 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   const kube::AdmissionRequest& request = review.request;
   current_neighbour_digest_ = digest_of_neighbour(review.neighbour);
   this_write_ = {.time = review.now.value(),
+                 .writer = digest_of_writer(request.username),
                  .before = request.old_object.present() ? digest_of_files(request.old_object) : "",
                  .after = digest_of_files(request.object),
                  .neighbour_digest = current_neighbour_digest_};
@@ -166,6 +177,8 @@ std::optional<kube::PatchOp> ChangeHistory::patch() const {
 bool ChangeHistory::describes_this_write(const ChangeRecord& claimed) const {
   if (!changes_files() || claimed.before != this_write_.before) return false;
   if (std::chrono::abs(claimed.time - this_write_.time) > max_clock_difference) return false;
+  // A record without a writer excuses no limit, and so claims nothing false.
+  if (!claimed.writer.empty() && claimed.writer != this_write_.writer) return false;
   // A false "keeps" could excuse a loss, whereas a false "may-shorten" is harmless.
   if (claimed.shortens_nothing && !this_write_.shortens_nothing) return false;
   if (!claimed.is_undo) return !this_write_.is_undo;

@@ -23,6 +23,7 @@ namespace tempo_admission::policy {
 // Describes one change. `before` and `after` are digests of the ConfigMap's files.
 struct ChangeRecord {
   std::chrono::sys_seconds time = {};
+  std::string writer = {};  // This is a digest of the user's name. A record of 0.3.0 has none.
   std::string before = {};
   std::string after = {};
   // This is the digest of the neighbour's files at the time of the change. The record of an undo
@@ -41,6 +42,11 @@ class ChangeHistory {
   // Returns whether the update restores the files from before the last change, which must be at
   // most an hour old and no undo itself.
   [[nodiscard]] bool is_undo() const { return this_write_.is_undo; }
+  // For an undo, returns whether its user is known to have made the undone change.
+  [[nodiscard]] bool is_by_same_writer() const {
+    return reverted_change_ && !this_write_.writer.empty() &&
+           reverted_change_->writer == this_write_.writer;
+  }
   // For an undo, returns whether the neighbour is known to keep every tenant's traces at least as
   // long as it did before the undone change.
   [[nodiscard]] bool neighbour_has_shortened_nothing() const;

@@ -44,6 +44,29 @@ tempo::TempoProcess lenient_process(const ChosenVersion& version, const Model& m
   return process;
 }
 
+tempo::ConfigContents runnable_contents(std::string_view text, tempo::ConfigSettings& settings,
+                                        const std::vector<tempo::Version>& others) {
+  tempo::ConfigContents contents = tempo::config_contents(text, settings, others);
+  const bool shows_nothing = contents.fields.empty() && contents.placeholders.empty();
+  if (!shows_nothing || !settings.expand_env || contents.is_beyond_limits ||
+      text.find_first_of("$\\") == std::string_view::npos)
+    return contents;
+  settings.expand_env = false;
+  tempo::ConfigContents literal = tempo::config_contents(text, settings, others);
+  if (!literal.fields.empty()) return literal;
+  settings.expand_env = true;
+  return contents;
+}
+
+const tempo::OverridesJudgement& tenants_without_a_file() {
+  static const auto none = [] {
+    tempo::OverridesJudgement empty;
+    empty.tempo_accepts = true;
+    return empty;
+  }();
+  return none;
+}
+
 std::optional<bool> accepted_by_tempo(const tempo::FileResult& judgement) {
   const bool is_unknown_build =
       judgement.tempo_accepts == false &&
@@ -177,8 +200,11 @@ const ReadConfig& Readings::config_contents(const ConfigMapText& text,
   contents.emplace();
   contents->as_tenant.name = text.key;
   if (text.fault) return *contents;
-  contents->set_contents(
-      tempo::config_contents(text.text(), config_settings(text, version), version.other_versions));
+  tempo::ConfigSettings settings = config_settings(text, version);
+  contents->set_contents(runnable_contents(text.text(), settings, version.other_versions));
+  contents->runs_only_unexpanded = expands_variables() && !settings.expand_env &&
+                                   contents->contents.is_decoded &&
+                                   !expands_env(model_, setup_, terms_).has_value();
   return *contents;
 }
 

@@ -31,8 +31,9 @@ namespace tempo_admission::policy {
 
 // What a tempo.yaml sets, in a form that can be compared and limited as tenants are.
 struct ReadConfig {
-  tempo::Tenant as_tenant;         // called like the key, with fields and placeholders
-  tempo::ConfigContents contents;  // the rest
+  bool runs_only_unexpanded = false;  // and Tempo is not known to expand it
+  tempo::Tenant as_tenant;            // called like the key, with fields and placeholders
+  tempo::ConfigContents contents;     // the rest
 
   void set_contents(tempo::ConfigContents parsed);
 
@@ -50,6 +51,15 @@ struct ReadConfig {
 // A process that reads as much of both files as any can: it expands variables and loads flat
 // tenants.
 [[nodiscard]] tempo::TempoProcess lenient_process(const ChosenVersion& version, const Model& model);
+
+// A tempo.yaml that cannot be expanded, as with `${...}` in a comment, runs only without
+// -config.expand-env. Its contents are then those of the literal text, and `settings` says so.
+[[nodiscard]] tempo::ConfigContents runnable_contents(std::string_view text,
+                                                      tempo::ConfigSettings& settings,
+                                                      const std::vector<tempo::Version>& others);
+
+// To Tempo, no overrides file is the same as an empty one.
+[[nodiscard]] const tempo::OverridesJudgement& tenants_without_a_file();
 
 // Whether Tempo loads the file; nullopt also for a build that is not known here.
 [[nodiscard]] std::optional<bool> accepted_by_tempo(const tempo::FileResult& judgement);

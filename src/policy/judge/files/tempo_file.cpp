@@ -11,9 +11,9 @@
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
-#include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
@@ -22,8 +22,9 @@ namespace {
 const ReadConfig& parsed_config_of(SetupReading& reading) {
   if (reading.config) return *reading.config;
   ReadConfig& parsed = reading.config.emplace();
-  parsed.set_contents(tempo::config_contents(reading.text->bytes, {reading.process},
-                                             reading.version.other_versions));
+  tempo::ConfigSettings settings{reading.process};
+  parsed.set_contents(
+      runnable_contents(reading.text->bytes, settings, reading.version.other_versions));
   return parsed;
 }
 
@@ -42,7 +43,10 @@ bool TempoFile::is_unreadable() const {
 bool TempoFile::is_refused() const {
   if (format == TextFormat::overrides) return tenants().tempo_accepts == false;
   if (of_setup != nullptr) return !parsed_config_of(*of_setup).contents.is_decoded;
-  return text != nullptr && accepted_by_tempo(readings->config(*text, *version)) == false;
+  if (text == nullptr || accepted_by_tempo(readings->config(*text, *version)) != false)
+    return false;
+  return !readings->expands_variables() ||
+         !readings->config_contents(*text, *version).runs_only_unexpanded;
 }
 
 bool TempoFile::is_usable() const {
@@ -73,13 +77,8 @@ const ReadConfig* TempoFile::config() const {
 }
 
 const tempo::OverridesJudgement& TempoFile::tenants() const {
-  static const auto no_tenants = [] {
-    tempo::OverridesJudgement empty;
-    empty.tempo_accepts = true;
-    return empty;
-  }();
   if (text != nullptr) return readings->overrides(*text, *rule, *version);
-  if (of_setup == nullptr) return no_tenants;
+  if (of_setup == nullptr) return tenants_without_a_file();
   if (!of_setup->tenants)
     of_setup->tenants =
         tempo::read_tenants_of(of_setup->text->bytes, of_setup->process, version->other_versions);

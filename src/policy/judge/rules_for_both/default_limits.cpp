@@ -185,11 +185,11 @@ class DefaultsJudge {
       if (budget.is_spent()) return add(rule_index, finding_for_spent_budget(mode, budget));
       if (!breach) continue;
       reported.emplace(mode, limit.path);
-      const EvidenceSet evidence =
-          was_stored_before(*breach, limit)
-              ? EvidenceSet{evidence_of_old_problem(rule)}
-              : evidence_if(is_breach_an_error_ && config_map_.is_excused_undo(rule),
-                            Evidence::undo);
+      EvidenceSet evidence;
+      if (was_stored_before(*breach, limit))
+        evidence = {evidence_of_old_problem(rule)};
+      else if (is_breach_an_error_)
+        evidence = config_map_.evidence_of_undo(rule);
       add(rule_index, {.mode = mode,
                        .what = std::move(breach->diagnostic),
                        .evidence = evidence,

@@ -99,8 +99,7 @@ class InheritedRetention {
     if (violation.is_old && evaluation_.has_ratchet_in(mode)) return true;
     EvidenceSet evidence{Evidence::retention_limit, Evidence::inherited};
     if (fetched_format_) evidence.add(Evidence::fetched_file);
-    if (is_restored_by_undo(evaluation_, violation.diagnostic, RetentionFrom::both_files))
-      evidence.add(Evidence::undo);
+    evidence.add(evidence_of_undo(evaluation_, violation.diagnostic, RetentionFrom::both_files));
     violation.diagnostic.tenant_name = violation.tenant;
     Finding finding{
         .mode = mode, .key = key_, .what = std::move(violation.diagnostic), .evidence = evidence};

@@ -14,11 +14,13 @@
 #include <vector>
 #include "policy/change/loss_causes.hpp"
 #include "policy/change/losses.hpp"
+#include "policy/change/removal_digests.hpp"
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/change_record.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/files/readings.hpp"
 #include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/judge/tenant_rules/own_tenants.hpp"
@@ -300,19 +302,24 @@ ConfigMapUnderRule* if_comparable(ConfigMapUnderRule* evaluation) {
              : nullptr;
 }
 
+bool looks_for_losses(const ConfigMapUnderRule& config_map) {
+  return config_map.request.operation == kube::Operation::update &&
+         config_map.model.loss_mode != Mode::off;
+}
+
 FileChange comparable_files(const FilesOfWrite& files) {
   FileChange change = files.in_object();
   for (const TextFormat format : {TextFormat::config, TextFormat::overrides})
     if (if_comparable(files.evaluation_of(format)) == nullptr)
       change = change.with({.format = format});
+  // An unreadable file has no settings to compare, and a first tempo.yaml nothing to be compared
+  // with. Such a file counts as unchanged, so that it does not hide what the other file loses.
+  auto& [before, after] = change;
+  if (before.is_same(after)) return change;
+  if (after.has_config() && (!before.has_config() || after.config.is_unreadable()))
+    after.config = before.config;
+  if (after.overrides.is_unreadable()) after.overrides = before.overrides;
   return change;
-}
-
-// Returns whether the files can be compared, and differ. An unreadable file, such as broken YAML,
-// has no settings to compare. A first tempo.yaml has nothing to be compared with.
-bool may_lose(const FilePair& before, const FilePair& after) {
-  const bool adds_first_config = !before.has_config() && after.has_config();
-  return !before.is_same(after) && !after.is_unreadable() && !adds_first_config;
 }
 
 bool is_about_store(std::string_view path) {
@@ -322,10 +329,15 @@ bool is_about_store(std::string_view path) {
 }
 
 // Returns the errors for which the write is refused even if its losses are confirmed.
-std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* const> evaluations) {
+std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* const> evaluations,
+                                               const FilePair& written) {
   std::vector<const Diagnostic*> errors;
   for (const ConfigMapUnderRule* evaluation : evaluations)
     std::ranges::copy(evaluation->findings.refusals(), std::back_inserter(errors));
+  // What only a failed expansion causes will end as a warning.
+  if (const ReadConfig* config = written.config.config();
+      config != nullptr && config->runs_only_unexpanded)
+    std::erase_if(errors, [](const Diagnostic* error) { return error->code.starts_with("env/"); });
   return errors;
 }
 
@@ -374,7 +386,8 @@ ChangeContext context_of(const Review& review, const std::vector<const Diagnosti
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
           .write = review.write(),
           .config_map = request.is_core("ConfigMap") ? request.name : "",
-          .release = release_of(request)};
+          .release = release_of(request),
+          .has_fetched_entries = review.is_of_copy};
 }
 
 // Returns whether the review has the overrides file, in the ConfigMap itself or in its neighbour.
@@ -392,14 +405,12 @@ void note_lost_traces(const FilesOfWrite& files) {
   ConfigMapUnderRule* under_tenant_rule = if_comparable(files.evaluation_of(TextFormat::overrides));
   ConfigMapUnderRule* primary =
       under_config_rule != nullptr ? under_config_rule : under_tenant_rule;
-  if (primary == nullptr || primary->request.operation != kube::Operation::update ||
-      primary->model.loss_mode == Mode::off)
-    return;
+  if (primary == nullptr || !looks_for_losses(*primary)) return;
   const auto [before, after] = comparable_files(files);
-  if (!may_lose(before, after)) return;
+  if (before.is_same(after)) return;
   UpdateComparison comparison(*primary, before, after);
   std::vector<LossCause> causes = comparison.causes();
-  const auto errors = other_errors_in(files.evaluations());
+  const auto errors = other_errors_in(files.evaluations(), after);
   drop_refused_values(errors, causes);
   drop_doubts_about_foreign_entries(files.evaluations(), causes);
   if (causes.empty()) return;
@@ -408,6 +419,8 @@ void note_lost_traces(const FilesOfWrite& files) {
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, primary->model);
   ChangeContext context = context_of(primary->review, errors);
   context.sees_all_entries = sees_all_entries(after, *primary);
+  RemovalDigests removals(before.overrides.tenants(), after.overrides.tenants());
+  if (!after.has_config()) context.removals = &removals;
   for (Loss& loss : losses_of(primary->model, context, std::move(causes))) {
     ConfigMapUnderRule* under_rule_of_file =
         loss.file == TextFormat::config ? under_config_rule : under_tenant_rule;

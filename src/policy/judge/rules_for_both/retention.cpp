@@ -13,6 +13,7 @@
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/rules_for_both/retention_limits.hpp"
+#include "policy/judge/tenant_rules/improvements.hpp"
 #include "policy/judge/tenant_rules/tenant_diff.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/bound_words.hpp"
@@ -71,8 +72,9 @@ std::optional<tempo::Retentions> retentions_with(const TempoFile& checked, Side 
 // the limit, not of the rule. A finding is old if the stored ConfigMap has the same violation.
 class RetentionJudge {
  public:
-  RetentionJudge(ConfigMapUnderRule& config_map, const Limit& limit, const std::string& key)
-      : config_map_(config_map), limit_(limit), key_(key) {}
+  RetentionJudge(ConfigMapUnderRule& config_map, const Limit& limit, const std::string& key,
+                 Improvements* improvements)
+      : config_map_(config_map), limit_(limit), key_(key), improvements_(improvements) {}
 
   // `retentions` is nullopt if they were too costly to work out. `stored` has the retentions before
   // the write, or is null. A file that cannot be checked is itself reported.
@@ -125,9 +127,11 @@ class RetentionJudge {
     const bool is_short_default = config_map_.rule.format == TextFormat::config &&
                                   violation.diagnostic.code == code::tenants_below_minimum.code;
     const auto source = is_short_default ? RetentionFrom::both_files : RetentionFrom::written_file;
-    if (!violation.is_old && !violation.is_advice &&
-        is_restored_by_undo(config_map_, violation.diagnostic, source))
-      evidence.add(Evidence::undo);
+    if (!violation.is_old && !violation.is_advice)
+      evidence.add(evidence_of_undo(config_map_, violation.diagnostic, source));
+    if (violation.is_closer && improvements_ != nullptr &&
+        improvements_->only_improves(violation.tenant, limit_.mode))
+      evidence.add(Evidence::improved);
     Finding finding{.mode = limit_.mode,
                     .key = key_,
                     .what = std::move(violation.diagnostic),
@@ -141,6 +145,7 @@ class RetentionJudge {
   ConfigMapUnderRule& config_map_;
   const Limit& limit_;
   const std::string& key_;
+  Improvements* improvements_;  // This is null unless the write edits stored overrides.
 };
 
 // Checks the new file `text` against each limit. `stored_text` is the file that it replaces, or
@@ -159,8 +164,11 @@ void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text
   // All tenants without an entry share one default retention, so every limit for them applies to
   // that default. Where those limits contradict each other, the default is exempted from some.
   const std::vector<Limit> limits = with_a_possible_default(std::move(limits_of_namespace));
+  std::optional<Improvements> improvements;
+  if (stored_text != nullptr && file.format == TextFormat::overrides)
+    improvements.emplace(config_map, config_map.read_stored(*stored_text), file.tenants());
   for (const Limit& limit : limits)
-    RetentionJudge(config_map, limit, text.key)
+    RetentionJudge(config_map, limit, text.key, improvements ? &*improvements : nullptr)
         .judge(file, retentions, stored_retentions ? &*stored_retentions : nullptr,
                stored_text != nullptr && stored_text->is_same(text));
 }
@@ -175,11 +183,15 @@ bool is_under_rule_of_policy(const ConfigMapUnderRule& config_map) {
 
 }  // namespace
 
-bool is_restored_by_undo(const ConfigMapUnderRule& config_map, const Diagnostic& violation,
-                         RetentionFrom source) {
-  if (!config_map.is_excused_undo(config_map.rule) || !breaks_a_limit(violation)) return false;
-  return source == RetentionFrom::written_file || config_map.review.neighbour == nullptr ||
-         config_map.review.history->neighbour_has_shortened_nothing();
+EvidenceSet evidence_of_undo(const ConfigMapUnderRule& config_map, const Diagnostic& violation,
+                             RetentionFrom source) {
+  if (!breaks_a_limit(violation)) return {};
+  const EvidenceSet evidence = config_map.evidence_of_undo(config_map.rule);
+  if (!evidence.has(Evidence::undo)) return evidence;
+  return evidence_if(source == RetentionFrom::written_file ||
+                         config_map.review.neighbour == nullptr ||
+                         config_map.review.history->neighbour_has_shortened_nothing(),
+                     Evidence::undo);
 }
 
 void note_retention(ConfigMapUnderRule& config_map) {

@@ -3,6 +3,7 @@
 
 #include "policy/judge/config_map_under_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::policy {
 
@@ -16,9 +17,9 @@ void note_retention(ConfigMapUnderRule& config_map);
 
 enum class RetentionFrom : bool { written_file, both_files };
 
-// Returns whether the violation only comes back with an undo. That is not so if a tenant may have
-// come to rely on the undone change, by an edit of the neighbour.
-[[nodiscard]] bool is_restored_by_undo(const ConfigMapUnderRule& config_map,
-                                       const Diagnostic& violation, RetentionFrom source);
+// Returns the evidence that the violation only comes back with an undo. It has none if a tenant may
+// have come to rely on the undone change, by an edit of the neighbour.
+[[nodiscard]] EvidenceSet evidence_of_undo(const ConfigMapUnderRule& config_map,
+                                           const Diagnostic& violation, RetentionFrom source);
 
 }  // namespace tempo_admission::policy

@@ -190,6 +190,15 @@ bool was_violated_before(const Limit& limit, std::string_view tenant, const Sett
   return has_entry_for(tenant, *stored) || is_one_of(tenant, limit.tenants);
 }
 
+bool has_come_closer(const Limit& limit, std::string_view tenant, const Setting& retention,
+                     const tempo::Retentions* stored) {
+  if (stored == nullptr || !retention.is_known()) return false;
+  const Setting& before = stored->retention_of(tenant);
+  const bool is_too_long = limit.max && retention.number > nanoseconds_of(*limit.max);
+  return before.is_known() &&
+         (is_too_long ? retention.number < before.number : retention.number > before.number);
+}
+
 std::string who_keeps(std::string_view tenant, const tempo::Retentions& retentions) {
   if (tenant == all_without_entry) return "tenants without overrides keep";
   return "tenant " + in_quotes(tenant) +
@@ -346,11 +355,13 @@ class RetentionCheck {
       violation->position = entry.position;
       add_advice(*violation, how_to_set(entry.tenant, retentions_));
     }
-    return report_({.diagnostic = *std::move(violation),
-                    .tenant = entry.tenant,
-                    .is_old = was_violated_before(limit_, entry.tenant, retention, stored_),
-                    .is_advice = inherits_unknown,
-                    .field = retention.field});
+    return report_(
+        {.diagnostic = *std::move(violation),
+         .tenant = entry.tenant,
+         .is_old = was_violated_before(limit_, entry.tenant, retention, stored_),
+         .is_closer = !is_inherited && has_come_closer(limit_, entry.tenant, retention, stored_),
+         .is_advice = inherits_unknown,
+         .field = retention.field});
   }
 
   const Limit& limit_;

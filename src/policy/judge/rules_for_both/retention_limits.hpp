@@ -21,6 +21,7 @@ struct RetentionFinding {
   Diagnostic diagnostic;
   std::string_view tenant = {};  // "*" stands for all tenants without an entry of their own.
   bool is_old = false;           // The violation was already there before the write.
+  bool is_closer = false;        // The entry broke the same bound before, and by more.
   bool is_advice = false;        // The violation is only possible, because a file is unknown.
   // This is the path of the field in tempo.yaml, or is empty if an entry sets the retention.
   std::string_view field = {};

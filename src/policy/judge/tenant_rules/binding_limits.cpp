@@ -53,8 +53,7 @@ bool is_limit_about(const Limit& limit, std::string_view path) {
 // instructions, and steps_of() converts them to the budget's unit.
 class LimitSearchBudget {
  public:
-  explicit LimitSearchBudget(const ConfigMapUnderRule& config_map)
-      : effort_(config_map.readings.after.effort()) {}
+  explicit LimitSearchBudget(Effort& effort) : effort_(effort) {}
 
   bool pay_to_collect(const std::vector<Limit>& limits) {
     return pay(steps_of(limits.size() * cost_per_collected_limit));
@@ -97,7 +96,7 @@ class LimitSearchBudget {
 // Returns the limits of all rules that check the current rule's file, and the limits on retention.
 //
 // A limit that only warns must not lift an enforced `maxChange`, so the limits in a weaker mode
-// than the current rule's are left out. A limit has a mode of its own, which the mode of its rule
+// are left out. A limit has a mode of its own, which the mode of its rule
 // caps, so both modes are tested.
 std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   const TextRule& current_rule = config_map_.rule;
@@ -114,12 +113,12 @@ std::vector<Limit> BindingLimits::collect_limits_of_file() const {
                              std::ranges::any_of(rule.keys, is_key_of_current_rule) &&
                              is_for_request(rule, config_map_.review) &&
                              selects(rule.filter, config_map_.request.object, config_map_.request);
-    if (checks_file && rule.mode >= current_rule.mode) collect(rule.limits);
+    if (checks_file && rule.mode >= mode_) collect(rule.limits);
   }
   collect(config_map_.model.retention);
-  std::erase_if(collected, [&](const Limit& limit) { return limit.mode < current_rule.mode; });
+  std::erase_if(collected, [&](const Limit& limit) { return limit.mode < mode_; });
   // If the budget runs out here, the caller notices at its next payment.
-  LimitSearchBudget(config_map_).pay_to_collect(collected);
+  LimitSearchBudget(budget_).pay_to_collect(collected);
   return collected;
 }
 
@@ -146,7 +145,7 @@ Limit BindingLimits::refusing_form_of(Limit limit, std::string_view tenant,
 // result has each limit twice: as it is `written` in the policy, and in its `refusing` form.
 FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
   if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
-  LimitSearchBudget budget(config_map_);
+  LimitSearchBudget budget(budget_);
   if (!budget.pay_to_select(*limits_of_file_, tenant)) return FieldLimits();
   FieldLimits limits;
   for (const Limit& limit : *limits_of_file_)

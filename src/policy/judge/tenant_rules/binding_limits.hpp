@@ -12,21 +12,24 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/max_change.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
 
 // A limit is binding if it applies to the file that `config_map.rule` checks, and its mode is at
-// least as strict as the mode of that rule. `config_map` is borrowed.
+// least as strict as `mode`. `config_map` and `budget` are borrowed.
 class BindingLimits {
  public:
-  explicit BindingLimits(const ConfigMapUnderRule& config_map) : config_map_(config_map) {}
+  BindingLimits(const ConfigMapUnderRule& config_map, Mode mode, Effort& budget)
+      : config_map_(config_map), mode_(mode), budget_(budget) {}
 
   // Returns the tenant's binding limits that concern the field at `path`. The result has each limit
   // in two forms:
   // - `written` is the limit as the policy states it.
   // - `refusing` has only the parts that can refuse a write. A suppressed `max` is left out.
-  // The result is valid until the next call. It is empty if the review's budget of work runs out.
+  // The result is valid until the next call. It is empty if the budget of work runs out.
   [[nodiscard]] FieldLimits of(const tempo::Tenant& tenant, std::string_view path);
 
  private:
@@ -38,6 +41,8 @@ class BindingLimits {
                                        std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
+  Mode mode_;
+  Effort& budget_;
   // These are collected on first use, because few writes need them.
   std::optional<std::vector<Limit>> limits_of_file_;
   // FieldLimits has only pointers, so this list owns the refusing forms of the latest result.

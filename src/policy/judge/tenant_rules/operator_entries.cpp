@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/tenants/field_limits.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -32,10 +33,6 @@ bool can_tempo_stack_set(std::string_view path) {
   return std::ranges::any_of(fields_of_tempo_stack, [path](std::string_view field) {
     return is_at_or_below(field, path);
   });
-}
-
-bool makes_no_metrics(const tempo::Tenant& tenant) {
-  return tenant.placeholders.empty() && tenant.field("metrics_generator.processors") == nullptr;
 }
 
 }  // namespace

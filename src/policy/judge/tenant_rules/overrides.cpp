@@ -9,6 +9,7 @@
 #include "policy/judge/files/change_record.hpp"
 #include "policy/judge/files/legacy_setting.hpp"
 #include "policy/judge/rules_for_both/config_beside.hpp"
+#include "policy/judge/tenant_rules/improvements.hpp"
 #include "policy/judge/tenant_rules/kept_elsewhere.hpp"
 #include "policy/judge/tenant_rules/operator_entries.hpp"
 #include "policy/judge/tenant_rules/own_tenants.hpp"
@@ -126,20 +127,29 @@ class OverridesJudge {
     return way;
   }
 
+  [[nodiscard]] bool gets_first_file() const {
+    return config_map_.was_selected &&
+           config_map_.readings.before.first_text(config_map_.rule) == nullptr;
+  }
+
+  [[nodiscard]] const tempo::OverridesJudgement& stored_or_empty(const ConfigMapText* old) const {
+    return old != nullptr ? config_map_.read_stored(*old) : tenants_without_a_file();
+  }
+
   // `old` is the stored file that it replaces, if there is one.
   void check_file(const ConfigMapText& text, const ConfigMapText* old) {
     const bool is_same_text = old && old->is_same(text);
     if (text.fault) return note_unreadable(text, is_same_text);
     const auto& judgement = config_map_.read_new(text);
     const bool is_same_version = config_map_.keeps_version();
-    // A new file, and one that Tempo reads as before, have nothing else to be compared with.
-    const bool is_changed = old != nullptr && !(is_same_text && is_same_version);
-    const tempo::OverridesJudgement& before =
-        is_changed ? config_map_.read_stored(*old) : judgement;
+    // A new object, and a file that Tempo reads as before, have nothing else to be compared with.
+    const bool has_past = old != nullptr || gets_first_file();
+    const bool is_changed = has_past && !(is_same_text && is_same_version);
+    const tempo::OverridesJudgement& before = is_changed ? stored_or_empty(old) : judgement;
 
     // A stored file that was not read to the end leaves nothing to compare with.
-    const bool is_comparable = is_same_text || !is_changed || before.is_complete;
-    const Ratchet ratchet({.is_on = config_map_.has_ratchet() && old != nullptr && is_comparable,
+    const bool is_comparable = is_same_text || before.is_complete;
+    const Ratchet ratchet({.is_on = config_map_.has_ratchet() && has_past && is_comparable,
                            .is_same_text = is_same_text,
                            .is_same_version = is_same_version,
                            .before = before,
@@ -148,8 +158,8 @@ class OverridesJudge {
                            .edits_every_tenant = config_map_.review.terms.edits_every_tenant});
     verdict_.add(judgement.tempo_accepts, judgement.tempo_runs);
     verdict_.note_versions(judgement);
-    lost_rates_.clear();
-    if (is_changed) lost_rates_ = refused_rates(before, judgement);
+    improvements_.emplace(config_map_, before, judgement);
+    lost_rates_ = refused_rates(before, judgement);
     note_content(text, judgement, ratchet);
     for (const Mode mode : {Mode::warn, Mode::audit})
       note_limits_in(mode, text, judgement, ratchet);
@@ -215,6 +225,19 @@ class OverridesJudge {
         });
   }
 
+  // For a finding in a tenant that is new or edited.
+  EvidenceSet evidence_of_edit(const Diagnostic& what, const tempo::Tenant& tenant,
+                               const Ratchet& ratchet, Mode mode) {
+    const auto may_pass = [&] {
+      return !what.stops_tempo() && findings_.collector().severity_of(what) == Severity::error;
+    };
+    if (what.from_policy)
+      return may_pass() ? improvements_->evidence_for(what, mode) : EvidenceSet();
+    if (!ratchet.was_warned_of(what, &tenant)) return {};
+    return {may_pass() && improvements_->only_improves(tenant.name, mode) ? Evidence::improved
+                                                                          : Evidence::kept_by_edit};
+  }
+
   void note_under_ratchet(const ConfigMapText& text, const Ratchet& ratchet, const Diagnostic& what,
                           const tempo::Tenant* tenant) {
     Diagnostic advised = with_way_out(config_map_, what).value_or(what);
@@ -224,8 +247,8 @@ class OverridesJudge {
     EvidenceSet evidence = loses_rate ? evidence_of_lost_rate() : EvidenceSet();
     if (ratchet.is_old(what, tenant))
       evidence.add(Evidence::old);
-    else if (!what.from_policy && ratchet.was_warned_of(what, tenant))
-      evidence.add(Evidence::kept_by_edit);
+    else if (tenant != nullptr)
+      evidence.add(evidence_of_edit(advised, *tenant, ratchet, config_map_.rule.mode));
     findings_.note(text.key, std::move(advised), evidence);
   }
 
@@ -278,10 +301,11 @@ class OverridesJudge {
     for (const tempo::Tenant& tenant : judgement.tenants)
       goes_on = goes_on && check_limits(limits, tenant, effort, [&](Diagnostic what) {
                   what.tenant_name = tenant.name;
-                  const bool is_old = ratchet.is_old(what, &tenant);
+                  const EvidenceSet evidence = ratchet.is_old(what, &tenant)
+                                                   ? EvidenceSet{Evidence::old}
+                                                   : evidence_of_edit(what, tenant, ratchet, mode);
                   if (!spare_operator_entry(config_map_, mode, tenant, what))
-                    findings_.note_in_mode(mode, text.key, std::move(what),
-                                           evidence_if(is_old, Evidence::old));
+                    findings_.note_in_mode(mode, text.key, std::move(what), evidence);
                   return findings_.wants_more(mode, effort, for_finding);
                 });
     if (effort.is_spent()) findings_.note_in_mode(mode, text.key, yaml::too_costly(effort, {}));
@@ -297,6 +321,7 @@ class OverridesJudge {
 
   ConfigMapUnderRule& config_map_;
   std::set<const tempo::Tenant*> lost_rates_;  // of the current file, and not reported yet
+  std::optional<Improvements> improvements_;   // of the current file
   TenantFindings& findings_ = config_map_.findings;
   TempoVerdict& verdict_ = config_map_.verdict;
   Readings& after_ = config_map_.readings.after;

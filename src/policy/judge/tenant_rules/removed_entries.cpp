@@ -11,7 +11,9 @@
 #include <vector>
 
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/rules_for_both/config_beside.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/comparison_cost.hpp"
@@ -21,8 +23,10 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
@@ -43,6 +47,8 @@ tempo::Tenant defaults_as_entry(const ReadConfig& config, const std::vector<Limi
   for (const Limit& limit : limits) {
     // `forbidden` means that nobody may write the field. A built-in default would look written.
     if (limit.forbidden) continue;
+    // So would the 0 of a generator's cap, which needs no value while there are no processors.
+    if (is_cap_of_generator(limit.path)) continue;
     if (entry.field(limit.path) != nullptr) continue;
     if (auto field =
             tempo::config_default(std::string(section) + limit.path, config.contents.version))
@@ -55,9 +61,19 @@ tempo::Tenant defaults_as_entry(const ReadConfig& config, const std::vector<Limi
 struct Inheritance {
   tempo::Tenant entry;
   const char* source;
+  bool is_fetched = false;
 };
 
-// Returns the new file's entry "*", or else the defaults of a tempo.yaml in the same ConfigMap, or
+// Returns the neighbour's tempo.yaml, unless it shuts out the tenants without an entry.
+const ReadConfig* fetched_defaults(const ConfigMapUnderRule& config_map) {
+  const TempoFile file = config_map.files.in_neighbour(TextFormat::config);
+  if (!file.is_usable() || !config_map.files.is_one_tempo(*file.config())) return nullptr;
+  const auto burst =
+      file.config()->effective().value("overrides.defaults.ingestion.burst_size_bytes");
+  return burst.is_known() && burst.number == 0 ? nullptr : file.config();
+}
+
+// Returns the new file's entry "*", or else the defaults of tempo.yaml, or
 // else nullopt. `diff.pairs` has each entry before and after the write, with null for no entry.
 std::optional<Inheritance> inheritance_in(const ConfigMapUnderRule& config_map,
                                           const FileDiff& diff, const std::vector<Limit>& limits) {
@@ -65,9 +81,12 @@ std::optional<Inheritance> inheritance_in(const ConfigMapUnderRule& config_map,
     if (after != nullptr && after->name == "*")
       return Inheritance{.entry = *after, .source = "the entry \"*\""};
   const ReadConfig* config = config_beside(config_map);
+  const bool is_fetched = config == nullptr;
+  if (is_fetched) config = fetched_defaults(config_map);
   if (config == nullptr) return std::nullopt;
   return Inheritance{.entry = defaults_as_entry(*config, limits),
-                     .source = "the defaults of tempo.yaml"};
+                     .source = "the defaults of tempo.yaml",
+                     .is_fetched = is_fetched};
 }
 
 // Drops the demands on how an entry is written, because the tenant no longer has an entry.
@@ -118,6 +137,11 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
   const auto pay = [&](std::uint64_t steps) { return budget.spend(steps, /*doing=*/comparing); };
   // This adds one warning, and returns whether the check may go on.
   const LimitReport warn = [&](Diagnostic breach) {
+    if (inherited->is_fetched) {
+      if (!is_one_of(breach.code, {code::tenants_above_maximum.code, code::tenants_unlimited.code}))
+        return pay(steps_per_removal_warning);
+      breach.message = breach.path.substr(stand_in.name.size() + 1) + " is above its cap";
+    }
     blame_removal(breach, stand_in.name, inherited->source);
     config_map.findings.note_in_mode(mode, diff.key, std::move(breach), {Evidence::advice});
     return pay(steps_per_removal_warning);

@@ -1,0 +1,167 @@
+#include "policy/judge/tenant_rules/improvements.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "policy/judge/tenant_rules/binding_limits.hpp"
+#include "policy/model/limit_value.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/comparison_cost.hpp"
+#include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/tenant_changes.hpp"
+#include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Holds one field before and after an edit, with null where the entry lacks it.
+struct EditedField {
+  std::string_view path;
+  const tempo::Field* before;
+  const tempo::Field* after;
+};
+
+// A map is left out, because its entries are fields of their own.
+std::vector<EditedField> edited_fields(const TenantPair& entries) {
+  const TenantFields before(*entries.before);
+  const TenantFields after(*entries.after);
+  std::vector<EditedField> edited;
+  for (const tempo::Field& field : entries.after->fields) {
+    const tempo::Field* old = before.find(field.path);
+    if (!field.value.is_map && (old == nullptr || !is_same_value(*old, field)))
+      edited.push_back({.path = field.path, .before = old, .after = &field});
+  }
+  for (const tempo::Field& field : entries.before->fields)
+    if (!field.value.is_map && after.find(field.path) == nullptr)
+      edited.push_back({.path = field.path, .before = &field, .after = nullptr});
+  return edited;
+}
+
+long double number_or_zero(const tempo::Field* field) {
+  return field == nullptr ? 0 : number_in(field->value).value_or(0);
+}
+
+std::set<std::string> codes_of_breaches(const Limit& limit, const tempo::Tenant& entry,
+                                        Effort& budget) {
+  std::set<std::string> codes;
+  check_limits({limit}, entry, budget, [&](Diagnostic breach) {
+    codes.insert(std::move(breach.code));
+    return budget.spend(steps_of(for_finding), comparing);
+  });
+  return codes;
+}
+
+// Only a bound can be approached. Any other demand is either met or not.
+bool approaches_bound(const EditedField& field, const std::string& breach,
+                      const std::set<std::string>& old_breaches) {
+  const long double step = number_or_zero(field.after) - number_or_zero(field.before);
+  if (breach == code::tenants_below_minimum.code) return old_breaches.contains(breach) && step > 0;
+  if (breach != code::tenants_above_maximum.code) return false;
+  return is_one_of(code::tenants_unlimited.code, old_breaches) ||
+         (old_breaches.contains(breach) && step < 0);
+}
+
+bool ends_unlimited(const EditedField& field) {
+  const ZeroMeans zero = zero_means(field.path);
+  return (zero == ZeroMeans::unlimited || zero == ZeroMeans::unlimited_if_written) &&
+         number_or_zero(field.after) <= 0;
+}
+
+bool ends_as_rate_or_burst(const EditedField& field) {
+  return zero_means(field.path) == ZeroMeans::nothing && field.after != nullptr &&
+         number_or_zero(field.after) >= 0;
+}
+
+bool is_improved_field(const EditedField& field, const TenantPair& entries,
+                       const std::vector<const Limit*>& limits, Effort& budget) {
+  if (std::ranges::any_of(limits, [&](const Limit* limit) { return forbids(*limit, field.path); }))
+    return field.after == nullptr;
+  if (ends_unlimited(field)) return false;
+  bool broke_a_limit = false;
+  for (const Limit* limit : limits) {
+    const auto old_breaches = codes_of_breaches(*limit, *entries.before, budget);
+    broke_a_limit |= !old_breaches.empty();
+    for (const std::string& breach : codes_of_breaches(*limit, *entries.after, budget))
+      if (!approaches_bound(field, breach, old_breaches)) return false;
+  }
+  return broke_a_limit || ends_as_rate_or_burst(field);
+}
+
+// A value that goes from unlimited to a number above the maximum keeps its violation.
+std::pair<std::string, std::string> path_and_code_of(const Diagnostic& violation) {
+  const bool is_unlimited = violation.code == code::tenants_unlimited.code;
+  return {violation.path,
+          is_unlimited ? std::string(code::tenants_above_maximum.code) : violation.code};
+}
+
+}  // namespace
+
+Improvements::Edit Improvements::compare_entries(const TenantPair& entries, Mode mode) {
+  if (!limits_.contains(mode))
+    limits_.emplace(mode, LimitsOfMode{.of_all_rules = BindingLimits(config_map_, mode, budget_),
+                                       .of_this_rule = config_map_.tenant_limits_in(mode)});
+  LimitsOfMode& limits = limits_.at(mode);
+  const auto field_count = entries.before->fields.size() + entries.after->fields.size();
+  Edit edit;
+  if (!budget_.spend(steps_of(for_tenant + (field_count * for_field)) +
+                         steps_for_limits(limits.of_this_rule, {entries.before, 1}),
+                     comparing))
+    return edit;
+  check_limits(limits.of_this_rule, *entries.before, budget_, [&](const Diagnostic& old) {
+    edit.old_violations.emplace(path_and_code_of(old), old.offending_value);
+    return budget_.spend(steps_of(for_finding), comparing);
+  });
+  const auto is_improved = [&](const EditedField& field) {
+    const auto refusing = limits.of_all_rules.of(*entries.after, field.path).refusing;
+    return is_improved_field(field, entries, refusing, budget_) && !budget_.is_spent();
+  };
+  edit.only_improves = has_same_unknowns(*entries.before, *entries.after) &&
+                       std::ranges::all_of(edited_fields(entries), is_improved);
+  return edit;
+}
+
+const Improvements::Edit* Improvements::edit_of(std::string_view tenant, Mode mode) {
+  const bool is_comparable =
+      &before_ != &after_ && before_.is_complete && config_map_.keeps_version();
+  if (!is_comparable || !config_map_.has_ratchet_in(mode) ||
+      config_map_.review.terms.edits_every_tenant || budget_.is_spent())
+    return nullptr;
+  if (!entries_) entries_.emplace(by_name(before_.tenants), by_name(after_.tenants));
+  const auto before = entries_->first.find(tenant);
+  const auto after = entries_->second.find(tenant);
+  if (before == entries_->first.end() || after == entries_->second.end()) return nullptr;
+  const auto [edit, is_new] = edits_.try_emplace({after->first, mode});
+  if (is_new)
+    edit->second = compare_entries({.before = before->second, .after = after->second}, mode);
+  return &edit->second;
+}
+
+bool Improvements::only_improves(std::string_view tenant, Mode mode) {
+  const Edit* edit = edit_of(tenant, mode);
+  return edit != nullptr && edit->only_improves;
+}
+
+EvidenceSet Improvements::evidence_for(const Diagnostic& violation, Mode mode) {
+  const Edit* edit = edit_of(violation.tenant_name, mode);
+  if (edit == nullptr) return {};
+  const bool is_about_name = violation.path == violation.tenant_name;
+  const auto old = edit->old_violations.find(path_and_code_of(violation));
+  if (!is_about_name && old == edit->old_violations.end()) return {};
+  if (edit->only_improves) return {Evidence::improved};
+  return evidence_if(is_about_name || old->second == violation.offending_value,
+                     Evidence::kept_by_edit);
+}
+
+}  // namespace tempo_admission::policy
