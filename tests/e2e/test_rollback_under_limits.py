@@ -1,4 +1,4 @@
-"""An atomic upgrade that lowers a tolerated rate can roll back, with a real API server and Helm."""
+"""An atomic upgrade that throttles a tenant with an old burst can roll back, with a real API server and Helm."""
 
 import json
 
@@ -8,7 +8,8 @@ from harness.release import GUARDED, Release
 from harness.tempo_release import Tempo
 from support.sequences.releases import START, objects_of
 
-CAP = [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "4MB"}]}]
+CAP = [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "4MB"},
+                                        {"path": "ingestion.burst_size_bytes", "max": "4MB"}]}]
 POLICY = ("--set-json", f"policy.tenants={json.dumps(CAP)}", "--set-json", 'policy.severity={"configmap/defaults-above-limit": "error"}')
 EDITS = {"rate_limit_bytes: 5000000": "rate_limit_bytes: 4000000", "defaults: {}": "defaults: {ingestion: {rate_limit_bytes: 4000000}}",
          "grafana/tempo:": "grafanna/tempo:"}
@@ -33,4 +34,5 @@ def test_the_old_rates_and_the_old_image_come_back(cluster, folder, tmp_path, he
         # This cluster runs no pods, so the upgrade times out.
         done = tempo.helm("upgrade", "pier", tmp_path, "--atomic", "--timeout", "5s")
     assert done.stderr.count("this undoes the last change, so it passes") >= 2 and "denied" not in done.stderr, done.stderr
+    assert "only improves the tenant" in done.stderr
     assert contents(tempo) == first

@@ -1,5 +1,9 @@
-"""Under Argo CD and Flux, a refused tempo.yaml rolls no workload, and the sync after its confirmation rolls them all."""
+"""Under Argo CD and Flux, a refused tempo.yaml rolls no workload, and the sync after its confirmation rolls them all.
 
+Nor does a sync bring back a violation that was corrected by hand.
+"""
+
+import json
 import secrets
 from dataclasses import replace
 
@@ -41,7 +45,7 @@ def test_flux(whole_cluster, folder):
 
 @pytest.fixture
 def argo(folder):
-    cluster = ArgoCluster(folder / "argo-cd-for-tempo")
+    cluster = ArgoCluster(folder / f"argo-cd-for-tempo-{secrets.token_hex(2)}")
     try:
         cluster.start()
         yield cluster
@@ -49,10 +53,29 @@ def argo(folder):
         cluster.stop()
 
 
-def test_argo_cd(argo, folder):
-    def sync(objects):
+@pytest.fixture
+def sync(argo):
+    def commit_and_sync(objects):
         (argo.repository / "tempo.yaml").write_text(yaml.safe_dump_all(objects))
         phase, message = argo.sync_source(objects[0]["metadata"]["namespace"], {"path": ".", "targetRevision": argo.commit()})
         return None if phase == "Succeeded" else message
 
+    return commit_and_sync
+
+
+def test_argo_cd(argo, folder, sync):
     assert_rolls_with_the_retry(argo, folder, sync, True)
+
+
+def test_argo_cd_leaves_a_throttle_in_place(argo, folder, sync):
+    namespace = argo.create_namespace("flooded")
+    in_git = made(replace(START, namespace=namespace))
+    throttled = json.loads(json.dumps(in_git).replace("rate_limit_bytes: 5000000", "rate_limit_bytes: 1000000"))
+    caps = [{"name": "overrides", "limits": [{"path": f"ingestion.{field}_bytes", "max": "4MB"} for field in ("rate_limit", "burst_size")]}]
+    assert sync(in_git) is None
+    with Release(argo, folder / "throttle", *OWNERS_CONFIRM, "--set-json", f"policy.tenants={json.dumps(caps)}", replicas=1):
+        argo.kubectl("--as=on-call", "--as-group=system:masters", "--namespace", namespace, "patch", "configmap", "pier-runtime",
+                     "--patch", json.dumps({"data": throttled[0]["data"]}))
+        assert "change it in Git too" in sync(in_git)
+        assert throttled[0]["data"] in [one.get("data") for one in argo.api.list("ConfigMap", namespace)]
+        assert sync(throttled) is None
