@@ -22,7 +22,7 @@ WEEK_LATER = sections("policy-modes.md")["Violations of the last week"]
 COUNTER = "tempo_admission_refused_writes_total"
 TEAMS = [f"team-{number}" for number in range(12)]
 USERS = ["deployer", "on-call", "pipeline"]
-GOOD = {"rate": 10_000_000, "burst": 20_000_000, "days": 14}
+GOOD = {"rate": 10_000_000, "burst": 20_000_000, "traces": 10_000, "days": 14}
 POLICY = {"preset": "recommended", "retention": [{"max": "30d"}],
           "tenants": [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "30MB"}]}]}
 FAULTS = [{"rate": 60_000_000}, {"days": 90}, {"days": 2}, {"rate": 45_000_000, "days": 60}]
@@ -68,7 +68,8 @@ class Tempo:
         return answer.ok
 
     def _config_map(self, entries):
-        overrides = {team: {"ingestion": {"rate_limit_bytes": entry["rate"], "burst_size_bytes": entry["burst"]},
+        overrides = {team: {"ingestion": {"rate_limit_bytes": entry["rate"], "burst_size_bytes": entry["burst"],
+                                          "max_traces_per_user": entry["traces"]},
                             "compaction": {"block_retention": f"{entry['days']}d"}} for team, entry in entries.items()}
         return tenants(self.namespace, json.dumps({"overrides": overrides}), "runtime")
 
@@ -102,7 +103,7 @@ def week(cluster, folder):
         release.roll_out()
         release.wait_until_called()
         refused = [write for write in drawn_week() if not enforced.admits(write) and not write.is_dry_run]
-        blocked = [team for team in sorted(TEAMS) if not audited.admits(Write(USERS[0], team, {"burst": 21_000_000}))]
+        blocked = [team for team in sorted(TEAMS) if not audited.admits(Write(USERS[0], team, {"traces": 11_000}))]
         yield SimpleNamespace(
             release=release, prometheus=prometheus, namespace=audited.namespace, report=in_audit, log=log, predicted=predicted,
             refused=refused, blocked=blocked, denied=raw_counts(release, outcome="denied", object_namespace=enforced.namespace))

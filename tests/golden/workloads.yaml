@@ -55,23 +55,25 @@ a creation on a typo:
 a file in a Secret:
   default:
     warnings:
+    - 'pier-compactor spec.template: the policy would no longer check the tempo.yaml, now in the Secret ''pier''; set secrets: true in the policy''s rule ''config'' [manifest/leaves-policy]'
     - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
     - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention [change/not-known]'
   default, dry run:
     warnings:
+    - 'pier-compactor spec.template: the policy would no longer check the tempo.yaml, now in the Secret ''pier''; set secrets: true in the policy''s rule ''config'' [manifest/leaves-policy]'
     - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
     - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention [change/not-known]'
   recommended:
     warnings:
-    - 'pier-compactor spec.template: Tempo''s file in the Secret ''pier'' is not checked; set secrets: true in the policy''s rule ''config'' [configmap/not-read]'
+    - 'pier-compactor spec.template: the policy would no longer check the tempo.yaml, now in the Secret ''pier''; set secrets: true in the policy''s rule ''config'' [manifest/leaves-policy]'
     - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
     - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention [change/not-known]'
   recommended, dry run:
     warnings:
-    - 'pier-compactor spec.template: Tempo''s file in the Secret ''pier'' is not checked; set secrets: true in the policy''s rule ''config'' [configmap/not-read]'
+    - 'pier-compactor spec.template: the policy would no longer check the tempo.yaml, now in the Secret ''pier''; set secrets: true in the policy''s rule ''config'' [manifest/leaves-policy]'
 a longer retention in a variable:
   default: {}
   default, dry run: {}

@@ -161,10 +161,10 @@ def test_the_summary_counts_all_errors_of_a_tempo_yaml(file):
     assert (report["summary"]["errors"], report["summary"]["warnings"]) == (1100, 0)
 
 
-def test_the_summary_says_that_the_search_ended_early(file):
+def test_the_summary_counts_the_errors_that_are_not_listed(file):
     policy = file(POLICY_WITH.replace("overrides}", "overrides, limits: [{path: global.max_bytes_per_trace, max: 1}]}"), "policy.yaml")
     done = run("check", "--policy", policy, "--overrides", file(many_tenants("    global: {max_bytes_per_trace: 2}\n", 200)))
-    assert b"at least 100 errors" in done.stdout
+    assert b"1 file: 200 errors" in done.stdout
 
 
 def test_thousands_of_typos_are_fixed_without_a_version(file):

@@ -104,12 +104,14 @@ def test_case_105_the_object_is_not_logged(serve):
     assert SECRET not in text
 
 
-def test_a_line_is_bounded_whatever_the_object_holds(serve):
+def test_only_the_changes_of_tenants_make_the_line_of_a_refusal_long(serve):
     server = serve()
     tenants = "".join(f"  t{index}{'x' * 100}: {{ingestion: {{nonsense{'y' * 300}: 1}}}}\n" for index in range(500))
     server.post("validate", review(overrides("overrides:\n" + tenants)))
     wait_until(lambda: server.lines("admission decision"), "the decision is logged")
-    assert max(len(line) for line in server.log_file.read_text().splitlines()) < 32_768
+    line = decisions(server)[0]
+    assert len(line.pop("tenantChanges")) == 500
+    assert len(json.dumps(line)) < 32_768
 
 
 def test_a_decision_says_whether_tempo_runs_and_when_it_dies(serve):
@@ -134,7 +136,9 @@ def test_changes_of_tenants_are_told_also_when_allowed(serve):
                     "  team-b:\n    ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 2000}\n")
     assert server.post("validate", review(new, operation="UPDATE", old=old)).review["allowed"]
     changes = decisions(server)[0]["tenantChanges"]
-    assert {"tenant": "team-b", "change": "added"} in changes
+    assert {"tenant": "team-b", "change": "added",
+            "values": [{"field": "ingestion.rate_limit_bytes", "new": "1000"},
+                       {"field": "ingestion.burst_size_bytes", "new": "2000"}]} in changes
     assert {"tenant": "team-a", "change": "changed", "field": "ingestion.rate_limit_bytes",
             "old": "1000", "new": "3000"} in changes
 

@@ -139,7 +139,8 @@ def test_files_that_this_tempo_does_not_read_do_not_count(cluster):
     cluster.store(config=STORAGE, tenants="overrides: [")
     assert cluster.is_quiet(workload(mounts={"conf": "lake-config", "runtime": "lake-runtime", "ca": "absent"}))
     cluster.api.stored["lake-config"] = {"tempo.yaml": STORAGE + "hush_key: 1\n", "own.yaml": STORAGE}
-    assert cluster.is_quiet(modified(OLD, lambda o: pod_of(o)["containers"][0].update(args=["-config.file=/conf/own.yaml"])))
+    with_own_file = modified(OLD, lambda o: pod_of(o)["containers"][0].update(args=["-config.file=/conf/own.yaml"]))
+    assert cluster.only_warns(with_own_file, of="[manifest/leaves-policy]")
 
 
 def test_a_file_beyond_the_budget_is_not_read(cluster):
