@@ -55,7 +55,7 @@ std::string stored_config_map(const std::string& name) {
       .dump();
 }
 
-struct Webhook {
+struct FuzzedWebhook {
   Policy policy;
   std::optional<std::chrono::sys_seconds> now = {};  // With a clock, it also reads ConfigMaps.
   Mode mode = Mode::enforce;
@@ -71,15 +71,15 @@ struct Webhook {
   }
 };
 
-Webhook with_limits(Mode mode) {
+FuzzedWebhook with_limits(Mode mode) {
   LoadOptions options;
   options.ceiling = mode;
   return {load_policy(policy_with_limits, options).value().policy,
           std::chrono::sys_days(std::chrono::year(2027) / 1 / 1), mode};
 }
 
-const std::array<Webhook, 3>& webhooks() {
-  static const std::array all{Webhook{load_policy(*preset("default")).value().policy},
+const std::array<FuzzedWebhook, 3>& webhooks() {
+  static const std::array all{FuzzedWebhook{load_policy(*preset("default")).value().policy},
                               with_limits(Mode::enforce), with_limits(Mode::audit)};
   return all;
 }
@@ -150,7 +150,7 @@ json patched(const json& object, const json& response) {
   }
 }
 
-void check_idempotent(const Webhook& webhook, json request, const json& response) {
+void check_idempotent(const FuzzedWebhook& webhook, json request, const json& response) {
   if (!response.contains("patch")) return;
   request["request"]["object"] = patched(request["request"]["object"], response);
   const std::string again = request.dump();
@@ -160,7 +160,7 @@ void check_idempotent(const Webhook& webhook, json request, const json& response
          "what was patched needs no patch");
 }
 
-void check_phase(const Webhook& webhook, std::string_view text, kube::Phase phase) {
+void check_phase(const FuzzedWebhook& webhook, std::string_view text, kube::Phase phase) {
   admission::Admitter admitter;
   const auto admission = webhook.admit(admitter, phase, text);
   if (admission.http_status != 200) return check_refusal(admission);
@@ -189,7 +189,7 @@ void check_phase(const Webhook& webhook, std::string_view text, kube::Phase phas
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace tempo_admission;
   const std::string_view text(reinterpret_cast<const char*>(data), size);
-  for (const policy::Webhook& webhook : policy::webhooks())
+  for (const policy::FuzzedWebhook& webhook : policy::webhooks())
     for (const auto phase : {kube::Phase::mutate, kube::Phase::validate})
       check_phase(webhook, text, phase);
   return 0;
