@@ -38,6 +38,7 @@ add_room(tempo
     config/start/start_addresses.cpp
     config/start/start_clients.cpp
     config/start/start_endpoints.cpp
+    config/start/start_flags.cpp
     config/start/start_lists.cpp
     config/start/start_names.cpp
     config/start/start_numbers.cpp

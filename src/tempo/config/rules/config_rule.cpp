@@ -107,6 +107,11 @@ void ConfigReading::warn(const FindingInfo& code, std::initializer_list<std::str
   }
 }
 
+std::string_view target_of(const TempoContainer& container, const ConfigReading& reading) {
+  const auto flag = container.value_of("target");
+  return flag.empty() ? reading.text("target") : flag;
+}
+
 std::string path_in_file(std::string_view path) {
   std::string name(path);
   constexpr std::string_view inner = "<legacy>.";

@@ -12,6 +12,7 @@
 #include "tempo/config/config_values.hpp"
 #include "tempo/findings/quoting.hpp"
 #include "tempo/findings/report.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 
@@ -57,6 +58,10 @@ class ConfigReading {
   const ConfigSettings& settings_;
   Report& report_;
 };
+
+// The -target of the container, else that of the file.
+[[nodiscard]] std::string_view target_of(const TempoContainer& container,
+                                         const ConfigReading& reading);
 
 // The flat form of the overrides is a block of its own in the table of fields, not in the file.
 [[nodiscard]] std::string path_in_file(std::string_view path);

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo_admission/base/tempo_container.hpp"

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/path.hpp"

@@ -19,11 +19,6 @@
 
 namespace tempo_admission::tempo {
 
-std::string_view target_of(const TempoContainer& container, const ConfigReading& reading) {
-  const auto flag = container.value_of("target");
-  return flag.empty() ? reading.text("target") : flag;
-}
-
 bool runs(const TempoContainer& container, std::string_view target, const ConfigReading& reading) {
   const auto own = target_of(container, reading);
   return own.starts_with(target) || own == "all" || own == "scalable-single-binary";

@@ -51,9 +51,6 @@ void check_directories(const StartReport& report);
 void check_overrides_mount(const StartReport& report);
 void check_variables(yaml::GoNode root, const ConfigReading& reading);
 
-// The -target of the container, else that of the file.
-[[nodiscard]] std::string_view target_of(const TempoContainer& container,
-                                         const ConfigReading& reading);
 // True if the container has this target, or one that includes it.
 [[nodiscard]] bool runs(const TempoContainer& container, std::string_view target,
                         const ConfigReading& reading);

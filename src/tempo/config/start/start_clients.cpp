@@ -7,6 +7,7 @@
 
 #include "tempo/config/config_values.hpp"
 #include "tempo/config/rules/cache_clients.hpp"
+#include "tempo/config/start/start_flags.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/config/start/start_scene.hpp"
 #include "tempo/findings/report.hpp"
@@ -21,12 +22,23 @@
 namespace tempo_admission::tempo {
 namespace {
 
+constexpr const char* how_to_give_credentials =
+    "set both, or remove the line; the flag -ingest.sasl-password can take the password from a "
+    "Secret";
+
 // A client, the module that makes it, and the versions that check what is asked of it.
 struct CheckedClient {
   const ClientBlock& block;
   Modules modules;
   VersionSet versions;
   StartReport& report;
+
+  [[nodiscard]] bool has_flag_for(std::string_view name) const {
+    return is_left_to_flag(block.path + '.' + std::string(name), report.reading());
+  }
+  [[nodiscard]] bool may_have(std::string_view name) const {
+    return !block.fields.text(name).empty() || has_flag_for(name);
+  }
 
   // A variable may be empty or not, so a field that has one is not reported.
   void refuse(std::string_view name, const std::string& why, const std::string& hint) const {
@@ -39,7 +51,8 @@ struct CheckedClient {
   }
 
   void check_pair(std::string_view first, std::string_view second) const {
-    if (block.fields.given({first, second}) != 1) return;
+    if (block.fields.given({first, second}) != 1 || has_flag_for(first) || has_flag_for(second))
+      return;
     refuse(block.fields.text(first).empty() ? second : first,
            in_quotes(first) + " and " + in_quotes(second) + " must be set together",
            "write both, or remove the line");
@@ -47,7 +60,7 @@ struct CheckedClient {
 
   // GetTLSConfig() of dskit.
   void check_tls() const {
-    if (!block.fields.flag("tls_enabled")) return;
+    if (!block.fields.flag("tls_enabled") || has_flag_for("tls_enabled")) return;
     check_pair("tls_cert_path", "tls_key_path");
     check_tls_names(block, modules, versions, report);
   }
@@ -69,16 +82,18 @@ constexpr auto sasl_sources = std::to_array<SaslSources>({
 void check_sasl(const CheckedClient& kafka) {
   constexpr std::string_view field = "sasl_mechanism";
   const BlockFields& fields = kafka.block.fields;
+  if (kafka.has_flag_for(field)) return;
   const auto mechanism = fields.text(field);
-  if (mechanism.starts_with("SCRAM-") && fields.given({"sasl_username", "sasl_password"}) < 2)
-    kafka.refuse(field, "SCRAM needs 'sasl_username' and 'sasl_password'", "write both");
+  if (mechanism.starts_with("SCRAM-") &&
+      !(kafka.may_have("sasl_username") && kafka.may_have("sasl_password")))
+    kafka.refuse(field, "SCRAM needs 'sasl_username' and 'sasl_password'", how_to_give_credentials);
   if (mechanism == "AWS_MSK_IAM")
     kafka.check_pair("sasl_msk_iam_access_key", "sasl_msk_iam_secret_key");
   const auto* const row = std::ranges::find(sasl_sources, mechanism, &SaslSources::mechanism);
   if (row == sasl_sources.end()) return;
-  const auto is_given = [&](std::string_view name) { return !fields.text(name).empty(); };
+  const auto is_given = [&](std::string_view name) { return kafka.may_have(name); };
   const auto is_literal = [&](std::string_view name) {
-    return is_given(name) && !has_env_syntax(fields.last(name));
+    return is_given(name) && !kafka.has_flag_for(name) && !has_env_syntax(fields.last(name));
   };
   if (std::ranges::none_of(row->fields, is_given) ||
       std::ranges::count_if(row->fields, is_literal) > 1)
@@ -97,13 +112,14 @@ void check_plain_sasl(StartReport& report) {
   constexpr std::string_view user = "ingest.kafka.sasl_username";
   constexpr std::string_view password = "ingest.kafka.sasl_password";
   const auto& reading = report.reading();
-  if (!is_one_of(reading.text("ingest.kafka.sasl_mechanism"), {"", "PLAIN"}) ||
+  constexpr std::string_view mechanism = "ingest.kafka.sasl_mechanism";
+  if (!is_one_of(reading.text(mechanism), {"", "PLAIN"}) || is_left_to_flag(mechanism, reading) ||
       reading.text(user).empty() == reading.text(password).empty())
     return;
   report_first_written(
       user, password,
       {"'sasl_username' and 'sasl_password' must be set together: the distributor does not start",
-       "write both, or remove the line"},
+       how_to_give_credentials},
       report);
 }
 

@@ -1,6 +1,7 @@
 // Object stores that their client cannot open: an empty block, or an address that minio-go refuses.
 #include <string>
 
+#include "tempo/config/start/start_flags.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
@@ -36,7 +37,9 @@ void check_backend_block(const Storage& row, std::string_view backend, StartRepo
 void check_endpoint(const Storage& row, StartReport& report) {
   const auto& scene = report.scene();
   if (!scene.runs(row.modules) || !(scene.*row.only_if)()) return;
-  const auto backend = report.reading().text(report.reading().in_form(row.prefix) + "backend");
+  const std::string backend_path = report.reading().in_form(row.prefix) + "backend";
+  if (is_left_to_flag(backend_path, report.reading())) return;
+  const auto backend = report.reading().text(backend_path);
   check_backend_block(row, backend, report);
   if (backend != "s3") return;
   const auto path = std::string(row.prefix) + "s3.endpoint";

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <string>
 
+#include "tempo/config/start/start_flags.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
@@ -155,7 +156,7 @@ constexpr auto missing_rows = std::to_array<Missing>({
 void check_missing(const Missing& row, StartReport& report) {
   const auto& reading = report.reading();
   if (!report.scene().runs(row.modules) || !row.is_needed(report)) return;
-  if (!reading.text(row.path).empty()) return;
+  if (!reading.text(row.path).empty() || is_left_to_flag(row.path, reading)) return;
   reading.report().add(
       code::config_empty_value, report.place_for(row.path), Path{.name = row.path}, [&] {
         return Message{quoted_excerpt(row.path) + " is not set: the " +

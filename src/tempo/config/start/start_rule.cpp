@@ -3,18 +3,22 @@
 #include <algorithm>
 #include <string>
 
+#include "tempo/config/start/start_flags.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 ConfigValue StartReport::written(std::string_view path) const {
   auto value = reading_.values().at(reading_.in_form(path));
+  // A null can clear the pointer through which the flag would set the field.
+  if (value.from == ConfigValue::From::file && is_left_to_flag(path, reading_)) return {};
   const bool is_written =
       value.from == ConfigValue::From::file || value.from == ConfigValue::From::zero;
   return is_written && !has_env_syntax(value.node) ? value : ConfigValue{};
 }
 
 std::string_view StartReport::first_written(std::string_view first, std::string_view second) const {
+  if (is_left_to_flag(first, reading_) || is_left_to_flag(second, reading_)) return {};
   if (written(first).row != nullptr) return first;
   return written(second).row != nullptr ? second : std::string_view();
 }

@@ -28,9 +28,10 @@ class StartReport {
   [[nodiscard]] const ConfigReading& reading() const { return reading_; }
   [[nodiscard]] const StartScene& scene() const { return scene_; }
   // The value as the file writes it, or its null; nowhere if the file does not write it, or writes
-  // a reference to an environment variable.
+  // a reference to an environment variable, or if a flag replaces it.
   [[nodiscard]] ConfigValue written(std::string_view path) const;
-  // The first of them that the file writes: where the finding is reported. "" if it writes none.
+  // The first of them that the file writes: where the finding is reported. "" if it writes none,
+  // or if a flag replaces either.
   [[nodiscard]] std::string_view first_written(std::string_view first,
                                                std::string_view second) const;
   // For what the file does not write: of the innermost block around it, else of the target, else of

@@ -1,4 +1,5 @@
 #include "tempo/config/start/start_scene.hpp"
+#include "tempo/config/start/start_flags.hpp"
 
 #include <algorithm>
 #include <array>
@@ -133,7 +134,8 @@ bool StartScene::has_internal_server() const {
 }
 
 bool StartScene::has_local_backend() const {
-  return reading_.text("storage.trace.backend") == "local";
+  constexpr std::string_view backend = "storage.trace.backend";
+  return reading_.text(backend) == "local" && !is_left_to_flag(backend, reading_);
 }
 
 bool StartScene::has_storage_cache() const {
