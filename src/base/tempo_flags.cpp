@@ -68,10 +68,11 @@ FlagType type_of_flag(std::string_view name) {
   return found != typed_flags.end() && found->name == name ? found->type : FlagType::unknown;
 }
 
-// Tempo looks for three flags in a pass of its own, which starts again at every word.
+// Tempo looks for these flags in a pass of its own, which starts again at every word.
 bool PassedFlag::takes_effect() const {
   return parsing == Parsing::parsed || parsing == Parsing::presumed ||
-         is_one_of(name, {"config.file", "config.expand-env", "config.verify"});
+         is_one_of(name, {"config.file", "config.expand-env", "config.verify",
+                          "config.verify-errors-only"});
 }
 
 bool PassedFlag::is_on() const {

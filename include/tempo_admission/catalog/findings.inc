@@ -70,7 +70,8 @@ FINDING(overrides_dedicated_column, "overrides/dedicated-column", refused,
 FINDING(overrides_fatal_value, "overrides/fatal-value", fatal_later,
         "a value that crashes Tempo when it is used")
 FINDING(overrides_newer_field, "overrides/newer-field", warning,
-        "a field that the version checked does not have, and this Tempo may be newer")
+        "a field that the version checked does not have, and this Tempo may be newer",
+        .otherwise = "error for 3.1.0 and 3.1.1, if a mistake explains it")
 FINDING(overrides_older_field, "overrides/older-field", warning,
         "a field that no version known here has, and this Tempo is older than those")
 FINDING(overrides_no_rate_limit, "overrides/no-rate-limit", warning,
@@ -164,7 +165,8 @@ FINDING(config_legacy_overrides_disabled, "config/legacy-overrides-disabled", fa
 FINDING(config_endpoint, "config/endpoint", fatal_start,
         "an S3 endpoint or a listen address in a form that Tempo cannot use")
 FINDING(config_newer_field, "config/newer-field", warning,
-        "a field that the version checked does not have, and this Tempo may be newer")
+        "a field that the version checked does not have, and this Tempo may be newer",
+        .otherwise = "error for 3.1.0 and 3.1.1, if a mistake explains it")
 FINDING(config_older_field, "config/older-field", warning,
         "a field that no version known here has, and this Tempo is older than those")
 FINDING(config_not_open_source, "config/not-open-source", warning,

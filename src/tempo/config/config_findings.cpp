@@ -63,10 +63,10 @@ void report_unknown_field(const ConfigFault& fault, const ConfigSettings& settin
       may_be_new_field(objection_to(fault, settings.version), settings))
     info = &code::config_newer_field;
   if (having.empty() && settings.is_older) info = &code::config_older_field;
-  report.add(*info, position_of(fault.node), Path{.name = fault.path}, [&] {
+  report.add_unknown_field(*info, position_of(fault.node), Path{.name = fault.path}, [&] {
     constexpr std::uint64_t for_search = 280'000;  // instructions: it looks at all fields
     if (!settings.yaml.effort->spend(steps_of(for_search), "describing what is wrong"))
-      return Message{"unknown field " + quoted_excerpt(fault.node.as_string()), ""};
+      return unexplained_field("unknown field " + quoted_excerpt(fault.node.as_string()));
     return unknown_key_words(fault, settings, search);
   });
 }

@@ -251,7 +251,7 @@ std::optional<std::string_view> nearest_field(const ConfigFault& fault, Version 
 void add_nearest_field(const ConfigFault& fault, std::string_view nearest, Message& words) {
   const auto name = fault.node.as_string();
   if (const auto hint = contrast_hint(name, nearest)) {
-    words.hint = *hint;
+    words = unexplained_field(words.message, *hint);
     return;
   }
   words.hint = "did you mean " + quoted_excerpt(nearest) + "?";
@@ -315,7 +315,8 @@ Message unknown_key_words(const ConfigFault& fault, const ConfigSettings& settin
   if (const auto* flat = limits.legacy().child(name); flat != nullptr)
     add_place_of_limit(limits.find(flat->path), fault.value, version, words);
   const auto names = names_of(fault, version);
-  if (words.hint.empty() && names.size() <= max_listed && !names.empty())
+  words.is_unexplained = words.hint.empty();
+  if (words.is_unexplained && names.size() <= max_listed && !names.empty())
     words.hint = "supported fields: " + joined(names);
   return words;
 }

@@ -60,11 +60,26 @@ UnlistedFinding repeat_of(UnlistedFinding finding) {
   return finding;
 }
 
+bool is_newer_field(const FindingInfo& code) {
+  return code.code == code::config_newer_field.code ||
+         code.code == code::overrides_newer_field.code;
+}
+
+bool is_doubtful_for_later(const FindingInfo& code) {
+  return is_newer_field(code) || may_be_relaxed(code) || is_about_new_name(code.code);
+}
+
 // Removing a field that the running Tempo has would change what it does, such as turn TLS off.
-void word_as_perhaps_new(Diagnostic& what) {
-  what.message += "; it may be new in your Tempo";
-  if (what.detail == Detail::advises_removal)
-    what.hint = "keep it if your Tempo has it; the tag of its image says which version runs";
+void word_as_of_later_release(Diagnostic& what) {
+  what.message += "; yours may be a later one";
+  what.hint = "keep it if your Tempo has it; the tag of its image says which version runs";
+}
+
+void add_way_past_refusal(Diagnostic& what) {
+  if (!what.hint.empty()) what.hint += what.hint.ends_with('?') ? " " : "; ";
+  what.hint +=
+      "if this field is right, suppress the finding by its path, or lower its severity in the "
+      "policy";
 }
 
 }  // namespace
@@ -80,9 +95,13 @@ FindingInfo Report::weighed(const FindingInfo& code) const {
 }
 
 void Report::word_for_later(const FindingInfo& code, Entry& entry) const {
-  if (code.code == code::config_newer_field.code || code.code == code::overrides_newer_field.code)
-    word_as_perhaps_new(entry.what);
-  else if (judged_as_ && (may_be_relaxed(code) || is_about_new_name(code.code)))
+  const bool is_newer = is_newer_field(code);
+  if (is_newer && code.effect == Effect::error) return add_way_past_refusal(entry.what);
+  if (is_newer && entry.repair.is_unexplained)
+    entry.what.message += "; it may be new in your Tempo";
+  else if (is_newer && entry.what.detail == Detail::advises_removal)
+    word_as_of_later_release(entry.what);
+  else if (judged_as_ && is_doubtful_for_later(code))
     entry.what.message += " (in Tempo " + exact_name(*judged_as_) + "; a later one may differ)";
   else
     return;
@@ -143,6 +162,15 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
   entry.what.detail = entry.repair.detail;
   word_for_later(code, entry);
   keep(std::move(entry));
+}
+
+// The words decide the severity, so they are made even for a finding beyond the cap.
+void Report::add_unknown_field(FindingInfo code, Position position, const Path& path,
+                               const std::function<Message()>& make_message) {
+  if (!is_newer_field(code) || judged_as_) return add(code, position, path, make_message);
+  Message words = make_message();
+  if (!words.is_unexplained) code.effect = Effect::error;
+  add(code, position, path, [&] { return std::move(words); });
 }
 
 void Report::add(Diagnostic diagnostic) {
@@ -208,8 +236,8 @@ void Report::edit_entries(const LineIndex& lines, const std::vector<Entry*>& ent
   std::vector<yaml::BlockLines::Obsolete> comments;
   std::size_t moves = 0;
   for (Entry* entry : entries) {
-    const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry, paths, detail] =
-        entry->repair;
+    const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry, paths, detail,
+                 is_unexplained] = entry->repair;
     if (!entry->repair.edits_entries()) continue;
     if (!blocks) blocks.emplace(lines);
     Diagnostic& found = entry->what;

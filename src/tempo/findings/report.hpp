@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <initializer_list>
 #include <optional>
 #include <set>
@@ -41,6 +42,8 @@ struct Message {
   std::string new_entry = {};                // "name: value", for the mapping whose key this is
   std::vector<std::string> hint_paths = {};  // as in Diagnostic
   Detail detail = Detail::none;
+  // Of an unknown field: no misspelling, other place or other product explains it.
+  bool is_unexplained = false;
 
   // For a hint that quotes these fields of tempo.yaml with their whole paths. An empty path is
   // none.
@@ -52,6 +55,10 @@ struct Message {
   [[nodiscard]] bool edits_entries() const { return move || is_obsolete || !new_entry.empty(); }
   [[nodiscard]] bool has_edit() const { return fix || edits_entries(); }
 };
+
+[[nodiscard]] inline Message unexplained_field(std::string message, std::string hint = {}) {
+  return {.message = std::move(message), .hint = std::move(hint), .is_unexplained = true};
+}
 
 // Not thread-safe: one report per judgement.
 class Report {
@@ -75,6 +82,10 @@ class Report {
            MakeMessage&& make_message) {
     if (admit(code, position)) keep(code, position, path.text(), make_message());
   }
+  // As add(). The records of a release that is known only from before its tag lack few fields. For
+  // such a release, a `newer-field` that a mistake explains is an error, which a policy may lower.
+  void add_unknown_field(FindingInfo code, Position position, const Path& path,
+                         const std::function<Message()>& make_message);
   // The two steps of add(). If admit() returns false, it has noted the finding as unlisted.
   [[nodiscard]] bool admit(const FindingInfo& code, Position position);
   void keep(const FindingInfo& code, Position position, std::string path, Message words);

@@ -33,15 +33,17 @@ std::string place_beside(const UnknownKey& key, std::string_view section) {
   return section.empty() ? " directly in the tenant" : " in " + quoted_excerpt(section);
 }
 
-std::string hint_without_near_field(const UnknownKey& key) {
+Message without_near_field(const UnknownKey& key, const std::string& message) {
   if (key.is_in_tenant() && is_scoped_tenant(key.entry.value))
-    return "the limits are one level too deep: keep either " + quoted_excerpt(key.name()) +
-           " or the key above it as the tenant's name, remove the other line, and indent the "
-           "rest one level less";
+    return {message,
+            "the limits are one level too deep: keep either " + quoted_excerpt(key.name()) +
+                " or the key above it as the tenant's name, remove the other line, and indent the "
+                "rest one level less"};
   std::vector<std::string_view> names;
   for (const auto& child : key.own_section().children)
     if (child.known_to(key.version)) names.push_back(child.name);
-  return names.size() <= max_names_shown ? "supported fields: " + joined(names) : "";
+  return unexplained_field(
+      message, names.size() <= max_names_shown ? "supported fields: " + joined(names) : "");
 }
 
 // "in 'ingestion'", "in a tenant".
@@ -168,10 +170,11 @@ Message foreign_message(const UnknownKey& key, const ForeignField& foreign) {
 Message unknown_message(const UnknownKey& key) {
   Message words{"unknown field " + quoted_excerpt(key.name()) + " " + place_of(key.section), ""};
   const auto meant = find_meant_field(key);
-  if (meant.spec == nullptr) return {words.message, hint_without_near_field(key)};
+  if (meant.spec == nullptr) return without_near_field(key, words.message);
   const auto path = name_in(key.format, *meant.spec);
   const auto name = last_of(path);
-  if (const auto hint = contrast_hint(key.name(), name)) return {words.message, *hint};
+  if (const auto hint = contrast_hint(key.name(), name))
+    return unexplained_field(words.message, *hint);
   // Whole, unlike quoted(): it is there to be copied.
   words.hint = "did you mean '" + std::string(name) + '\'';
   if (!meant.is_here) words.hint += place_beside(key, parent_of(path));

@@ -140,9 +140,10 @@ void DecodedTenant::refuse_name(const FieldSpec& section, const Fault& fault, co
     info = &code::overrides_newer_field;
   if (settings_.is_older && unknown.versions.empty()) info = &code::overrides_older_field;
   if (!info->stops_tempo()) note_unknown(section, entry);
-  report_.add(*info, position_of(entry.key), path, [&] {
+  report_.add_unknown_field(*info, position_of(entry.key), path, [&] {
     const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
-    return effort.spend(steps_of(cost), doing) ? unknown.words() : Message{"unknown field", {}};
+    return effort.spend(steps_of(cost), doing) ? unknown.words()
+                                               : unexplained_field("unknown field");
   });
 }
 

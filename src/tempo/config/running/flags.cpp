@@ -118,10 +118,10 @@ std::string wanted_by(FlagType type) {
   return "a value";
 }
 
-// These two look like switches, but Tempo registers them with dskit's IgnoredFlag, which takes a
+// These look like switches, but Tempo registers them with dskit's IgnoredFlag, which takes a
 // value. Source: loadConfig in cmd/tempo/main.go.
 bool only_looks_boolean(const PassedFlag& flag) {
-  return is_one_of(flag.name, {"config.expand-env", "config.verify"});
+  return is_one_of(flag.name, {"config.expand-env", "config.verify", "config.verify-errors-only"});
 }
 
 // Only a number is shown: any other value may be a misplaced credential.
