@@ -2,6 +2,7 @@ add_room(admission
   SOURCES
     admitter.cpp
     config_checksum.cpp
+    failing_probes.cpp
     kinds.cpp
     manifest.cpp
     mounted_files.cpp
@@ -9,6 +10,7 @@ add_room(admission
     pod_template.cpp
     reading_cost.cpp
     rollout.cpp
+    running_pods.cpp
     test_run.cpp
     unguarded_files.cpp
     unstored_config.cpp

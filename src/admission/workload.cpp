@@ -6,7 +6,6 @@
 // whether it refuses the write or only warns.
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -14,9 +13,11 @@
 #include <utility>
 #include <vector>
 
+#include "admission/failing_probes.hpp"
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
+#include "admission/running_pods.hpp"
 #include "admission/unguarded_files.hpp"
 #include "admission/unstored_config.hpp"
 #include "admission/workload_limits.hpp"
@@ -31,7 +32,6 @@
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
-#include "tempo_admission/kube/json_comparison.hpp"
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -63,17 +63,6 @@ struct Change {
   // The two are comparable if neither is too large.
   bool is_comparable = true;
 };
-
-std::int64_t replicas_of(const kube::Object& workload) {
-  return workload.json()["spec"]["replicas"].integer().value_or(1);
-}
-
-// Returns whether the write changes the pod template, or scales up from zero. Adding replicas to a
-// running workload does not count, because scaling must work in an emergency.
-bool starts_pods(const kube::AdmissionRequest& request) {
-  return !are_equal(pod_of(request.old_object), pod_of(request.object)) ||
-         (replicas_of(request.old_object) == 0 && replicas_of(request.object) > 0);
-}
 
 bool deletes_volume_claims(const kube::AdmissionRequest& request) {
   const auto claim_retention =
@@ -202,27 +191,6 @@ std::string hint_to_see_cause(const Rollout& rollout, const Workload& before,
   for (const std::string& name : after.config_maps())
     if (kube::is_dns_subdomain(name)) get.add({name});
   return "run: " + get.add({"-o", "yaml"}).text() + " | tempo-admission check - WORKLOAD.yaml";
-}
-
-std::int64_t count_in_status(const kube::Object& workload, std::string_view name) {
-  return workload.json()["status"][name].integer().value_or(0);
-}
-
-bool has_ready_pods(const kube::Object& workload) {
-  return count_in_status(workload, "readyReplicas") > 0 ||
-         count_in_status(workload, "numberReady") > 0;
-}
-
-bool has_unavailable_pods(const kube::Object& workload) {
-  const auto count = [&](std::string_view name) { return count_in_status(workload, name); };
-  return count("numberUnavailable") > 0 || count("unavailableReplicas") > 0 ||
-         count("readyReplicas") < count("replicas");
-}
-
-bool downgrades_tempo(const Workload& before, const Workload& after) {
-  const auto old_release = tempo::parse_version(before.tag());
-  const auto new_release = tempo::parse_version(after.tag());
-  return old_release && new_release && new_release->version < old_release->version;
 }
 
 // Returns true if refusing the write would save no healthy pod, so that a warning is enough.
@@ -363,6 +331,8 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   add_unread_files(rollout, change, old_verdict, new_verdict);
   check_unguarded_files(rollout, files, old_verdict, new_verdict);
   add_start_failures(rollout, change, old_verdict, new_verdict);
+  if (!downgrades_tempo(change.before, after))
+    refuse_failing_probes(rollout, files, old_verdict, new_verdict);
   if (adds_or_removes_large_file(change, old_verdict, new_verdict))
     rollout.add_possible_loss(pod_field);
   check_losses(rollout, old_verdict, new_verdict, after, files.for_comparing());

@@ -285,7 +285,8 @@ int report_changes(const CheckCommand& command, const policy::Policy& policy, co
   const auto pairs = check::pair_installations(before, after);
   auto comparison =
       check::compare(policy, command.options, before, after, pairs, check::Errors::reported);
-  old.follow(pairs, std::move(comparison.refusals), std::move(comparison.improvements));
+  old.follow(pairs, std::move(comparison.refusals), std::move(comparison.improvements),
+             check::guarded_probes(policy, command.options, pairs));
 
   if (!command.is_quiet) print_notes(comparison.notes);
   Output output(command, inputs, &old);

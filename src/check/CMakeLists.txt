@@ -3,6 +3,7 @@ add_room(check
     check.cpp
     compare/change_rules.cpp
     compare/comparison.cpp
+    compare/failing_probes.cpp
     compare/harmful_edits.cpp
     compare/hidden_errors.cpp
     compare/pairing.cpp

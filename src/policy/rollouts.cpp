@@ -15,6 +15,7 @@
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
@@ -89,6 +90,12 @@ bool has_ratchet_for(const Policy& policy, const Finding& finding) {
   const auto& rules = policy.model().texts;
   const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
   return rule == rules.end() || has_ratchet_in(finding.mode, *rule);
+}
+
+Mode workload_mode(const Policy& policy, std::string_view namespace_name) {
+  const auto& rules = in_namespace(policy, namespace_name).model().rollouts;
+  const auto rule = std::ranges::find(rules, workload_group, &RolloutRule::group);
+  return rule == rules.end() ? Mode::off : rule->mode;
 }
 
 // With the option `strictUpdates`, a write that breaks Tempo is refused even if the next write

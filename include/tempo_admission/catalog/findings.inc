@@ -224,7 +224,8 @@ FINDING(config_invalid_receiver, "config/invalid-receiver", fatal_start,
 FINDING(config_unreachable_receiver, "config/unreachable-receiver", warning,
         "a receiver that other pods cannot reach")
 FINDING(config_closed_port, "config/closed-port", warning,
-        "a Service, a probe or a published port targets a port that Tempo does not listen on")
+        "a Service, a probe or a published port targets a port that Tempo does not listen on",
+        .otherwise = "error if an update makes the probes of ready pods fail")
 FINDING(config_idle_generator, "config/idle-generator", warning,
         "a metrics-generator that is partly configured, and makes no metrics")
 FINDING(config_incomplete_storage, "config/incomplete-storage", warning,

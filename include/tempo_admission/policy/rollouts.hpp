@@ -74,6 +74,9 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // writer of their faults.
 [[nodiscard]] bool reviews_mounted_files(const Model& model, const Question& question);
 
+// Returns the mode in which the webhook checks the workloads of a namespace, which may be empty.
+[[nodiscard]] Mode workload_mode(const Policy& policy, std::string_view namespace_name);
+
 // Returns whether the finding's rule has a ratchet, which means that the rule tolerates an error
 // that the stored object has too.
 [[nodiscard]] bool has_ratchet_for(const Policy& policy, const Finding& finding);

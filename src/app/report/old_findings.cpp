@@ -12,6 +12,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/failing_probes.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
@@ -58,10 +59,10 @@ std::string OldFindings::name_of(const std::string& file, Side side,
 std::string OldFindings::name_of(const CheckResult& result, const ReportedFinding& found,
                                  Side side) const {
   const Diagnostic& what = found.finding.what;
-  return name_of(
-      file_of(result, found), side,
-      {result.kind, result.namespace_name, result.name, found.finding.key,
-       policy::identity_across_states(what), what.severity == Severity::error ? "!" : ""});
+  return name_of(file_of(result, found), side,
+                 {result.kind, result.namespace_name, result.name, found.finding.key,
+                  policy::identity_across_states(what), what.severity == Severity::error ? "!" : "",
+                  what.detail == Detail::probes_closed_port ? "probe" : ""});
 }
 
 void OldFindings::add(const CheckReport& of_base) {
@@ -74,7 +75,9 @@ void OldFindings::add(const CheckReport& of_base) {
 }
 
 void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
-                         check::WebhookRefusals refusals, check::WebhookRefusals improvements) {
+                         check::WebhookRefusals refusals, check::WebhookRefusals improvements,
+                         check::GuardedProbes probes) {
+  probes_ = std::move(probes);
   improvements_ = std::move(improvements);
   refusals_ = std::move(refusals);
   for (const auto& [before, after] : pairs) {
@@ -135,11 +138,22 @@ bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
   return places.empty();
 }
 
+// Only a new finding is raised, because pods with an old one cannot have been ready.
+void OldFindings::raise_if_failing_probe(const CheckResult& result, ReportedFinding& found) const {
+  if (found.finding.what.detail != Detail::probes_closed_port) return;
+  for (const std::string& place : installations_with(result, found))
+    if (const auto guarded = probes_.find(place); guarded != probes_.end()) {
+      found.finding.what.severity = Severity::error;
+      found.finding.mode = guarded->second;
+    }
+}
+
 void OldFindings::leave_out(CheckReport& report) {
   for (CheckResult& result : std::exchange(report.results, {})) {
     std::vector<ReportedFinding> findings = std::exchange(result.findings, {});
     for (ReportedFinding& found : findings)
       if (!is_old(result, found)) result.findings.push_back(std::move(found));
+    for (ReportedFinding& found : result.findings) raise_if_failing_probe(result, found);
     count_ += findings.size() - result.findings.size();
     if (findings.empty() || !result.findings.empty()) report.results.push_back(std::move(result));
   }

@@ -12,6 +12,7 @@
 #include "app/report/report.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/failing_probes.hpp"
 
 namespace tempo_admission::app {
 
@@ -27,7 +28,7 @@ class OldFindings {
   // Says which installation of the base each of today's is, and which errors are reported however
   // old they are. Call it after the last add().
   void follow(const std::vector<check::InstallationPair>& pairs, check::WebhookRefusals refusals,
-              check::WebhookRefusals improvements);
+              check::WebhookRefusals improvements, check::GuardedProbes probes);
 
   // Each old finding excuses one that is equal, in the same installation. A result that had only
   // such findings goes with them.
@@ -46,6 +47,7 @@ class OldFindings {
                                     Side side) const;
   [[nodiscard]] bool take(const std::string& name, const std::string& installation);
   [[nodiscard]] bool is_old(const CheckResult& result, ReportedFinding& found);
+  void raise_if_failing_probe(const CheckResult& result, ReportedFinding& found) const;
 
   const BaseTree& tree_;
   Gaps gaps_;
@@ -56,6 +58,7 @@ class OldFindings {
   std::set<std::string> paired_;  // places in the base
   check::WebhookRefusals improvements_;
   check::WebhookRefusals refusals_;
+  check::GuardedProbes probes_;
   std::size_t count_ = 0;
 };
 

@@ -17,8 +17,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The webhook never refuses for these findings. They depend on a pod as well as on the file, or are
-// about the handling of the request itself.
+// Raising the severity of these findings refuses nothing more. They depend on a pod as well as on
+// the file, or are about the handling of the request itself.
 constexpr std::array only_advised = {
     code::config_closed_port.code,      code::config_unexpanded_env.code,
     code::config_unkept_path.code,      code::config_unwritable_path.code,

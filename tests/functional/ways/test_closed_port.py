@@ -1,11 +1,14 @@
 """`config/closed-port` reports a probe or a Service for a port on which Tempo does not listen."""
 
+import json
+
 import pytest
 from components import OTLP, STORAGE, component, config, found, warnings_of
 from components import cluster as cluster
 from repositories import flux
 from support import objects
 from support.objects import TEMPO, in_namespace, modified, named, with_args, with_container, with_pod, with_sidecars, with_spec
+from support.program import check_json
 
 CLOSED = "config/closed-port"
 OLD_PORT = {"server": {"http_listen_port": 3100}}
@@ -43,6 +46,51 @@ def test_the_rollout_that_follows_a_new_port_is_warned_once(cluster):
     assert not warnings_of(cluster, CLOSED, config(OTLP), *workloads)
     (warning,) = warnings_of(cluster, CLOSED, config(OTLP | OLD_PORT), *(modified(one, restart) for one in workloads))
     assert "probe" in warning and "3100" not in warning
+
+
+READY = {"status": {"replicas": 2, "readyReplicas": 2}}
+RESTART = with_container(env=[{"name": "RESTART", "value": "now"}])
+
+
+def test_probes_that_move_away_from_ready_pods_are_refused_until_the_port_follows(cluster):
+    warnings_of(cluster, CLOSED, config(OTLP | OLD_PORT), component("all", probing(3100)) | READY)
+    moved = component("all", probing(3200))
+    assert cluster.write(moved, dry_run=True).is_allowed
+    refusal = cluster.write(moved).refusal
+    assert CLOSED in refusal and "3100" not in refusal and "already stored" not in refusal
+    assert not warnings_of(cluster, CLOSED, config(OTLP), moved)
+
+
+def test_the_refusal_after_a_moved_port_says_that_the_file_is_stored_and_can_be_suppressed(cluster):
+    warnings_of(cluster, CLOSED, config(OTLP), component("all", probing(3200)) | READY, config(OTLP | OLD_PORT))
+    assert "breaks the next restart" in cluster.write(component("all", probing(3200), RESTART)).refusal
+    cluster.confirm([{"code": CLOSED, "reason": "a mesh answers"}])
+    assert cluster.write(component("all", probing(3200), RESTART)).is_allowed
+
+
+@pytest.mark.parametrize(("ready", "change"), [
+    (1, RESTART), (2, objects.tempo_version("2.9.0")), (2, with_sidecars({"name": "proxy"})), (2, with_spec(replicas=0)),
+    (2, with_args("-server.http-listen-port=$(PORT)"))], ids=["a pod is down", "rollback", "sidecar", "no pods", "variable"])
+def test_without_proof_of_harm_the_update_passes(cluster, ready, change):
+    stored = component("all", probing(3100)) | {"status": {"replicas": 2, "readyReplicas": ready}}
+    warnings_of(cluster, CLOSED, config(OTLP | OLD_PORT), stored)
+    assert cluster.write(component("all", probing(3200), change)).is_allowed
+
+
+def test_pods_that_got_ready_with_such_a_probe_may_restart(cluster):
+    warnings_of(cluster, CLOSED, config(OTLP | OLD_PORT), component("all", probing(3200)) | READY)
+    assert cluster.write(component("all", probing(3200), RESTART)).is_allowed
+
+
+@pytest.mark.parametrize(("base", "rules", "severities"), [
+    ("1.21.1", "", ["error"]), ("1.24.3", "", []), (None, "", ["warning"]), ("1.21.1", f"severity: {{{CLOSED}: warning}}", ["warning"])])
+def test_a_pull_request_fails_if_its_chart_moves_the_probes(tmp_path, policy, base, rules, severities):
+    for folder, version in {"base": base, "today": "1.24.4"}.items():
+        (tmp_path / folder).mkdir()
+        release = flux(version, chart="tempo", values={"tempo": OLD_PORT}) if version else {}
+        (tmp_path / folder / "release.yaml").write_text(json.dumps(release))
+    _, report = check_json(tmp_path / "today", "--base", tmp_path / "base", "--policy", policy(f"extends: recommended\n{rules}"))
+    assert [one["severity"] for result in report["results"] for one in result["findings"] if one["code"] == CLOSED] == severities
 
 
 def test_a_component_is_told_of_its_own_probe(cluster):

@@ -1,0 +1,68 @@
+#include "admission/failing_probes.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "admission/mounted_files.hpp"
+#include "admission/pod_template.hpp"
+#include "admission/rollout.hpp"
+#include "admission/running_pods.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/managed_fields.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+
+namespace tempo_admission::admission {
+namespace {
+
+bool is_failing_probe(const MountedFinding& finding) {
+  return finding.detail == Detail::probes_closed_port;
+}
+
+// Once a pod is down, the update may be a step of the repair. A dry run has not stored the
+// ConfigMap that belongs to it.
+bool replaces_healthy_pods(const kube::AdmissionRequest& request) {
+  return !request.dry_run && starts_pods(request) && replicas_of(request.object) > 0 &&
+         has_ready_pods(request.old_object) && !has_unavailable_pods(request.old_object);
+}
+
+bool has_rolled_with(const kube::Object& config_map, const kube::Object& workload) {
+  const auto written = kube::last_write_of(config_map, {"data"});
+  return written && written < kube::last_write_of(workload, {"spec", "template"});
+}
+
+}  // namespace
+
+void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
+                           MountedVerdict& new_verdict) {
+  const auto finding = std::ranges::find_if(new_verdict.nonfatal, is_failing_probe);
+  if (finding == new_verdict.nonfatal.end() || !new_verdict.stop_tempo.empty() ||
+      !replaces_healthy_pods(rollout.request))
+    return;
+  // If pods with such a probe have got ready on this very file, something unseen answers it.
+  const bool breaks_stored_workload = std::ranges::any_of(old_verdict.nonfatal, is_failing_probe);
+  const auto config_map = files.read(finding->config_map);
+  if (breaks_stored_workload && config_map &&
+      has_rolled_with(*config_map, rollout.request.old_object))
+    return;
+
+  const std::string repair =
+      "give server.http_listen_port, the probes and the Services the same port, and upgrade again";
+  Diagnostic problem =
+      diagnostic(code::config_closed_port, Position(),
+                 "the pods would fail after their restart, because a probe asks a port that " +
+                     finding->place() + " does not open",
+                 breaks_stored_workload ? "that file is already stored, and breaks the next "
+                                          "restart of any pod, so roll back now, or " +
+                                              repair
+                                        : repair);
+  problem.severity = Severity::error;
+  rollout.add(pod_field, std::move(problem), {policy::Evidence::workload});
+  std::erase_if(new_verdict.nonfatal, is_failing_probe);
+}
+
+}  // namespace tempo_admission::admission
