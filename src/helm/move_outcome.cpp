@@ -41,6 +41,8 @@ MoveOutcome outcome_of_move(const Value& value, const std::string& new_key,
   const auto works_if = [](bool fits) {
     return MoveOutcome{.takes_effect = fits, .is_refused = !fits};
   };
+  // Both charts pass `config` to Helm's `tpl`, which fails on anything but a string.
+  if (new_key == "config") return works_if(value.members.empty() && value.items.empty());
   const std::string field = field_copied_from(new_key, release);
   if (has_field(field, release.tempo))
     return works_if(is_null(value) || field_takes(field, value.kind, release.tempo));

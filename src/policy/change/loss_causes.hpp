@@ -62,6 +62,8 @@ struct LossCause {
   Position block_position = {};      // This locates the block that applies after the change.
   bool lasts_until_restart = false;  // The loss ends once the pods read the new tempo.yaml.
   bool is_of_new_tenant = false;     // The change adds the tenant, so it should have no traces yet.
+  bool is_only_in_tempo_2 =
+      false;  // The file suits Tempo 3, but nothing says which Tempo reads it.
   // These flags mark what the webhook knows only from a ConfigMap that it fetched. Any pod can ask
   // the webhook, so no answer may show those parts.
   struct Hidden {

@@ -219,6 +219,8 @@ std::string how_to_set_for_all(const LossCause& cause, std::string_view chart_or
 }
 
 std::string how_to_keep_retention(const LossCause& cause, std::string_view chart_or_kind) {
+  // The field that keeps the traces in Tempo 2 would stop Tempo 3.
+  if (cause.is_only_in_tempo_2) return "Tempo 3 keeps them, so set app.kubernetes.io/version";
   if (!cause.before->is_known()) return "check that the retention does not get shorter";
   if (cause.before->number == for_ever)
     return "to keep them, leave compaction disabled, or set a retention that covers them all";

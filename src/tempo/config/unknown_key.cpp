@@ -3,6 +3,7 @@
 #include "tempo/config/config_findings.hpp"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -273,6 +274,27 @@ bool is_of_tenants(const ConfigFault& fault, Version version) {
   return limit != nullptr ? limit->known_to(version) : is_scoped_tenant(fault.value);
 }
 
+// Other programs' files about Tempo are often called tempo.yaml too.
+struct ForeignFile {
+  std::string_view top_key;
+  std::string_view description;
+};
+
+constexpr auto foreign_files = std::to_array<ForeignFile>({
+    {"datasources", "a Grafana data source"},
+    {"providers", "a Grafana dashboard provider"},
+    {"groups", "a file of alert rules"},
+});
+
+std::optional<Message> foreign_file_words(const ConfigFault& fault) {
+  const auto* const file = std::ranges::find(foreign_files, fault.path, &ForeignFile::top_key);
+  if (file == foreign_files.end()) return std::nullopt;
+  return Message{"unknown field " + in_quotes(file->top_key) + " at the top: this looks like " +
+                     std::string(file->description) + ", and not like Tempo's configuration",
+                 "if Tempo does not read this file, rename its key, for example to tempo-" +
+                     std::string(file->top_key) + ".yaml"};
+}
+
 }  // namespace
 
 // The defaults are a tenant's limits, so the rule for tenants decides there.
@@ -298,6 +320,7 @@ Objection objection_to(const ConfigFault& fault, Version version) {
 Message unknown_key_words(const ConfigFault& fault, const ConfigSettings& settings, Search search) {
   const Version version = settings.version;
   if (auto words = version_words(fault, version)) return *std::move(words);
+  if (auto words = foreign_file_words(fault)) return *std::move(words);
   if (auto words = overrides_words(fault, version, search)) return *std::move(words);
   const auto name = fault.node.as_string();
   const auto block = parent_of(fault.path);

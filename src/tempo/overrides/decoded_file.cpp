@@ -69,7 +69,8 @@ void refuse_tenants(GoNode tenants, Report& report) {
   report.add(code::overrides_wrong_type, position_of(tenants), Path{.name = root_key}, [&] {
     return Message{
         "overrides must be a mapping of tenants, not " + found_instead_of_tenants(tenants),
-        "for example overrides: {\"team-a\": {ingestion: {rate_limit_bytes: 15000000}}}"};
+        "for example overrides: {\"team-a\": {ingestion: {rate_limit_bytes: 15000000, "
+        "burst_size_bytes: 20000000}}}"};
   });
 }
 

@@ -278,6 +278,7 @@ class UpdateComparison {
         review_.request.namespace_name);
     for (LossCause& cause : causes) {
       cause.missing = "without a version label, Tempo 2 may still read this file";
+      cause.is_only_in_tempo_2 = true;
       cause.hidden = parts_to_hide(cause);
     }
   }
