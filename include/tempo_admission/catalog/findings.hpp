@@ -61,6 +61,12 @@ namespace code {
 #undef FINDING
 }  // namespace code
 
+// These findings are about fields that no record has, so their paths cannot be looked up.
+[[nodiscard]] constexpr bool is_newer_field(std::string_view finding_code) {
+  return finding_code == code::config_newer_field.code ||
+         finding_code == code::overrides_newer_field.code;
+}
+
 // Every row, in the order of the file.
 [[nodiscard]] std::span<const FindingInfo* const> all_findings();
 

@@ -76,8 +76,7 @@ void forget_verdict(CheckResult& result) {
 
 bool has_newer_field(const CheckResult& result) {
   return std::ranges::any_of(result.findings, [](const ReportedFinding& found) {
-    return found.finding.what.code == code::overrides_newer_field.code ||
-           found.finding.what.code == code::config_newer_field.code;
+    return is_newer_field(found.finding.what.code);
   });
 }
 

@@ -49,11 +49,14 @@ std::string read_suppressed_code(const Location& location) {
   return *name;
 }
 
-std::vector<std::string> read_suppressed_paths(const Location& location) {
+std::vector<std::string> read_suppressed_paths(const Location& location,
+                                               const std::string& finding_code) {
   const std::string path(location.node.text());
   if (path == retention_path) return {path};
   if (!tempo::is_config_field(path) && !tempo::is_config_section(path))
-    return {read_path(location, tenant_fields, PathOf::field_or_section)};
+    return {is_newer_field(finding_code)
+                ? read_string(location).value_or("")
+                : read_path(location, tenant_fields, PathOf::field_or_section)};
   std::vector<std::string> paths = tempo::later_places_of(path);
   paths.push_back(path);
   return paths;
@@ -88,7 +91,7 @@ Suppression read_suppression(const Location& location) {
                            read_name_globs, NameOf::any);
   section.read_restriction("namespaces", "makes this an exception for all namespaces",
                            one.namespaces, read_name_globs, NameOf::namespace_name);
-  section.read("path", one.paths, read_suppressed_paths);
+  section.read("path", one.paths, read_suppressed_paths, one.code);
   read_confirmed_change(section, one);
   if (const auto p = section.require("reason")) {
     one.reason = read_reason(*p).value_or("");

@@ -39,6 +39,7 @@ bool may_have_tenant(const std::string& finding_code) {
 bool may_have_path(const std::string& finding_code, const std::string& path) {
   // The path "retention" is not a setting of Tempo. It stands for the policy's limits on retention.
   if (path == retention_path) return finding_code.starts_with("tenants/");
+  if (is_newer_field(finding_code)) return true;
   if (finding_code.starts_with("config/"))
     return tempo::is_config_field(path) || tempo::is_config_section(path);
   return !matches_any({"annotation/*", "declared/*", "scan/*", "service/*", "tempo/*",

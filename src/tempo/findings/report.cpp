@@ -60,13 +60,8 @@ UnlistedFinding repeat_of(UnlistedFinding finding) {
   return finding;
 }
 
-bool is_newer_field(const FindingInfo& code) {
-  return code.code == code::config_newer_field.code ||
-         code.code == code::overrides_newer_field.code;
-}
-
 bool is_doubtful_for_later(const FindingInfo& code) {
-  return is_newer_field(code) || may_be_relaxed(code) || is_about_new_name(code.code);
+  return is_newer_field(code.code) || may_be_relaxed(code) || is_about_new_name(code.code);
 }
 
 // Removing a field that the running Tempo has would change what it does, such as turn TLS off.
@@ -95,7 +90,7 @@ FindingInfo Report::weighed(const FindingInfo& code) const {
 }
 
 void Report::word_for_later(const FindingInfo& code, Entry& entry) const {
-  const bool is_newer = is_newer_field(code);
+  const bool is_newer = is_newer_field(code.code);
   if (is_newer && code.effect == Effect::error) return add_way_past_refusal(entry.what);
   if (is_newer && entry.repair.is_unexplained)
     entry.what.message += "; it may be new in your Tempo";
@@ -167,7 +162,7 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
 // The words decide the severity, so they are made even for a finding beyond the cap.
 void Report::add_unknown_field(FindingInfo code, Position position, const Path& path,
                                const std::function<Message()>& make_message) {
-  if (!is_newer_field(code) || judged_as_) return add(code, position, path, make_message);
+  if (!is_newer_field(code.code) || judged_as_) return add(code, position, path, make_message);
   Message words = make_message();
   if (!words.is_unexplained) code.effect = Effect::error;
   add(code, position, path, [&] { return std::move(words); });
