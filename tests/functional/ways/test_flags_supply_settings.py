@@ -8,7 +8,7 @@ from support.objects import named, tempo_version, with_args
 
 KAFKA = "ingest.kafka."
 BASE = {"storage.trace.backend": "local", "storage.trace.local.path": "/var/tempo/blocks", KAFKA + "topic": "spans"}
-# A real Tempo 3.0.3 with this target exits on these settings, and gets past them with the flag.
+# A real Tempo 3.0.3 with this target does not start with these settings, and gets past them with the flag.
 TRIED = [
     ("distributor", {KAFKA + "sasl_username": "writer"}, "-ingest.sasl-password=$(PASSWORD)"),
     ("distributor", {KAFKA + "sasl_password": "word"}, "-ingest.sasl-username=writer"),
