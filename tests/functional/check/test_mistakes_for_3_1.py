@@ -12,7 +12,7 @@ def tenant(more):
 
 MISTAKES = [tenant("compactor: {block_retention: 48h}"), tenant("retention_period: 48h"), tenant("max_global_series_per_user: 9"),
             tenant("metrics_generator: {max_series: 9}"), tenant("metrics_generator: {registry: {}}"),
-            ("--config", "server: {listen_port: 3200}"), ("--config", "metrics_generator: {processors: [span-metrics]}"),
+            ("--config", "server: {listen_port: 3200}"), ("--config", "querier: {http_listen_port: 1}"),
             ("--config", "overrides: {defaults: {ingestion: {burst_size: 9}}}")]
 # The last one is real, and came after the record of 3.1.
 UNEXPLAINED = [tenant("quarantine: true"), ("--config", "server: {quic: true}"),
