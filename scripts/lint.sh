@@ -75,7 +75,8 @@ compiled() {
 tidy() {
     local stamps=
     [[ $scope != --new ]] || stamps=$stamp_folder
-    STAMPS=$stamps scripts/tidy.sh "$build_dir" "$@"
+    # clang-tidy walks a large heap, which is faster on huge pages.
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 STAMPS=$stamps scripts/tidy.sh "$build_dir" "$@"
 }
 
 main
