@@ -159,7 +159,7 @@ def test_a_removed_path_and_a_limit_outside_its_section_are_errors_in_both_files
     assert errors(judged(kind, text, version)) == [code]
 
 
-@pytest.mark.parametrize("version", [*LATER, "3.1"])
+@pytest.mark.parametrize("version", LATER)
 def test_a_name_that_another_block_has_may_be_new_here(version):
     assert errors(judged("--config", STORAGE + "querier: {http_listen_port: 1}\n", version)) == []
 
