@@ -1,6 +1,7 @@
 #include "admission/failing_probes.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 

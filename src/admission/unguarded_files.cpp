@@ -10,6 +10,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/config_map_request.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/not_judged.hpp"

@@ -109,6 +109,7 @@ add_room(policy
     model/value_template.cpp
     owner_confirmations.cpp
     policy_reader.cpp
+    probe.cpp
     rollouts.cpp
     services/added_annotations.cpp
     services/annotation_plan.cpp
@@ -146,7 +147,6 @@ add_room(policy
     webhooks/key_condition.cpp
     webhooks/label_domain.cpp
     webhooks/merged_condition.cpp
-    webhooks/probe.cpp
     webhooks/rule_needs.cpp
     webhooks/selection.cpp
     webhooks/shared_webhooks.cpp

@@ -15,6 +15,7 @@
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/verdict/excuses.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
