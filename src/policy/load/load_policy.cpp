@@ -421,7 +421,9 @@ Result<LoadedPolicy, Diagnostics> load_policy(std::string_view text, const LoadO
   auto file = tree_of(document->root(), PolicyTree::From::file);
   auto loaded = load_policy_or_values(file, options);
   if (!loaded) return loaded;  // Its aliases may expand to any size.
-  const std::string digest = std::to_string(fnv1a<std::uint64_t>(sorted_text(file)));
+  // Of Helm values only the policy counts, and only its size has been bounded.
+  const std::string digest =
+      std::to_string(fnv1a<std::uint64_t>(loaded->chart ? loaded->merged : sorted_text(file)));
   loaded->policy = edited(loaded->policy, [&](Model& model) { model.digest = digest; });
   return loaded;
 }
