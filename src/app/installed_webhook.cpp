@@ -185,6 +185,7 @@ bool is_rollout_unfinished(const kube::Object& deployment) {
 Replicas replicas_of(const kube::Object& deployment) {
   return {.ready = deployment.json()["status"]["readyReplicas"].integer().value_or(0),
           .desired = deployment.json()["spec"]["replicas"].integer().value_or(1),
+          .is_reported = deployment.json()["status"].size_hint() > 0,
           .is_rollout_unfinished = is_rollout_unfinished(deployment)};
 }
 

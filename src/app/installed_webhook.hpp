@@ -30,6 +30,7 @@ struct CalledWebhooks {
 struct Replicas {
   std::int64_t ready = 0;
   std::int64_t desired = 0;
+  bool is_reported = false;            // the Deployment has a status
   bool is_rollout_unfinished = false;  // pods of an earlier template may still answer
 };
 

@@ -26,10 +26,11 @@ struct WebhookState {
   ProbeResult probe = {.reason = "only --policy installed tests it",
                        .next_step = "Scan with that once the policy is installed."};
 
-  // The probe shows this, or else the objects do.
+  // The probe shows this, or else the pods' status does. A faulty caBundle is no proof, because the
+  // API server may trust the CA otherwise, or still have an open connection.
   [[nodiscard]] bool is_known_not_to_answer() const {
     if (probe.is != ProbeResult::Is::not_tested) return probe.is == ProbeResult::Is::unanswered;
-    return replicas.ready == 0 || !unsent.ca_fault.empty();
+    return replicas.is_reported && replicas.ready == 0;
   }
   [[nodiscard]] bool fails_closed() const { return !called.failing_closed.empty(); }
   [[nodiscard]] std::string_view failure_policy() const {

@@ -120,7 +120,12 @@ def test_silence_during_a_rollout_may_be_that_of_an_earlier_version(api):
 @pytest.mark.parametrize(("bundle", "words"), [("", "is empty"), ("Cg==", "has no readable certificate")])
 def test_a_reader_still_learns_of_a_broken_ca_bundle(api, phase, bundle, words):
     webhooks_of(api, phase)[-1]["clientConfig"]["caBundle"] = bundle
-    assert outcome(api) == ("not tested", "no", [False]) and report_of(api, INSTALLED)["webhook"]["caBundleProblem"].endswith(words)
+    assert outcome(api) == ("not tested", "no", [True]) and report_of(api, INSTALLED)["webhook"]["caBundleProblem"].endswith(words)
+
+
+def test_no_row_is_ready_for_a_reader_who_sees_no_ready_pod(api):
+    deployment_of(api)["status"] = {"replicas": 2}
+    assert outcome(api) == ("not tested", "no", [False])
 
 
 def test_nothing_is_sent_past_a_match_condition_that_is_not_understood(api):
