@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo_admission/catalog/pages.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/pages.hpp"
 
 namespace tempo_admission {
 

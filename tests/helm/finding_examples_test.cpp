@@ -1,14 +1,14 @@
 // The examples of the findings about values, as the page shows them.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
-#include <algorithm>
 
+#include "cases.hpp"
 #include "finding_example.hpp"
 #include "helm/rendered.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "cases.hpp"
 
 namespace tempo_admission::helm::finding_examples_test {
 namespace {

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "cases.hpp"
 #include "finding_example.hpp"
 #include "review.hpp"
 #include "table.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "cases.hpp"
 
 namespace tempo_admission::policy::finding_examples_test {
 namespace {
@@ -147,17 +147,26 @@ ROWS(All, SizeExamples, findings_of({"overrides/apply-limit", "overrides/configm
      name_of);
 
 TEST(PolicyMessages, AreAsRecorded) {
-  const std::string record = record_of(findings_of({"policy/"}), [](const FindingExample& example) { const auto loaded = load_policy(example.text, {}); return loaded ? loaded->warnings : loaded.error(); });
+  const std::string record = record_of(findings_of({"policy/"}), [](const FindingExample& example) {
+    const auto loaded = load_policy(example.text, {});
+    return loaded ? loaded->warnings : loaded.error();
+  });
   EXPECT_EQ(record, expected_output("messages/policy", record));
 }
 
 TEST(TenantsMessages, AreAsRecorded) {
-  const std::string record = record_of(findings_of({"tenants/"}), [](const FindingExample& example) { const auto documents = documents_of(example); return diagnostics_in(validate(policy_for(example, documents.front()), review_for(example, documents))); });
+  const std::string record =
+      record_of(findings_of({"tenants/"}), [](const FindingExample& example) {
+        const auto documents = documents_of(example);
+        return diagnostics_in(
+            validate(policy_for(example, documents.front()), review_for(example, documents)));
+      });
   EXPECT_EQ(record, expected_output("messages/tenants", record));
 }
 
 TEST(SizeMessages, AreAsRecorded) {
-  const std::string record = record_of(findings_of({"overrides/apply-limit", "overrides/configmap-limit"}), diagnostics_of_size);
+  const std::string record = record_of(
+      findings_of({"overrides/apply-limit", "overrides/configmap-limit"}), diagnostics_of_size);
   EXPECT_EQ(record, expected_output("messages/size", record));
 }
 

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "cases.hpp"
 #include "finding_example.hpp"
 #include "table.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
-#include "cases.hpp"
 
 namespace tempo_admission::tempo::config_examples_test {
 namespace {
@@ -76,7 +76,9 @@ ROWS(All, ConfigExamples, findings_of({"config/"}), [](const auto& instance) {
 });
 
 TEST(ConfigMessages, AreAsRecorded) {
-  const std::string record = record_of(findings_of({"config/"}), [](const FindingExample& example) { return judged(example).diagnostics; });
+  const std::string record = record_of(findings_of({"config/"}), [](const FindingExample& example) {
+    return judged(example).diagnostics;
+  });
   EXPECT_EQ(record, expected_output("messages/config", record));
 }
 

@@ -6,13 +6,13 @@
 #include <string>
 #include <vector>
 
+#include "cases.hpp"
 #include "finding_example.hpp"
 #include "table.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/findings.hpp"
-#include "cases.hpp"
 
 namespace tempo_admission::tempo::declared_examples_test {
 namespace {
@@ -75,7 +75,11 @@ TEST_EACH_ROW(DeclaredExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
 ROWS(All, DeclaredExamples, findings_of({"declared/", "yaml/duplicate-key"}), name_of);
 
 TEST(DeclaredMessages, AreAsRecorded) {
-  const std::string record = record_of(findings_of({"declared/", "yaml/duplicate-key"}), [](const FindingExample& example) { return judge_declared_tenants({{"tenants.yaml", example.text}}, settings_of(example)).diagnostics; });
+  const std::string record = record_of(
+      findings_of({"declared/", "yaml/duplicate-key"}), [](const FindingExample& example) {
+        return judge_declared_tenants({{"tenants.yaml", example.text}}, settings_of(example))
+            .diagnostics;
+      });
   EXPECT_EQ(record, expected_output("messages/declared", record));
 }
 

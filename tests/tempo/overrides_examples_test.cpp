@@ -7,13 +7,13 @@
 #include <utility>
 #include <vector>
 
+#include "cases.hpp"
 #include "finding_example.hpp"
 #include "table.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
-#include "cases.hpp"
 
 namespace tempo_admission::tempo::overrides_examples_test {
 namespace {
@@ -128,7 +128,9 @@ TEST_EACH_ROW(OverridesExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
 ROWS(All, OverridesExamples, findings_with_examples(), name_of);
 
 TEST(OverridesMessages, AreAsRecorded) {
-  const std::string record = record_of(findings_with_examples(), [](const FindingExample& example) { return judge(example).diagnostics; });
+  const std::string record = record_of(findings_with_examples(), [](const FindingExample& example) {
+    return judge(example).diagnostics;
+  });
   EXPECT_EQ(record, expected_output("messages/overrides", record));
 }
 
