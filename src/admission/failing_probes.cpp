@@ -1,9 +1,9 @@
 #include "admission/failing_probes.hpp"
 
 #include <algorithm>
-#include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"

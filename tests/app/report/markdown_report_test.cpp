@@ -12,6 +12,7 @@ using testing::HasSubstr;
 
 TEST(MarkdownReport, IsATableInWhichNothingIsMarkup) {
   EXPECT_EQ(write_markdown(one_typo()),
+            "**Tempo cannot restart with ConfigMap tempo/runtime. Fix that first.**\n\n"
             "| where | | what | code |\n| --- | --- | --- | --- |\n"
             "| a dir/m.yaml:12 | **error** | unknown field \\<b\\><br>did you mean 'c'? "
             "| overrides/unknown-field |\n\n"
