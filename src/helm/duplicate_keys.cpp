@@ -44,38 +44,7 @@ std::vector<std::string> lost_paths(const Member& member, const yaml::LostEntry&
   return paths;
 }
 
-// Aliases can lead to one mapping many times, so the findings are kept by their place.
-using FindingsByPlace = std::map<Position, Diagnostic>;
-
-// Searches the keys that lead to one of `roots`, and all below those. Paths end with a dot.
-void find_duplicates(const Value& value, const std::string& parent,
-                     std::span<const std::string> roots, const Texts& texts,
-                     FindingsByPlace& found) {
-  for (const Value& item : value.items) find_duplicates(item, parent, roots, texts, found);
-  for (const Member& member : value.members) {
-    if (member.lost.empty() && member.value.kind == NodeKind::scalar) continue;
-    const std::string path = parent + member.key + '.';
-    const auto concerns = [&](const std::string& root) {
-      return path.starts_with(root) || root.starts_with(path);
-    };
-    if (std::ranges::none_of(roots, concerns)) continue;
-    for (const yaml::LostEntry& lost : member.lost) {
-      if (lost_paths(member, lost).empty()) continue;
-      Diagnostic finding = describe_lost(member, lost, texts);
-      finding.path = parent + member.key;
-      found.emplace(finding.position, finding);
-    }
-    find_duplicates(member.value, path, roots, texts, found);
-  }
-}
-
-void forget_reported(const TenantFile& file, FindingsByPlace& found) {
-  for (const Diagnostic& change : file.changes)
-    if (change.code == code::values_lost_value.code) found.erase(change.position);
-}
-
-}  // namespace
-
+// The finding names the lost keys, but no value, because a value may be a credential.
 Diagnostic describe_lost(const Member& member, const yaml::LostEntry& lost, const Texts& texts) {
   const std::string key = in_quotes(member.key);
   if (lost.loss == yaml::Loss::merged)
@@ -96,13 +65,71 @@ Diagnostic describe_lost(const Member& member, const yaml::LostEntry& lost, cons
   return finding;
 }
 
+// Aliases can lead to one mapping many times, so the findings are kept by their place.
+using FindingsByPlace = std::map<Position, Diagnostic>;
+
+// Paths end with a dot.
+struct DuplicateSearch {
+  const Texts& texts;
+  // If there are roots, the search covers only the keys that lead to one and those below it, and
+  // leaves out a duplicate that loses no setting.
+  std::span<const std::string> roots = {};
+  FindingsByPlace found = {};
+
+  void search(const Value& value, const std::string& parent) {
+    for (const Value& item : value.items) search(item, parent);
+    for (const Member& member : value.members) search(member, parent);
+  }
+
+  void search(const Member& member, const std::string& parent) {
+    if (member.lost.empty() && member.value.kind == NodeKind::scalar) return;
+    const std::string path = parent + member.key + '.';
+    const auto concerns = [&](const std::string& root) {
+      return path.starts_with(root) || root.starts_with(path);
+    };
+    const bool has_roots = !roots.empty();
+    if (has_roots && std::ranges::none_of(roots, concerns)) return;
+    for (const yaml::LostEntry& lost : member.lost) {
+      if (has_roots && lost_paths(member, lost).empty()) continue;
+      Diagnostic finding = describe_lost(member, lost, texts);
+      if (has_roots) finding.path = parent + member.key;
+      found.emplace(finding.position, finding);
+    }
+    search(member.value, path);
+  }
+};
+
+Diagnostics every_duplicate_in(const auto& part, const Texts& texts) {
+  DuplicateSearch duplicates{.texts = texts};
+  duplicates.search(part, "");
+  Diagnostics findings;
+  for (auto& [position, finding] : duplicates.found) findings.push_back(std::move(finding));
+  return findings;
+}
+
+void forget_reported(const TenantFile& file, FindingsByPlace& found) {
+  for (const Diagnostic& change : file.changes)
+    if (change.code == code::values_lost_value.code) found.erase(change.position);
+}
+
+}  // namespace
+
+Diagnostics duplicate_keys_in(const Value& value, const Texts& texts) {
+  return every_duplicate_in(value, texts);
+}
+
+Diagnostics duplicate_keys_in(const Member& member, const Texts& texts) {
+  return every_duplicate_in(member, texts);
+}
+
 void add_duplicate_keys(const ReleaseValues& values, std::vector<std::string> roots,
                         const Texts& texts, TenantFiles& result) {
   if (result.has_tenants_chart) roots.push_back(values.root + values.release.subchart);
   // If no chart is recognized, only keys that start with its name are searched.
   roots.push_back(values.root + (roots.empty() ? "tempo" : "global."));
-  FindingsByPlace found;
-  find_duplicates(values.merged, values.root, roots, texts, found);
+  DuplicateSearch duplicates{.texts = texts, .roots = roots};
+  duplicates.search(values.merged, values.root);
+  FindingsByPlace& found = duplicates.found;
   for (const TenantFile& file : result.files) forget_reported(file, found);
   for (const PossibleConfigs& renderings : result.configs)
     forget_reported(renderings.back(), found);

@@ -11,9 +11,10 @@
 
 namespace tempo_admission::helm {
 
-// The finding names the lost keys, but no value, because a value may be a credential.
-[[nodiscard]] Diagnostic describe_lost(const yaml::Member& member, const yaml::LostEntry& lost,
-                                       const Texts& texts);
+// These are for a part of the values that becomes one of Tempo's files. They also report a
+// duplicate that loses nothing, because it may be a copied tenant that was not renamed.
+[[nodiscard]] Diagnostics duplicate_keys_in(const yaml::Value& value, const Texts& texts);
+[[nodiscard]] Diagnostics duplicate_keys_in(const yaml::Member& member, const Texts& texts);
 
 // Reports each duplicate that loses a setting, unless a file of `result` has that finding already.
 // `roots` are the paths of Tempo's charts in the values; other subcharts are left out.

@@ -96,6 +96,8 @@ void Passage::add(Diagnostic change) {
 }
 
 bool Passage::pass(Value& value, const std::string& field, int depth) {
+  if (depth == 0)
+    for (Diagnostic& duplicate : duplicate_keys_in(value, texts_)) add(std::move(duplicate));
   bool can_be_written = true;
   for (Value& item : value.items) can_be_written &= pass(item, field, depth + 1);
   for (Member& member : value.members) can_be_written &= pass_member(member, field, depth);
@@ -116,6 +118,7 @@ bool Passage::pass_tenants(Value& tenants) {
 
 bool Passage::pass_limits(Member& limits, const std::string& tenant) {
   tenant_ = tenant;
+  for (Diagnostic& duplicate : duplicate_keys_in(limits, texts_)) add(std::move(duplicate));
   const bool can_be_written = pass_member(limits, "", 0);
   tenant_.clear();
   return can_be_written;
@@ -123,7 +126,6 @@ bool Passage::pass_limits(Member& limits, const std::string& tenant) {
 
 bool Passage::pass_member(Member& member, const std::string& field, int depth) {
   compare_key(member);
-  for (const yaml::LostEntry& lost : member.lost) add(describe_lost(member, lost, texts_));
   const std::string below = depth == 0 ? "" : field + (field.empty() ? "" : ".") + member.key;
   // In JSON it is a line break, and a key has to be on one line.
   const bool has_next_line = member.key.find("\xC2\x85") != std::string::npos;
