@@ -106,7 +106,7 @@ bool has_certain_loss(check::CheckReport& report) {
 }
 
 // The errors so far come from the new resource alone. Those of a tenant that only improves pass.
-void tolerate_improvements(const check::WebhookRefusals& improvements, Rollout& rollout) {
+void tolerate_improvements(const check::PlacesByError& improvements, Rollout& rollout) {
   for (policy::Finding& finding : rollout.decision.findings) {
     if (!denies_if_enforced(finding) ||
         !improvements.contains({finding.what.code, finding.what.tenant_name}))

@@ -41,15 +41,16 @@ struct InstallationPair {
 // Whether the caller also reports the errors of the new files.
 enum class Errors : bool { reported, hidden };
 
-// By code and tenant, the places of the installations whose update the webhook refuses for such an
-// error. An error that the base had too still blocks the update of its own tenant.
-using WebhookRefusals = std::map<std::pair<std::string, std::string>, std::set<std::string>>;
+// By code and tenant, the places of the installations that have such an error.
+using PlacesByError = std::map<std::pair<std::string, std::string>, std::set<std::string>>;
 
 struct Comparison {
   CheckReport report;
-  WebhookRefusals refusals;
-  // In the same form, the errors that the webhook lets pass because their tenant only improves.
-  WebhookRefusals improvements = {};
+  // The webhook refuses an update for these. An error that the base had too still blocks the
+  // update of its own tenant.
+  PlacesByError refusals;
+  // The webhook lets these pass, because their tenant only improves.
+  PlacesByError improvements = {};
   std::vector<std::string> notes = {};
   std::vector<std::pair<std::string, std::string>> access_changes = {};     // each after its place
   std::vector<std::pair<std::string, tempo::ClientRestart>> restarts = {};  // likewise

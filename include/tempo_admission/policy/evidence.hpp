@@ -92,7 +92,7 @@ class EvidenceSet {
   return holds ? EvidenceSet{evidence} : EvidenceSet();
 }
 
-// An excuse says why a violation does not refuse a write. If several apply, the first one counts.
+// An excuse says why a violation does not refuse a write.
 enum class Excuse : std::uint8_t {
   none,
   ratchet,

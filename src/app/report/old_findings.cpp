@@ -75,7 +75,7 @@ void OldFindings::add(const CheckReport& of_base) {
 }
 
 void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
-                         check::WebhookRefusals refusals, check::WebhookRefusals improvements,
+                         check::PlacesByError refusals, check::PlacesByError improvements,
                          check::GuardedProbes probes) {
   probes_ = std::move(probes);
   improvements_ = std::move(improvements);
@@ -105,7 +105,7 @@ bool OldFindings::take(const std::string& name, const std::string& installation)
 }
 
 // A finding that belongs to no installation of today's may be one of any.
-bool OldFindings::is_among(const check::WebhookRefusals& errors, const Diagnostic& what,
+bool OldFindings::is_among(const check::PlacesByError& errors, const Diagnostic& what,
                            const std::string& installation) const {
   const auto same = errors.find({what.code, what.tenant_name});
   if (same == errors.end() || what.severity != Severity::error) return false;

@@ -27,8 +27,8 @@ class OldFindings {
   void add(const CheckReport& of_base);
   // Says which installation of the base each of today's is, and which errors are reported however
   // old they are. Call it after the last add().
-  void follow(const std::vector<check::InstallationPair>& pairs, check::WebhookRefusals refusals,
-              check::WebhookRefusals improvements, check::GuardedProbes probes);
+  void follow(const std::vector<check::InstallationPair>& pairs, check::PlacesByError refusals,
+              check::PlacesByError improvements, check::GuardedProbes probes);
 
   // Each old finding excuses one that is equal, in the same installation. A result that had only
   // such findings goes with them.
@@ -37,7 +37,7 @@ class OldFindings {
   [[nodiscard]] std::size_t count() const { return count_; }  // of those that were left out
 
  private:
-  [[nodiscard]] bool is_among(const check::WebhookRefusals& errors, const Diagnostic& what,
+  [[nodiscard]] bool is_among(const check::PlacesByError& errors, const Diagnostic& what,
                               const std::string& installation) const;
   using Side = BaseTree::Side;
 
@@ -56,8 +56,8 @@ class OldFindings {
   // By the place of one of today's installations, that of the base; "" if it is new.
   std::map<std::string, std::string> earlier_place_;
   std::set<std::string> paired_;  // places in the base
-  check::WebhookRefusals improvements_;
-  check::WebhookRefusals refusals_;
+  check::PlacesByError improvements_;
+  check::PlacesByError refusals_;
   check::GuardedProbes probes_;
   std::size_t count_ = 0;
 };

@@ -266,8 +266,8 @@ class InstallationComparer {
     }
   }
 
-  [[nodiscard]] WebhookRefusals take_improvements() { return std::move(improvements_); }
-  [[nodiscard]] WebhookRefusals take_refusals() { return std::move(refusals_); }
+  [[nodiscard]] PlacesByError take_improvements() { return std::move(improvements_); }
+  [[nodiscard]] PlacesByError take_refusals() { return std::move(refusals_); }
   [[nodiscard]] std::vector<std::string> take_notes() { return std::move(notes_); }
 
   void add_unknown(std::string message, std::string hint, CheckResult& result) const {
@@ -347,8 +347,8 @@ class InstallationComparer {
   const CheckOptions& options_;
   policy::FindingCollector collector_{policy_.model(), options_.now};
   Errors errors_;
-  WebhookRefusals refusals_;
-  WebhookRefusals improvements_;
+  PlacesByError refusals_;
+  PlacesByError improvements_;
   std::vector<std::string> notes_;
 };
 

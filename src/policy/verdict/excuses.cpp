@@ -111,8 +111,10 @@ void record_excuse(const Finding& finding, Excused& excused) {
 void record_excuse(const SuppressedFinding& suppressed, Excused& excused) {
   const Finding& finding = suppressed.finding;
   const Excuse by_policy = is_about_loss(finding.what) ? Excuse::confirmation : Excuse::suppression;
-  const bool is_error = finding.what.severity == Severity::error;
-  record_for_tenants(is_error ? by_policy : std::min(by_policy, finding.excuse), finding, excused);
+  const bool is_new_violation =
+      finding.what.severity == Severity::error ||
+      (finding.excuse != Excuse::none && finding.excuse != Excuse::ratchet);
+  record_for_tenants(is_new_violation ? by_policy : finding.excuse, finding, excused);
 }
 
 void append_excuses(Excused part, Excused& excused) {
@@ -129,7 +131,8 @@ Excused excuses_of(const Question& question, const Decision& decision) {
   if (!decision.allowed || decision.is_of_copy || is_before_patch) return {};
   Excused excused = decision.excused;
   for (const Finding& finding : decision.findings) record_excuse(finding, excused);
-  for (const SuppressedFinding& one : decision.suppressed) record_excuse(one, excused);
+  for (const SuppressedFinding& suppressed : decision.suppressed)
+    record_excuse(suppressed, excused);
   excused.is_cut |= may_lack_violations(question.request, decision);
   hide_secret_names(question.request, excused);
   return excused;
