@@ -67,10 +67,12 @@ cost: ## Count the instructions of a review of every costly shape: none above th
 	@tests/budgets/fix_ratio.py $(BUILD)/tempo-admission
 	@$(if_counted) tests/budgets/cost_fuzzer.py $(BUILD) $(COST_SECONDS)
 
-bench: ## Measure the pure path, and load over TLS next to the limit server (BENCH_RUNS=1 BENCH_SECONDS=1: minutes)
+bench: ## Measure the pure path, and load over TLS next to the limit server and OPA (BENCH_RUNS=1 BENCH_SECONDS=1: minutes)
 	@scripts/setup.sh build bench e2e
 	@$(MAKE) --no-print-directory build PRESET=bench
 	@bench/run.py build/bench
+	@scripts/conda-tools.sh $(abspath build/opa) opa=1.17
+	@bench/beside_opa.py build/bench build/opa/bin/opa
 	@tests/e2e/tools.sh
 	@bench/unrelated.py build/bench/tempo-admission
 	@bench/scan.py build/bench/tempo-admission

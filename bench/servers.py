@@ -64,11 +64,11 @@ class Server:
             connection.sendall(head.encode() + b"Connection: close\r\n\r\n" + body)
             return connection.recv(4096).split(b"\r\n")[0].decode()
 
-    def wait_for_answer(self, body):
+    def wait_for_answer(self, body, path="/mutate"):
         """Seconds from its start to its first good answer."""
         while time.monotonic() - self.started < 10:
             try:
-                if " 200 " in self.ask(body):
+                if " 200 " in self.ask(body, path):
                     return time.monotonic() - self.started
             except OSError:
                 if self.process.poll() is not None:
