@@ -133,10 +133,15 @@ def test_an_existing_config_map_is_checked_when_the_release_is_pointed_at_it(rel
 
 def test_a_copy_of_the_webhooks_cannot_go_stale_unseen(cluster, release):
     def scanned():
-        done = scan("--policy", "installed", "--namespace", guarded, *access_flags(cluster, release.folder / "token"))
+        done = scan("--policy", "installed", "--namespace", guarded, *access_flags(cluster, release.folder / "token", token))
         return done.stdout
 
     guarded = cluster.create_namespace("stale")
+    # No pod runs here. A user who may only read cannot probe the webhook, so the row depends on the registration alone.
+    cluster.kubectl("create", "serviceaccount", "reader", "--namespace", guarded)
+    cluster.kubectl("create", "clusterrole", guarded, "--verb=get,list", "--resource=*.*")
+    cluster.kubectl("create", "clusterrolebinding", guarded, f"--clusterrole={guarded}", f"--serviceaccount={guarded}:reader")
+    token = cluster.kubectl("create", "token", "reader", "--namespace", guarded).stdout
     assert cluster.api.create(objects.tenants(guarded, objects.GOOD_OVERRIDES)).ok
     protected = policy(tenants=[{"name": "overrides", "deleteProtection": True}])
     release.passes(*GOOD, *release.own_webhooks(), checks=1)
