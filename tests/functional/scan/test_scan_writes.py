@@ -132,3 +132,16 @@ def test_a_scan_says_that_it_may_not_list_pod_monitors(api):
     api.faults["v1"] = [status(200, {"kind": "APIResourceList", "resources": [{"name": "podmonitors"}]})]
     done = api.scan()
     assert done.returncode == 0 and b"scan.podMonitors" in done.stderr
+
+
+def test_gauges_and_reports_count_the_violations_that_the_list_has_no_room_for(api, policy, tmp_path):
+    entry = "{ingestion: {rate_limit_bytes: 9000000, burst_size_bytes: 9000000}}"
+    api.store(overrides("overrides:\n" + "".join(f"  t{number}: {entry}\n" for number in range(250))))
+    rules = policy("extends: default\ntenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 8MB}]}]\n")
+    with Scanner(api, tmp_path / "log", "--policy", rules, "--reports") as scanner:
+        scanner.again()
+        report = api.reports["tempo-admission-ConfigMap-runtime"]
+        assert len(report["results"]) < report["summary"]["fail"] == 250
+        assert scanner.metric("tempo_admission_scan_findings", severity="error") == 250
+        assert scanner.metric("tempo_admission_scan_finding_codes", code="tenants/above-maximum") == 250
+        assert scanner.metric("tempo_admission_scan_findings", severity="warning") == report["summary"]["warn"]
