@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <map>
 #include <mutex>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -62,11 +63,29 @@ void add_finding_gauges(MetricsPage& page, const check::CheckReport& report) {
   }
 }
 
+void add_restart_gauge(MetricsPage& page, const check::CheckReport& report) {
+  auto& gauge = page.gauge("tempo_admission_scan_stops_tempo",
+                           "1 if an error with this code keeps Tempo from starting");
+  for (const check::CheckResult& result : report.results) {
+    std::set<std::string> codes;
+    for (const check::ReportedFinding& found : result.findings)
+      if (check::prevents_restart(found)) codes.insert(found.finding.what.code);
+    for (const std::string& code : codes)
+      add(gauge,
+          {{"object_namespace", result.namespace_name},
+           {"kind", result.kind},
+           {"object", result.name},
+           {"code", code}},
+          1);
+  }
+}
+
 }  // namespace
 
 void ScanGauges::show(const check::CheckReport& complete) {
   MetricsPage page;
   add_finding_gauges(page, complete);
+  add_restart_gauge(page, complete);
   add(page.gauge("tempo_admission_scan_judged_objects", "Objects that a rule selects"), {},
       complete.results.size());
   add(page.gauge("tempo_admission_scan_not_judged",

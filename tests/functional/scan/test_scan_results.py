@@ -58,3 +58,18 @@ def test_violations_beyond_the_list_are_counted_under_their_own_code(api, policy
     with Scanner(api, tmp_path / "log", "--policy", rules) as scanner:
         for code in ("tenants/unlimited", "overrides/no-rate-limit"):
             assert scanner.metric("tempo_admission_scan_finding_codes", code=code) == 330
+
+
+@pytest.mark.parametrize("tenants", [1, 250])
+def test_only_an_error_that_stops_tempo_is_marked_so(api, policy, tmp_path, tenants):
+    gauge = "tempo_admission_scan_stops_tempo"
+    violations = "overrides:\n" + "".join(f"  t{number}: {{}}\n" for number in range(tenants))
+    api.store(overrides(violations))
+    rules = policy("extends: default\ntenants: [{name: overrides, limits: [{path: global.max_bytes_per_trace, max: 1MB}]}]\n")
+    with Scanner(api, tmp_path / "log", "--policy", rules) as scanner:
+        assert scanner.metric("tempo_admission_scan_findings", severity="error") >= tenants
+        assert scanner.metric(gauge) == 0
+        api.store(overrides(violations + "  zoo: {global: {typo: 1, another: 2}}\n"))
+        scanner.again()
+        labels = {"object_namespace": "tempo", "kind": "ConfigMap", "object": "runtime", "code": "overrides/unknown-field"}
+        assert scanner.metric(gauge) == scanner.metric(gauge, **labels) == 1

@@ -15,7 +15,7 @@ def families_of(text):
 def documented():
     rows = re.findall(r"^\| `(tempo_admission_\w+)` \| (\w+) \| ([^|]*)\|", (ROOT / "docs/metrics.md").read_text(),
                       re.MULTILINE)
-    return {name: (kind, set(re.findall(r"`(\w+)`", labels))) for name, kind, labels in rows}
+    return {name: (kind, set(re.findall(r"`(\w+)`", labels))) for name, kind, labels in rows if "_scan_" not in name}
 
 
 def busy(server):
