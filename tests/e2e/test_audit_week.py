@@ -128,7 +128,7 @@ def test_prometheus_has_the_answer_after_the_pods_are_gone(week):
         query = dashboard.PANELS[0]["targets"][0]["expr"].replace("$namespace", ".*").replace("$tempo_namespace", namespace)
         return by_tenant(week.prometheus.query(query))
 
-    of_the_page = re.search(r"(?s)```promql\n(.*?)```", WEEK_LATER)[1]
+    of_the_page = re.search(r"(?s)```promql\n(.*?)```", sections("metrics.md")["Counting rare events"])[1]
     assert by_tenant(week.prometheus.query(of_the_page)) == first_panel(week.namespace) == week.predicted
     assert first_panel("another") == {}
 

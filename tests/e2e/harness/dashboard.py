@@ -7,18 +7,19 @@ from harness.tools import MANIFESTS
 
 DASHBOARD = json.loads((MANIFESTS / "monitoring" / "dashboard.json").read_text())
 PANELS = [panel for panel in DASHBOARD["panels"] if panel["type"] != "row"]
-VARIABLES = {  # as Grafana writes them: "All" becomes a choice of every value
+VARIABLES = {  # as Grafana writes them
     "$namespace": "(tempo-admission)",
     "$tempo_namespace": ".*",
     "$phase": "(mutate|validate)",
     "$__rate_interval": "8s",
+    "$__interval": "2s",
     "$__range": "10m",
 }
 
 
-def expression(target):
+def expression(target, variables=VARIABLES):
     text = target["expr"]
-    for name, value in VARIABLES.items():
+    for name, value in variables.items():
         text = text.replace(name, value)
     assert "$" not in text, f"unknown variable in {text}"
     return text
