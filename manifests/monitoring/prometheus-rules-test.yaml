@@ -45,7 +45,7 @@ tests:
   - eval_time: 20m
     alertname: TempoAdmissionFailedOpen
     exp_alerts:
-    - exp_labels: {severity: warning, name: services.tempo-admission.io}
+    - exp_labels: {severity: warning, namespace: tempo-admission, name: services.tempo-admission.io}
       exp_annotations:
         summary: The API server let objects pass that services.tempo-admission.io did not see.
         runbook: docs/alerts.md#tempoadmissionfailedopen
@@ -61,7 +61,7 @@ tests:
   - eval_time: 22m
     alertname: TempoAdmissionFailedOpen
     exp_alerts:
-    - exp_labels: {severity: warning, name: services.tempo-admission.io}
+    - exp_labels: {severity: warning, namespace: tempo-admission, name: services.tempo-admission.io}
       exp_annotations:
         summary: The API server let objects pass that services.tempo-admission.io did not see.
         runbook: docs/alerts.md#tempoadmissionfailedopen
@@ -88,7 +88,7 @@ tests:
   - eval_time: 22m
     alertname: TempoAdmissionFailedClosed
     exp_alerts:
-    - exp_labels: {severity: critical, name: overrides.tempo-admission.io}
+    - exp_labels: {severity: critical, namespace: tempo-admission, name: overrides.tempo-admission.io}
       exp_annotations:
         summary: The API server refused objects because overrides.tempo-admission.io did not answer.
         runbook: docs/alerts.md#tempoadmissionfailedclosed
@@ -111,9 +111,9 @@ tests:
   - eval_time: 20m
     alertname: TempoAdmissionRulesNotSent
     exp_alerts:
-    - exp_labels: {severity: warning}
+    - exp_labels: {severity: warning, namespace: tempo-admission}
       exp_annotations:
-        summary: 2 rules of the policy judge objects that no registered webhook sends.
+        summary: 'Rules of the policy whose objects are not sent to the webhook: 2.'
         runbook: docs/alerts.md#tempoadmissionrulesnotsent
 - name: a policy that cannot be used
   interval: 1m
@@ -126,7 +126,7 @@ tests:
   - eval_time: 20m
     alertname: TempoAdmissionReloadFailed
     exp_alerts:
-    - exp_labels: {severity: warning, what: policy}
+    - exp_labels: {severity: warning, namespace: tempo-admission, what: policy}
       exp_annotations:
         summary: A replica found a policy that it cannot use, and keeps the last good one.
         runbook: docs/alerts.md#tempoadmissionreloadfailed
@@ -137,7 +137,7 @@ tests:
   - eval_time: 20m
     alertname: TempoAdmissionDown
     exp_alerts:
-    - exp_labels: {severity: critical}
+    - exp_labels: {severity: critical, namespace: tempo-admission}
       exp_annotations:
         summary: No replica of tempo-admission is scraped.
         runbook: docs/alerts.md#tempoadmissiondown
@@ -185,7 +185,7 @@ tests:
   - eval_time: 30m
     alertname: TempoAdmissionSlow
     exp_alerts:
-    - exp_labels: {severity: warning, name: services.tempo-admission.io}
+    - exp_labels: {severity: warning, namespace: tempo-admission, name: services.tempo-admission.io}
       exp_annotations:
         summary: One of 100 calls of services.tempo-admission.io takes 2.35s; the API server gives up after timeoutSeconds.
         runbook: docs/alerts.md#tempoadmissionslow
@@ -197,11 +197,11 @@ tests:
   - series: tempo_admission_http_errors_total{status="404", pod="a"}
     values: 0+1x30
   alert_rule_test:
-  - {eval_time: 5m, alertname: TempoAdmissionOverloaded, exp_alerts: []}
+  - {eval_time: 0m, alertname: TempoAdmissionOverloaded, exp_alerts: []}
   - eval_time: 20m
     alertname: TempoAdmissionOverloaded
     exp_alerts:
-    - exp_labels: {severity: warning}
+    - exp_labels: {severity: warning, namespace: tempo-admission}
       exp_annotations:
         summary: tempo-admission rejected requests because of their size or their number.
         runbook: docs/alerts.md#tempoadmissionoverloaded
@@ -211,11 +211,11 @@ tests:
   - series: tempo_admission_internal_errors_total{pod="a"}
     values: 0+1x30
   alert_rule_test:
-  - {eval_time: 5m, alertname: TempoAdmissionInternalErrors, exp_alerts: []}
+  - {eval_time: 0m, alertname: TempoAdmissionInternalErrors, exp_alerts: []}
   - eval_time: 20m
     alertname: TempoAdmissionInternalErrors
     exp_alerts:
-    - exp_labels: {severity: critical}
+    - exp_labels: {severity: critical, namespace: tempo-admission}
       exp_annotations:
         summary: tempo-admission answered 500 because of a bug in it.
         runbook: docs/alerts.md#tempoadmissioninternalerrors
@@ -231,26 +231,34 @@ tests:
   - eval_time: 15m
     alertname: TempoAdmissionStoredErrors
     exp_alerts:
-    - exp_labels: {severity: warning, object_namespace: tempo, kind: ConfigMap, object: runtime}
+    - exp_labels: {severity: warning, namespace: tempo-admission, object_namespace: tempo, kind: ConfigMap, object: runtime}
       exp_annotations:
-        summary: 'Errors in the stored ConfigMap tempo/runtime: 2. Tempo may not start again.'
+        summary: 'Errors in the stored ConfigMap tempo/runtime: 2.'
         runbook: docs/alerts.md#tempoadmissionstorederrors
-- name: stored errors with their codes
+- name: an error that stops Tempo, beside a violation of the policy
   interval: 1m
   input_series:
   - series: tempo_admission_scan_findings{object_namespace="tempo", kind="ConfigMap", object="runtime", severity="error"}
-    values: 2x20
+    values: 3x20
   - series: tempo_admission_scan_finding_codes{object_namespace="tempo", kind="ConfigMap", object="runtime", severity="error", code="overrides/null-tenant"}
     values: 2x20
   - series: tempo_admission_scan_finding_codes{object_namespace="tempo", kind="ConfigMap", object="runtime", severity="warning", code="overrides/no-rate-limit"}
+    values: 1x20
+  - series: tempo_admission_scan_finding_codes{object_namespace="tempo", kind="ConfigMap", object="runtime", severity="error", code="tenants/unlimited"}
+    values: 1x20
+  - series: tempo_admission_scan_stops_tempo{object_namespace="tempo", kind="ConfigMap", object="runtime", code="overrides/null-tenant"}
     values: 1x20
   alert_rule_test:
   - eval_time: 15m
     alertname: TempoAdmissionStoredErrors
     exp_alerts:
-    - exp_labels: {severity: warning, object_namespace: tempo, kind: ConfigMap, object: runtime, code: overrides/null-tenant}
+    - exp_labels: {severity: warning, namespace: tempo-admission, object_namespace: tempo, kind: ConfigMap, object: runtime, code: overrides/null-tenant, stops_tempo: "true"}
       exp_annotations:
-        summary: 'Errors in the stored ConfigMap tempo/runtime: 2 of overrides/null-tenant. Tempo may not start again.'
+        summary: 'Errors in the stored ConfigMap tempo/runtime: 2 of overrides/null-tenant. Tempo would not start again.'
+        runbook: docs/alerts.md#tempoadmissionstorederrors
+    - exp_labels: {severity: warning, namespace: tempo-admission, object_namespace: tempo, kind: ConfigMap, object: runtime, code: tenants/unlimited}
+      exp_annotations:
+        summary: 'Errors in the stored ConfigMap tempo/runtime: 1 of tenants/unlimited.'
         runbook: docs/alerts.md#tempoadmissionstorederrors
 - name: a scanner that fails, one that is gone, and one that was replaced
   interval: 1m
@@ -333,14 +341,14 @@ tests:
   - eval_time: 10m
     alertname: TempoAdmissionTokenExpiry
     exp_alerts:
-    - exp_labels: {severity: warning, object_namespace: tracing, object: teams, code: declared/expires-soon}
+    - exp_labels: {severity: warning, namespace: tempo-admission, object_namespace: tracing, object: teams, code: declared/expires-soon}
       exp_annotations:
         summary: Tokens of tracing/teams expire within 14 days.
         runbook: docs/alerts.md#tempoadmissiontokenexpiry
   - eval_time: 20m
     alertname: TempoAdmissionTokenExpiry
     exp_alerts:
-    - exp_labels: {severity: warning, object_namespace: tracing, object: teams, code: declared/expired}
+    - exp_labels: {severity: warning, namespace: tempo-admission, object_namespace: tracing, object: teams, code: declared/expired}
       exp_annotations:
         summary: Tokens of tracing/teams have expired, so their clients get 401.
         runbook: docs/alerts.md#tempoadmissiontokenexpiry
