@@ -4,7 +4,7 @@
 # whoever writes the object is warned; `enforce`: Services are patched, and bad objects refused; `"off"`: nothing is checked
 mode: audit
 # -- What the API server does with tenant ConfigMaps while no pod answers: `Ignore` lets them pass, `Fail` refuses them.
-# With the preset `recommended`, the same holds for `tempo.yaml`. Services always pass
+# With the `recommended` preset, the same holds for `tempo.yaml`. Services always pass
 failurePolicy: Ignore
 # -- With `failurePolicy: Fail`, also refuse a new workload of Tempo or a new checksum of its `tempo.yaml` while no pod answers, so that
 # [an outage does not split a release](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions still pass
@@ -44,11 +44,11 @@ policy:
   mode: ""
   # -- The mode for updates that lose traces; empty: the strictest of `policy.mode` and the rules for ConfigMaps
   lossMode: ""
-  # -- Whether an update must be [shown to be harmless](../../docs/policy.md#presets); empty: only with the preset `recommended`
+  # -- Whether an update must be [shown to be harmless](../../docs/policy.md#presets); empty: only with the `recommended` preset
   strictUpdates: null
   # -- The mode for Tempo's workloads; empty: `enforce`, which refuses only with `readConfigMaps.enabled`
   workloadMode: ""
-  # -- The mode for TempoStack and TempoMonolithic; empty: `enforce` with the preset `recommended`, else `warn`
+  # -- The mode for TempoStack and TempoMonolithic; empty: `enforce` with the `recommended` preset, else `warn`
   operatorMode: ""
   # -- What cannot be seen from an object, such as `{expandEnv: true}`
   tempo: {}
@@ -96,7 +96,7 @@ certificates:
   # `helm template` cannot use `helm`
   source: helm
   helm:
-    # -- For the source `helm`: how many days the certificate lasts, unless its CA expires earlier. Only `helm upgrade` renews
+    # -- For the `helm` source: how many days the certificate lasts, unless its CA expires earlier. Only `helm upgrade` renews
     # it, so lower this only if you upgrade on a schedule
     validityDays: 3650
   certManager:
@@ -114,9 +114,9 @@ certificates:
       # -- Bits of its key; 0: 256 for ECDSA, and 2048 for RSA
       size: 0
   secret:
-    # -- For the source `secret`: name of a Secret with `tls.crt` and `tls.key`, which you create
+    # -- For the `secret` source: name of a Secret with `tls.crt` and `tls.key`, which you create
     name: ""
-    # -- For the source `secret`: the CA that signed it, PEM (`--set-file certificates.secret.caBundle=ca.crt`)
+    # -- For the `secret` source: the CA that signed it, PEM (`--set-file certificates.secret.caBundle=ca.crt`)
     caBundle: ""
 
 # -- Number of pods. Two are for availability, not for load

@@ -185,12 +185,16 @@ def test_a_secret_that_helm_deletes_cannot_be_ones_own(suffix):
 
 @pytest.mark.parametrize("mode,does", [
     ("off", "checks no object and reports nothing."),
-    ("audit", "changes nothing and rejects nothing. To see whether it is on, who would be blocked and what would change:"),
+    ("audit", "changes nothing and rejects nothing."),
     ("warn", "changes nothing and rejects nothing, but warns the user of each violation."),
     ("enforce", "adds missing annotations to Services and rejects bad tenant ConfigMaps."),
 ])
 def test_the_notes_say_what_the_mode_does(mode, does):
-    assert notes("--set", f"mode={mode}").split("\n\n")[1].startswith(f"It {does}")
+    paragraphs = notes("--set", f"mode={mode}").strip().split("\n\n")
+    assert paragraphs[0].endswith("is turned off." if mode == "off" else f"is in {mode} mode.")
+    assert paragraphs[1].startswith(f"It {does}")
+    commands = [text.split()[:2] for text in paragraphs if text.startswith("  ")]
+    assert commands == ([] if mode == "off" else [[NAME, "scan"]]) + [["kubectl", "delete"]]
 
 
 def without(fields, obj):
@@ -277,9 +281,9 @@ def test_the_notes_name_the_mode_of_unlisted_namespaces_and_the_entries_without_
 
 
 def test_the_notes_say_what_is_not_guarded():
-    assert f"Keep Tempo out of the namespace {NAME}." in notes()
+    assert f"Keep Tempo out of the {NAME} namespace" in notes()
     assert "set readConfigMaps.enabled=true" in notes()
-    assert "get ConfigMaps cluster-wide" in notes("--set", "readConfigMaps.enabled=true")
+    assert "RBAC" not in notes("--set", "readConfigMaps.enabled=true")
 
 
 def test_nothing_is_scraped_twice():

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 import yaml
-from harness.chart_output import GIVEN, NAME, notes, printed, refusal, rendered, template, webhooks
+from harness.chart_output import GIVEN, NAME, included, notes, printed, refusal, rendered, template, webhooks
 from harness.owners import OWNERS_CONFIRM
 from harness.tools import DOCUMENTS, binary
 
@@ -46,7 +46,7 @@ def validate(folder, policy, registered):
 
 
 @pytest.mark.parametrize("name", CHANGES)
-def test_the_webhooks_send_what_the_values_select_and_the_notes_name_its_rules(tmp_path, name):
+def test_the_webhooks_send_what_the_values_select_and_the_chart_knows_the_mode_of_each_rule(tmp_path, name):
     policy = yaml.safe_dump({**HEAD, "extends": "default", **CHANGES[name]})
     done = template(*GIVEN, *values(CHANGES[name]))
     assert done.returncode == 0, done.stderr
@@ -54,9 +54,10 @@ def test_the_webhooks_send_what_the_values_select_and_the_notes_name_its_rules(t
     assert yaml.safe_load(files["policy.yaml"]) == yaml.safe_load(policy)
     checked = validate(tmp_path, files["policy.yaml"], done.stdout)
     assert checked.returncode == 0, checked.stdout
-    said = re.findall(r"(?m)^  (\w+) in (\w+): (.*)$", notes(*values(CHANGES[name]), "--set", "mode=enforce"))
-    assert ({f"{section}/{rule}: {mode}" for section, mode, rules in said for rule in rules.split(", ")}
-            == set(re.findall(r"(?m)^  (\w+/\S+: \w+) (?!.* defaults beyond)", checked.stdout)))
+    known = json.loads(included("tempo-admission.policy", *values(CHANGES[name])))
+    modes = {f"{rule['section']}/{rule['name']}: {rule['mode']}" for rule in known["rules"]}
+    modes |= {f"rollouts/{rule}: {mode}" for rule, mode in known["rollouts"].items() if mode != "off"}
+    assert modes == set(re.findall(r"(?m)^  (\w+/\S+: \w+) (?!.* defaults beyond)", checked.stdout))
 
 
 @pytest.mark.parametrize("recognize", [{"charts": ["traces", "tempo"]}, {"charts": []}, {"charts": [], "unlabelled": False}], ids=str)
@@ -87,21 +88,24 @@ def test_a_mistake_fails_the_rendering(policy, why):
 def test_a_file_that_extends_needs_no_webhooks_either():
     text = yaml.safe_dump({**HEAD, "extends": "default", "mode": "audit", **CHANGES["limit"]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
-    assert "It changes nothing and rejects nothing." in said and "configs in audit: config" in said
+    assert "It changes nothing and rejects nothing. No rule of your policy is in enforce mode." in said and "extends" not in said
 
 
 def test_the_notes_say_what_a_file_that_stands_alone_leaves_out():
     rule = {"name": "mine", "selector": TEMPO, "key": "overrides.yaml", "format": "overrides"}
     text = yaml.safe_dump({**HEAD, "exempt": {"namespaces": ["a"]}, "tenants": [rule]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
-    for words in ("It changes nothing and rejects nothing.", "has no `extends`", "services: no rule", "tenants in audit: mine",
-                  "exempt namespaces: a, kube-node-lease, tempo-admission\n", "charts that count as Tempo: none\n"):
-        assert words in said
+    assert "It changes nothing and rejects nothing." in said and "has no `extends`, so none of the preset's rules apply" in said
+
+
+def test_the_notes_know_of_a_policy_that_enforces_only_rollouts():
+    text = yaml.safe_dump({**HEAD, "extends": "default", "mode": "audit", "operatorMode": "enforce"})
+    assert "It enforces only the checks of rollouts." in notes(*values({"inline": text}), "--set", "mode=enforce")
 
 
 def test_the_notes_leave_the_reach_of_own_rules_to_the_program():
     said = notes(*values({"preset": "recommended", "recognize": {"charts": ["traces"]}, **CHANGES["narrower"]}), "--set", "mode=enforce")
-    assert "charts that count as Tempo: traces\n" in said and "| tempo-admission policy validate -" in said
+    assert "It enforces your policy" in said and "tempo-admission scan --policy installed" in said
     assert "rejects updates" not in said
 
 
@@ -134,7 +138,7 @@ def test_refuse_losses_is_never_ignored(policy, why):
 
 
 @pytest.mark.parametrize("mode, said", [("enforce", "rejects updates that lose stored traces"),
-                                        ("warn", "policy.refuseLosses rejects nothing in mode warn")])
+                                        ("warn", "policy.refuseLosses rejects nothing in warn mode")])
 def test_the_notes_say_whether_losses_are_refused(mode, said):
     assert said in notes(*values({"refuseLosses": True}), "--set", f"mode={mode}")
 

@@ -169,13 +169,13 @@ def test_the_notes_of_an_upgrade_say_only_what_changes_or_needs_action(release):
     def paragraphs(*arguments, checks=0):
         return release.passes(*arguments, checks=checks).split("NOTES:\n")[1].strip().split("\n\n")[1:]
 
-    assert len(paragraphs("--values", CHART / "recommended-values.yaml")) > 8
+    assert "Keep Tempo out" in "\n".join(paragraphs("--values", CHART / "recommended-values.yaml"))
     assert paragraphs("--set", "replicaCount=3") == []
     enforcing = "\n".join(paragraphs(*TO_ENFORCE))
-    assert "In force:" in enforcing and "the API server rejects" in enforcing and "kubectl delete" in enforcing
-    assert "certificate" not in enforcing and "Keep Tempo out" not in enforcing and "get ConfigMaps" not in enforcing
+    assert "scan --policy installed" in enforcing and "the API server rejects" in enforcing and "kubectl delete" in enforcing
+    assert "Keep Tempo out" not in enforcing
     limited = "\n".join(paragraphs(*GOOD, checks=1))
-    assert "In force:" in limited and "While the webhook is down" not in limited
+    assert "scan --policy installed" in limited and "While the webhook is down" not in limited
     assert paragraphs("--set", "mode=audit")[-1].startswith("WARNING: an outage still rejects writes")
     assert [text[:39] for text in paragraphs()] == ["WARNING: an outage still rejects writes"]
     assert paragraphs("--set", "failurePolicy=Ignore") == ["While the webhook is down, the API server now stores every write unchecked."]

@@ -37,6 +37,7 @@ TYPED_IN_TUTORIAL = {"Try it", "Annotate existing Services", "Why was my Service
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
 TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}
 TYPED_IN_AUDIT_TO_ENFORCE = {"Get the report", "Share the report", "Enforce in some namespaces only"}
+TYPED_IN_PAGE_TO_PAGE = {"The rules in force"}
 AGAIN = f"kubectl apply -k {FOLDER}"
 
 
@@ -64,7 +65,7 @@ def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, 
 def test_every_section_with_commands_is_typed_in_here():
     found = {heading for page in PAGES for heading, text in page.items() if shell_blocks(text)}
     assert found == (TYPED | TYPED_IN_GITOPS | TYPED_IN_TUTORIAL | TYPED_IN_PROVISIONING | TYPED_IN_DOCUMENTED_VALUES
-                     | TYPED_IN_AUDIT_TO_ENFORCE)
+                     | TYPED_IN_AUDIT_TO_ENFORCE | TYPED_IN_PAGE_TO_PAGE)
 
 
 def test_no_command_escapes_the_tests_in_a_block_without_a_language():
@@ -101,7 +102,7 @@ def wait_until_refused(cluster):
 
 def add_a_limit(cluster, reader, installation):
     notes = follow(CHART_PAGE["Changing the policy"], reader, installation)
-    assert "tenants in enforce: declared-tenants, overrides" in notes
+    assert "It enforces your policy" in notes
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES), dry_run=True).ok
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES.replace("1000000", "50000001")), dry_run=True).code == 422
     assert has_first_annotations(cluster.api.create(service("tempo"), dry_run=True))

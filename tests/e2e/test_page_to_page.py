@@ -12,6 +12,7 @@ from harness.policy_check import checking_policies
 from harness.processes import wait_until
 
 AUDIT, TESTING = sections("audit-mode.md"), sections("recipes/test-your-policy.md")
+CHART_PAGE = sections("../charts/tempo-admission/README.md")
 PROD, STAGING = "tempo-prod", "tempo-staging"
 
 
@@ -58,9 +59,9 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
 
     type_(shell_blocks(TESTING["1. Write the limit"])[0].split("\n", 1)[1])
     edit_values(reader, yaml.safe_load((reader.folder / "values.yaml").read_text()))
-    notes = upgrade(shell_blocks(TESTING["3. Install it"])[0])
+    upgrade(shell_blocks(TESTING["3. Install it"])[0])
     assert refusing(with_rate("shop")) == [STAGING] and "not ready" in scan(1)
-    assert "above 20MB" in reader.type(re.search(r"helm get values.*", notes)[0])
+    assert "above 20MB" in type_(shell_blocks(CHART_PAGE["The rules in force"])[0])
     assert "the installed one differs" in type_(f"tempo-admission scan --policy preset:recommended -n {STAGING}")
 
     (reader.folder / "policy.yaml").write_text(

@@ -1,5 +1,5 @@
 {{/*
-What this install or upgrade changes, as JSON, so that the notes repeat nothing: {effect, reading, webhooks, outage, certificate}.
+What this install or upgrade changes, as JSON, so that the notes repeat nothing: {effect, reading, webhooks, outage}.
 Where Helm sees no installed release, everything is new.
 */}}
 {{- define "tempo-admission.changes" -}}
@@ -8,10 +8,6 @@ Where Helm sees no installed release, everything is new.
 {{- $args := list }}
 {{- range $pod.containers }}
 {{- $args = concat $args (.args | default list) }}
-{{- end }}
-{{- $secrets := list }}
-{{- range $pod.volumes }}
-{{- $secrets = append $secrets (.secret).secretName }}
 {{- end }}
 {{- $kind := "ValidatingWebhookConfiguration" }}
 {{- $before := (lookup "admissionregistration.k8s.io/v1" $kind "" $name).webhooks | include "tempo-admission.reachOfWebhooks" | fromJson }}
@@ -22,8 +18,7 @@ Where Helm sees no installed release, everything is new.
       "effect" (or (include "tempo-admission.policyDiffers" .) (not (has $policy $args)) (not (has (printf "--mode=%s" .Values.mode) $args)))
       "reading" (or (not $args) (eq (has "--read-configmaps" $args) (include "tempo-admission.readsConfigMaps" . | empty)))
       "webhooks" (not (deepEqual $before.selectors $after.selectors))
-      "outage" (not (deepEqual $before.closed $after.closed))
-      "certificate" (not (has (include "tempo-admission.tlsSecret" .) $secrets))) }}
+      "outage" (not (deepEqual $before.closed $after.closed))) }}
 {{- end }}
 
 {{/* Takes a list of webhooks, and returns as JSON the selectors of each, and the names of those that fail closed. */}}

@@ -28,7 +28,7 @@ The mode of each namespace, by the first line that matches:
 {{- end }}
 {{- $taken = concat $taken .globs }}
   {{ join ", " .globs }}: {{ .mode }}
-{{- if not $changes }} (WARNING: this entry changes nothing; an entry only lowers the value `mode`){{ end }}
+{{- if not $changes }} (WARNING: this entry changes nothing; an entry only lowers the `mode` value){{ end }}
 {{- end }}
 {{- $unlisted := "" }}
 {{- range $all }}

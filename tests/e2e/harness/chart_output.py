@@ -49,9 +49,14 @@ def printed(*arguments):
     return [configuration["webhooks"] for configuration in yaml.safe_load_all(done.stdout)]
 
 
+def included(name, *arguments):
+    """What one of the chart's templates gives."""
+    text = f'{{{{ include "{name}" . | b64enc }}}}'
+    extra = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "included"}, "data": {"text": text}}
+    objects = rendered(*GIVEN, *arguments, "--set-json", f"extraObjects={json.dumps([extra])}")
+    return base64.b64decode(objects["ConfigMap", "included"]["data"]["text"]).decode()
+
+
 def notes(*arguments):
     """What Helm prints after an installation, which `helm template` leaves out."""
-    text = '{{ include "tempo-admission/templates/NOTES.txt" . | b64enc }}'
-    extra = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "notes"}, "data": {"text": text}}
-    objects = rendered(*GIVEN, *arguments, "--set-json", f"extraObjects={json.dumps([extra])}")
-    return base64.b64decode(objects["ConfigMap", "notes"]["data"]["text"]).decode()
+    return included("tempo-admission/templates/NOTES.txt", *arguments)
