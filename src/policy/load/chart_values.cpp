@@ -86,17 +86,27 @@ bool has_content(const PolicyTree* value) {
          (!is_left_empty(value->value) && !is_one_of(value->value.text(), {"", "false"}));
 }
 
+const yaml::Value* value_below(const yaml::Value& root, std::initializer_list<const char*> path) {
+  const yaml::Value* value = &root;
+  for (const char* key : path) value = value == nullptr ? nullptr : find_member(*value, key);
+  return value;
+}
+
 // Returns the chart values in a values file, a Flux HelmRelease or an Argo CD Application.
 // Returns null unless they have the mapping `policy`.
 const yaml::Value* chart_values_in(const yaml::Value& root) {
-  using Path = std::initializer_list<const char*>;
-  for (const Path& path :
-       {Path{}, Path{"spec", "values"}, Path{"spec", "source", "helm", "valuesObject"}}) {
-    const yaml::Value* section = &root;
-    for (const char* key : path)
-      section = section == nullptr ? nullptr : find_member(*section, key);
-    const yaml::Value* policy = section == nullptr ? nullptr : find_member(*section, "policy");
-    if (policy != nullptr && policy->kind == yaml::NodeKind::mapping) return section;
+  std::vector candidates{&root, value_below(root, {"spec", "values"}),
+                         value_below(root, {"spec", "source", "helm", "valuesObject"})};
+  if (const yaml::Value* sources = value_below(root, {"spec", "sources"}))
+    for (const yaml::Value& source : sources->items) {
+      // Another chart of the Application may have a value named `policy` too.
+      const yaml::Value* chart = find_member(source, "chart");
+      if (chart == nullptr || (chart->source && chart->source.text().ends_with("tempo-admission")))
+        candidates.push_back(value_below(source, {"helm", "valuesObject"}));
+    }
+  for (const yaml::Value* values : candidates) {
+    const yaml::Value* policy = values == nullptr ? nullptr : find_member(*values, "policy");
+    if (policy != nullptr && policy->kind == yaml::NodeKind::mapping) return values;
   }
   return nullptr;
 }

@@ -118,3 +118,16 @@ def test_a_mistake_in_chart_values_has_its_place_and_cause(tmp_path, values, wor
     (tmp_path / "values.yaml").write_text(values)
     done = run("policy", "validate", "values.yaml", cwd=tmp_path)
     assert done.returncode == 1 and words in done.stdout.decode()
+
+
+def test_an_application_with_several_sources_has_the_policy_in_that_of_our_chart(tmp_path):
+    (tmp_path / "application.yaml").write_text("""
+kind: Application
+spec:
+  sources:
+  - {ref: values}
+  - {chart: firewall, helm: {valuesObject: {policy: {default: deny}}}}
+  - {chart: tempo-admission, helm: {valuesObject: {policy: {preset: recommended, retention: [{max: 41d}]}}}}
+""")
+    done = run("policy", "validate", "application.yaml", cwd=tmp_path)
+    assert done.returncode == 0 and b"41d" in done.stdout
