@@ -143,8 +143,8 @@ def show_answer(response):
     elif "patch" in response:
         show_patch(response)
     elif "would-deny" in recorded or "would-patch" in recorded:
-        action = f"refuse it: {recorded['findings']}" if "would-deny" in recorded else "annotate it"
-        print("   " + ink.cyan(f"allowed; the mode {recorded['mode']} only records that it would {action}"))
+        action = f"refuse it ({recorded['findings']})" if "would-deny" in recorded else "annotate it"
+        print("   " + ink.cyan(f"allowed in {recorded['mode']} mode; enforcing would {action}"))
     else:
         print("   " + ink.green("allowed, nothing to change"))
     for warning in response.get("warnings", []) if response["allowed"] else []:  # Those of a refusal repeat it.

@@ -59,9 +59,9 @@ Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
   if (!chosen) return tl::unexpected(Lines{chosen.error().message});
   // The webhook's mode is no ceiling here, because an audit must not weaken `check` or `provision`.
   if (const auto& webhook = chosen->installed; webhook && webhook->mode != policy::Mode::enforce)
-    print_notes({"the webhook " + webhook->deployment + " has the mode " +
+    print_notes({"the webhook " + webhook->deployment + " is in " +
                  std::string(to_string(webhook->mode)) +
-                 ", so it patches and refuses nothing yet"});
+                 " mode, so it patches and refuses nothing yet"});
   return compile_policy(chosen->text, chosen->choice);
 }
 

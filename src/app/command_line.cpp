@@ -29,9 +29,10 @@ void refuse_fail_on_loss(const ReportCommand& command, const std::string& needed
 }
 
 constexpr const char* about =
-    "An admission webhook for Grafana Tempo: it annotates Services, and refuses writes that\n"
-    "would stop Tempo or lose traces ('serve'). It also checks repositories ('check') and\n"
-    "clusters ('scan'), and creates declared tenants ('provision').";
+    "An admission webhook for Grafana Tempo ('serve'). It annotates Services, and refuses\n"
+    "writes that break your caps on tenants, stop Tempo or lose traces. In audit mode it only\n"
+    "records what it would do. It also checks repositories ('check') and clusters ('scan'),\n"
+    "and creates declared tenants ('provision').";
 
 constexpr const char* footnote =
     "A flag can also be set by the environment variable beside it (TEMPO_ADMISSION_POLICY); the\n"

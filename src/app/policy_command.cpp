@@ -66,7 +66,7 @@ std::string origin_of_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready)
   if (const policy::Mode lowered = effective_mode(ready.policy); lowered < *mode)
     return "The policy in these values lowers their mode to " + std::string(to_string(lowered)) +
            ", so nothing is patched or refused.";
-  return "These values set the mode " + std::string(to_string(*mode)) +
+  return "These values set " + std::string(to_string(*mode)) + " mode" +
          (mode == policy::Mode::enforce ? "." : ", so nothing is patched or refused.");
 }
 

@@ -121,8 +121,9 @@ void apply_mode_of_values(const PolicyChoice& choice, ReadyPolicy& ready) {
   const auto mode = ready.chart.value_or(policy::ChartSettings()).mode;
   if (choice.ceiling || !mode || mode == policy::Mode::enforce) return;
   ready.policy = capped_at(*mode, ready.policy);
-  ready.warnings.push_back(choice.source + " sets the mode " + std::string(to_string(*mode)) +
-                           ", so nothing is patched or refused; --mode enforce overrides that");
+  ready.warnings.push_back(
+      choice.source + " sets " + std::string(to_string(*mode)) +
+      " mode, so nothing is patched or refused; --mode enforce overrides that");
 }
 
 }  // namespace tempo_admission::app

@@ -19,7 +19,7 @@ def demo(*flags):
 def test_the_demo_shows_patch_denial_and_how_to_try_it():
     shown = demo()
     for expected in ('+ prometheus.io/scrape: "false"', '+ prometheus.io/port: "3200"', '+ example.com/owner: "tracing"',
-                     "denied: 422 Invalid", "[tenants/above-maximum]", "audit only records that it would refuse", "memberlist",
+                     "denied: 422 Invalid", "[tenants/above-maximum]", "audit mode; enforcing would refuse", "memberlist",
                      "curl --cacert certs/dev/ca.crt"):
         assert expected in shown
     assert "\x1b[" not in shown
@@ -33,7 +33,7 @@ def test_the_demo_takes_the_flag_that_it_suggests():
 
 
 def test_the_demo_takes_a_mode():
-    assert demo("--mode", "audit").count("only records") == 4
+    assert demo("--mode", "audit").count("enforcing would") == 4
 
 
 def test_the_demo_serves_the_rules_of_the_readme():
