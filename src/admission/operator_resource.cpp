@@ -112,7 +112,7 @@ void tolerate_improvements(const check::PlacesByError& improvements, Rollout& ro
         !improvements.contains({finding.what.code, finding.what.tenant_name}))
       continue;
     finding.evidence.add(policy::Evidence::improved);
-    finding.what.hint = policy::passes_as_improvement;
+    start_hint_with(finding.what, policy::note_on_improvement);
     rollout.collector().weigh(finding);
   }
 }

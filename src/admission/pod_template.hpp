@@ -15,11 +15,12 @@
 #include "tempo_admission/kube/json_comparison.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::admission {
 
 // A finding about the pods names this field of the workload.
-inline constexpr std::string_view pod_field = "spec.template";
+inline constexpr std::string_view pod_field = policy::pod_template_key;
 
 [[nodiscard]] inline kube::JsonValue pod_of(const kube::Object& workload) {
   return workload.json()["spec"]["template"];

@@ -98,7 +98,7 @@ void check_update_for_unstored_config(Rollout& rollout, const kube::Object& conf
               diagnostic(code::manifest_config_not_stored, Position(),
                          rollout.only_warns(evidence)
                              ? name + " was not updated, so the pods restart on the old file"
-                             : "waits for the update of " + name),
+                             : name + " was not updated, so fix its error first"),
               evidence);
 }
 

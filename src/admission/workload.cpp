@@ -276,10 +276,10 @@ Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
   const Diagnostics flags =
       reason.code == code::manifest_unknown_flag.code ? unknown_flags_in(after) : Diagnostics();
   if (!flags.empty())
-    return diagnostic(code::manifest_would_not_start, Position(),
-                      tempo + " would not start because of " + std::string(reason.code) + ": " +
-                          flags.front().message,
-                      flags.front().hint);
+    return diagnostic(
+        code::manifest_would_not_start, Position(),
+        "for " + tempo + ", " + flags.front().message + " (" + std::string(reason.code) + ')',
+        flags.front().hint);
   return diagnostic(
       code::manifest_would_not_start, Position(),
       tempo + " would not start with " + reason.place() + " because of " + std::string(reason.code),

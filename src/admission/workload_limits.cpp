@@ -45,12 +45,12 @@ Diagnostic describe_flag_breach(const MountedBreach& breach, const Flags& before
   const policy::BrokenLimit& limit = breach.limit;
   const bool is_removed = after.empty();
   const std::string flag = "the flag -" + std::string((is_removed ? before : after).front().flag);
-  Diagnostic problem =
-      diagnostic(*find_finding(breach.finding.code), Position(),
-                 (is_removed ? "removing " : "") + flag + " breaks a limit: " + limit.demand,
-                 is_removed ? "keep the flag, or first set " + limit.field + " in tempo.yaml"
-                            : "change the flag");
-  if (!limit.reason.empty()) problem.hint += "; " + limit.reason;
+  Diagnostic problem = diagnostic(
+      *find_finding(breach.finding.code), Position(),
+      (is_removed ? "removing " : "") + flag + " breaks a limit of the policy: " + limit.demand,
+      is_removed ? "keep the flag, or first set " + limit.field + " in tempo.yaml"
+                 : "change the flag");
+  add_reason(problem, limit.reason);
   problem.from_policy = true;
   return problem;
 }
@@ -71,10 +71,10 @@ bool keeps_working_config(const MountedVerdict& old_verdict, const MountedVerdic
 }
 
 Diagnostic describe_raised_default(const MountedBreach& breach) {
-  Diagnostic problem =
-      diagnostic(code::configmap_defaults_above_limit, Position(),
-                 "in the new pods, the default breaks a limit: " + breach.limit.demand,
-                 "first set " + breach.limit.field + " in " + breach.finding.place());
+  Diagnostic problem = diagnostic(
+      code::configmap_defaults_above_limit, Position(),
+      "in the new pods, the default breaks a limit of the policy: " + breach.limit.demand,
+      "first set " + breach.limit.field + " in " + breach.finding.place());
   problem.from_policy = true;
   return problem;
 }

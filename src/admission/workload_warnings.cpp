@@ -267,6 +267,8 @@ std::string hint_for(const Rollout& rollout, const MountedFinding& finding) {
     return std::string(advice);
   if (finding.code == code::config_unexpanded_env.code)
     return "give every component -config.expand-env=true";
+  if (finding.code == code::config_local_backend.code)
+    return "set storage.trace.backend to s3, gcs or azure";
   return "run: " + policy::scan_command(rollout.request.namespace_name).text();
 }
 

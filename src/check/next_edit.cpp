@@ -107,7 +107,8 @@ bool has_finding(const CheckResult& result, const FindingInfo& info) {
 std::string risk_of_annotating(const kube::Object& service, const CheckResult& result) {
   if (policy::is_load_balancer(service))
     return "it is a LoadBalancer, which a new annotation may replace";
-  return is_wrongly_scraped(result) ? "its pods would be scraped twice, or in vain" : "";
+  return is_wrongly_scraped(result) ? "its pods would be scraped twice, or the scrape would fail"
+                                    : "";
 }
 
 // A guess about the collector does not block enforcing.

@@ -60,7 +60,7 @@ std::optional<Diagnostic> check_rules(std::string_view config) {
   return diagnostic(code::manifest_open_gateway, {},
                     "the gateway does not keep tenants apart: it uses the declared tokens without "
                     "the rules of gateway-values.yaml",
-                    "copy both snippets from gateway-values.yaml of the chart tempo-tenants, and "
+                    "copy both snippets from gateway-values.yaml of the tempo-tenants chart, and "
                     "add your own lines to them",
                     "gateway.nginxConfig." + std::string(missing->snippet));
 }

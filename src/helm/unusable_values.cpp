@@ -94,7 +94,7 @@ void add_listed_flags(const Installation& installation, const Texts& texts, Diag
   const std::string path = installation.root + "tempo.extraArgs";
   found.push_back(diagnostic(
       code::manifest_unknown_flag, texts.place(*flags),
-      "the chart turns the list " + in_quotes(path) + " into the flag -0: Tempo does not start",
+      "the chart turns the list " + in_quotes(path) + " into the flag -0: Tempo would not start",
       "write a mapping without the dashes, such as {config.expand-env: true}", path));
 }
 

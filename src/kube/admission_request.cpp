@@ -29,11 +29,12 @@ enum RequestField : std::size_t {
   user_info,
   object,
   old_object,
-  dry_run
+  dry_run,
+  write_options
 };
-constexpr Names<12> request_names = {"uid",         "kind",   "resource",  "subResource",
-                                     "requestKind", "name",   "namespace", "operation",
-                                     "userInfo",    "object", "oldObject", "dryRun"};
+constexpr Names<13> request_names = {
+    "uid",       "kind",     "resource", "subResource", "requestKind", "name",   "namespace",
+    "operation", "userInfo", "object",   "oldObject",   "dryRun",      "options"};
 
 constexpr Names<3> kind_names = {"group", "version", "kind"};
 constexpr Names<2> resource_names = {"group", "resource"};
@@ -164,7 +165,7 @@ Object decode_object(Expectations& expect, JsonValue value, std::string_view pat
   return object;
 }
 
-void decode_identity(Expectations& expect, const std::array<JsonValue, 12>& fields,
+void decode_identity(Expectations& expect, const std::array<JsonValue, 13>& fields,
                      AdmissionRequest& request) {
   request.uid = expect.required_text(fields[uid], "request.uid");
   if (request.uid.size() > max_uid_bytes)
@@ -203,6 +204,7 @@ AdmissionRequest decode_request(Expectations& expect, JsonValue value) {
   if (request.name.empty())
     request.name = (request.object.present() ? request.object : request.old_object).name();
   request.dry_run = expect.flag(fields[dry_run], "request.dryRun");
+  request.options = fields[write_options];
   return request;
 }
 

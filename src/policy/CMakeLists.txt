@@ -14,6 +14,7 @@ add_room(policy
     answer/finding_text.cpp
     answer/hidden_values.cpp
     answer/refusal_note.cpp
+    answer/sentences.cpp
     answer/writer_warnings.cpp
     assumptions.cpp
     change/confirmations.cpp

@@ -28,9 +28,9 @@ void answer(const Policy& policy, const Question& question, Decision& decision) 
     decision.excused = excuses_of(question, decision);
   if (has_findings) {
     const std::string command = take_owners_command(policy, question, decision);
-    decision.denial = denial_of(decision, request);
-    if (decision.denial)
-      decision.denial->message += refusal_note(policy, question, decision, command);
+    if (!decision.allowed)
+      decision.denial =
+          denial_of(decision, request, refusal_note(policy, question, decision, command));
     decision.warnings = warnings_for_writer(policy, question, decision, command);
   }
   decision.audit_annotations = audit_annotations(decision, policy, question.phase, request);

@@ -98,7 +98,7 @@ std::vector<Loss> losses_to_other(const Model& model, const Change& pair,
     // only for a value that is written in tempo.yaml, and otherwise names just the kind of file.
     if (loss.text == nullptr) loss.text = pair.after.text(loss.file);
     description.message.insert(
-        0, "this Tempo keeps less than " + std::string(other_name) + " on the same storage: ");
+        0, "this Tempo keeps less than " + std::string(other_name) + " on the same storage, so ");
     // No credential from Tempo's files may reach the output.
     tempo::redact(description.message);
     tempo::redact(description.hint);

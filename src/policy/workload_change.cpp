@@ -201,7 +201,7 @@ void add_unread_retention(const Model& model, const ChangeContext& context,
   if (!cause) return;
   losses.push_back(losses_in_workload(model, context, {*cause}).front());
   Diagnostic& problem = losses.back().finding.what;
-  problem.message = unread.message() + "; older traces are deleted";
+  problem.message = unread.message() + "; older traces would be deleted";
   problem.detail = Detail::unread_retention;
   problem.hint = "store the tempo.yaml for this version of Tempo first";
 }

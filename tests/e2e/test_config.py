@@ -43,7 +43,7 @@ def test_upgrade_and_rollback_pass_and_only_the_lowered_label_is_a_warning(clust
         answer = cluster.api.replace(config(namespace, name, *release))
         assert answer.ok, answer.message
         assert [warning.split()[-1] for warning in answer.warnings] == codes
-        assert all(f"{name} tempo.yaml: version label lowered from 3.0: judged as Tempo 2.10" in warning
+        assert all(f"{name}: Version label lowered from 3.0: judged as Tempo 2.10" in warning
                    for warning in answer.warnings), answer.warnings
 
 

@@ -82,7 +82,7 @@ class Desk:
     def assert_scans(self, context, *arguments, program=None):
         done = self.run(*arguments, program=program)
         assert (done.returncode, done.stderr) == (1, f"tempo-admission: using the context '{context}'\n")
-        assert f"{self.namespace}/configmap/runtime" in done.stdout
+        assert f"ConfigMap {self.namespace}/runtime" in done.stdout
 
 
 @pytest.fixture

@@ -33,6 +33,6 @@ def test_the_old_rates_and_the_old_image_come_back(cluster, folder, tmp_path, he
     with Release(cluster, folder / f"rollback-{helm}", *GUARDED, *POLICY, replicas=1):
         # This cluster runs no pods, so the upgrade times out.
         done = tempo.helm("upgrade", "pier", tmp_path, "--atomic", "--timeout", "5s")
-    assert done.stderr.count("this undoes the last change, so it passes") >= 2 and "denied" not in done.stderr, done.stderr
-    assert "only improves the tenant" in done.stderr
+    assert done.stderr.count("because it undoes the last change") >= 2 and "denied" not in done.stderr, done.stderr
+    assert "improves the tenant" in done.stderr
     assert contents(tempo) == first

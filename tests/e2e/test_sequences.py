@@ -33,7 +33,7 @@ def test_no_step_takes_a_tenant_below_its_first_retention(tempo, name):
     for values, passes in steps:
         done = tempo.helm("rollback", "pier", "1") if values == 1 else tempo.deploy(values)
         assert (done.returncode == 0) == passes, done.stderr
-        assert passes or "refused: " in done.stderr
+        assert passes or "denied the request" in done.stderr
         kept = tempo.keeps()
         assert all(kept[tenant] >= days for tenant, days in first.items()), kept
 

@@ -12,7 +12,7 @@ from harness.processes import wait_until
 from harness.second_webhook import second_webhook
 
 # Line and column in the text of overrides.yaml, as a person counts them in an editor.
-TYPO = ("overrides.yaml:4:7", "rate_limit_byte", "did you mean 'rate_limit_bytes'?")
+TYPO = ("overrides.yaml:4:7", "rate_limit_byte", "Did you mean 'rate_limit_bytes'?")
 EMPTY_TENANT = ("overrides.yaml:5:3", "team-b")
 
 
@@ -51,7 +51,7 @@ def test_kubectl_names_the_object_and_every_fault_with_line_and_column(cluster, 
     headline = printed.index(f'The ConfigMap "{bad["metadata"]["name"]}" is invalid: ')
     first, second = printed[headline + 1:]
     assert first.startswith("* data[overrides.yaml].team-a.ingestion.rate_limit_byte: overrides.yaml:4:7: "), first
-    assert "did you mean 'rate_limit_bytes'?" in first
+    assert "Did you mean 'rate_limit_bytes'?" in first
     assert second.startswith("* data[overrides.yaml].team-b: overrides.yaml:5:3: "), second
 
 

@@ -17,7 +17,7 @@ LIMITS = "{rate_limit_bytes: 15000000, burst_size_bytes: 20000000}"
 GOOD = f"overrides:\n  team-a:\n    ingestion: {LIMITS}\n"
 BAD = GOOD.replace("rate_limit_bytes", "rate_limit_byte")
 LONG, SHORT = (f"{GOOD}    compaction: {{block_retention: {hours}h}}\n" for hours in (600, 120))
-LOSS = "team-a: retention 25d → 5d"
+LOSS = "would fall from 25d to 5d"
 SETTINGS = ".tempo-admission.yaml"
 # (the base's settings, the change's, the base's overrides, the change's, inputs, exit code)
 SETTINGS_CASES = {

@@ -100,6 +100,8 @@ struct Diagnostic {
   bool is_tolerated = false;  // it is an error that only the ratchet lets pass
   Detail detail = Detail::none;
   bool is_of_some_versions = false;  // the version is not known, and not all that may run have it
+  // What the policy's author says about the broken rule or limit. The hint may include it.
+  std::vector<std::string> reasons = {};
 
   // True if Tempo rejects the file or exits; no policy may lower such a finding and no cap may hide
   // it.
@@ -107,6 +109,18 @@ struct Diagnostic {
 };
 
 using Diagnostics = std::vector<Diagnostic>;
+
+// Adds a reason of the policy's author, which is also the hint's next clause. It may be empty.
+inline void add_reason(Diagnostic& diagnostic, const std::string& reason) {
+  if (reason.empty()) return;
+  diagnostic.hint += (diagnostic.hint.empty() ? "" : "; ") + reason;
+  diagnostic.reasons.push_back(reason);
+}
+
+// The clause goes in front, because a hint may end in YAML to paste.
+inline void start_hint_with(Diagnostic& diagnostic, std::string_view clause) {
+  diagnostic.hint.insert(0, std::string(clause) + (diagnostic.hint.empty() ? "" : "; "));
+}
 
 // For a Diagnostic or an UnlistedFinding that may not apply to the Tempo that reads the file.
 template <class Finding>

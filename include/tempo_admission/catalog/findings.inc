@@ -180,7 +180,7 @@ FINDING(config_block_retention, "config/block-retention", warning,
 FINDING(config_zero_concurrency, "config/zero-concurrency", warning,
         "a concurrency of 0: Tempo uses its default instead")
 FINDING(config_local_backend, "config/local-backend", warning,
-        "a local disk as storage while Tempo runs as several components")
+        "the storage is a local disk, which Tempo's components cannot share")
 FINDING(config_s3_flush_size, "config/s3-flush-size", warning,
         "a compaction buffer below the 5 MB that S3 needs")
 FINDING(config_v2_setting, "config/v2-setting", warning,

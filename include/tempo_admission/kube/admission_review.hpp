@@ -50,6 +50,7 @@ struct AdmissionRequest {
   Object object;      // not present on DELETE
   Object old_object;  // present on UPDATE and DELETE
   bool dry_run = false;
+  JsonValue options = {};  // the client's, such as its fieldManager; unchecked, and may be missing
 
   [[nodiscard]] bool is_core(std::string_view kind_name) const {
     return kind.group.empty() && resource_group.empty() && kind.kind == kind_name;

@@ -77,8 +77,11 @@ struct Finding {
 
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
 
-inline constexpr const char* passes_as_improvement =
-    "this edit only improves the tenant, so it passes";
+inline constexpr const char* note_on_improvement =
+    "this is only a warning, because the edit improves the tenant";
+
+// This is the `key` of every finding about a workload.
+inline constexpr std::string_view pod_template_key = "spec.template";
 
 // As a report prints it: a confirmation follows in a line of its own.
 [[nodiscard]] inline std::string hint_of(const Finding& finding) {
@@ -212,6 +215,10 @@ struct Decision {
 
 // The message, with that tenant in front unless the message names it already.
 [[nodiscard]] std::string message_with_tenant(const Diagnostic& what);
+
+// The part of the path that message_with_tenant() leaves unsaid. If the message names
+// 'rate_limit_bytes', that is "ingestion" of "shop.ingestion.rate_limit_bytes".
+[[nodiscard]] std::string_view unsaid_path(const Diagnostic& what);
 
 // A hint that quotes no file either; empty if this case has none.
 [[nodiscard]] std::string_view advice_for(Detail detail);

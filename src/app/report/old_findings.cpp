@@ -124,15 +124,13 @@ bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
     is_old_and_blocks |= blocks;
     return !blocks;
   });
-  // The note comes first, because a hint may end in YAML to paste.
-  if (is_old_and_blocks)
-    what.hint.insert(0, std::string(old_but_blocking) + (what.hint.empty() ? "" : "; "));
+  if (is_old_and_blocks) start_hint_with(what, old_but_blocking);
   const auto is_improved = [&](const std::string& place) {
     return is_among(improvements_, what, place);
   };
   if (!places.empty() && std::ranges::all_of(places, is_improved)) {
     what.severity = Severity::warning;
-    what.hint = policy::passes_as_improvement;
+    start_hint_with(what, policy::note_on_improvement);
   }
   if (!found.installations.empty()) found.installations = places;
   return places.empty();

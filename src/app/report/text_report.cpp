@@ -63,9 +63,7 @@ bool names_rule(const policy::Finding& finding, Rule rule) {
 std::string origin(const CheckResult& result, const ReportedFinding& reported, Rule rule) {
   const policy::Finding& finding = reported.finding;
   std::vector<std::string> parts;
-  const std::string mode(reported.is_tolerated
-                             ? "existing violation; enforce mode rejects its next edit"
-                             : to_string(finding.mode));
+  const std::string mode(to_string(finding.mode));
   if (names_rule(finding, rule)) parts.push_back("rule " + finding.rule + " (" + mode + ")");
   std::vector<std::string> place;
   if (result.written == Written::object) place.push_back(finding.key);
@@ -237,11 +235,9 @@ std::string tempo_verdict(const CheckResult& result) {
   return tempo + (starts ? " loads it and crashes later" : " loads it but does not start");
 }
 
-// "allowed" alone would say that every key was judged, and that every edit passes.
+// "allowed" alone would say that every key was judged.
 void put_what_is_allowed(TerminalText& text, const CheckResult& result) {
   if (!result.keys.empty()) text.put(" (" + joined(result.keys) + ')');
-  if (const auto blocked = blocked_tenants(result); !blocked.empty())
-    text.put(" except for edits of " + named_tenants(blocked), Style::red);
 }
 
 // What a webhook would answer.
@@ -270,12 +266,12 @@ void put_title(TerminalText& text, const CheckResult& result) {
   const bool has_verdict = !result.tempo_version.empty();
   if (has_verdict && !result.becomes.empty() && result.becomes != result.name)
     text.put(" (" + result.becomes + ')');
-  text.put("  ");
 }
 
 void put_result(TerminalText& text, const CheckResult& result) {
   const bool is_object = result.written == Written::object;
   put_title(text, result);
+  text.put("  ");
   if (result.written != Written::file) text.put(place_of(result), Style::dim).put("  ");
   if (result.is_preview)
     text.put(result.allowed() ? "would pass with these changes" : "fails even with these changes",
@@ -289,6 +285,74 @@ void put_result(TerminalText& text, const CheckResult& result) {
         .end_line();
   for (const ReportedFinding& reported : result.findings)
     put_finding(text, result, reported, is_object ? Rule::named : Rule::left_out);
+  text.end_line();
+}
+
+// "8 tenants violate the policy", or "" if none does.
+std::string violating_tenants(const CheckResult& result) {
+  std::set<std::string_view> tenants;
+  bool may_be_more = false;
+  for (const ReportedFinding& reported : result.findings) {
+    const Diagnostic& what = reported.finding.what;
+    may_be_more |= reported.finding.omitted.has_value();
+    if (what.from_policy && what.severity == Severity::error)
+      tenants.insert(policy::shown_tenant(what));
+  }
+  tenants.erase("");
+  if (tenants.empty()) return {};
+  return at_least_if(may_be_more) + counted(tenants.size(), "tenant") +
+         (tenants.size() == 1 ? " violates" : " violate") + " the policy";
+}
+
+// "overrides.yaml:4:7, in ingestion, audit mode". The title has named the object.
+std::string place_in_object(const CheckResult& result, const ReportedFinding& reported) {
+  const policy::Finding& finding = reported.finding;
+  std::vector<std::string> parts;
+  if (const std::string place = place_of(result, reported); place.starts_with(result.file + '/'))
+    parts.push_back(place.substr(result.file.size() + 1));
+  else if (file_of(result, reported) != result.file)
+    parts.push_back(place);
+  else if (!finding.key.empty())
+    parts.push_back(finding.key);
+  const std::string_view path =
+      reported.written_path.empty() ? policy::unsaid_path(finding.what) : reported.written_path;
+  if (!path.empty() && !finding.key.empty()) parts.push_back("in " + std::string(path));
+  if (finding.what.severity == Severity::error && !denies(finding) && !reported.is_tolerated &&
+      names_rule(finding, Rule::named))
+    parts.push_back(std::string(to_string(finding.mode)) + " mode");
+  return joined(parts);
+}
+
+void put_stored_title(TerminalText& text, const CheckResult& result) {
+  std::vector<std::string> verdicts{result.tempo_version.empty() ? "" : tempo_verdict(result),
+                                    violating_tenants(result)};
+  if (!result.allowed())
+    verdicts.emplace_back("its next write would be denied");
+  else if (result.is_unguarded)
+    verdicts.emplace_back("it is unguarded");
+  std::erase(verdicts, "");
+  put_title(text, result);
+  text.put(verdicts.empty() ? ":" : ": ").put(joined(verdicts, ", and ")).end_line();
+}
+
+// A stored object has no file to open, so its findings lead with the tenant and not with a place.
+void put_stored_result(TerminalText& text, const CheckResult& result) {
+  put_stored_title(text, result);
+  std::string last_hint;
+  for (const ReportedFinding& reported : result.findings) {
+    const Diagnostic& what = reported.finding.what;
+    const bool is_error = what.severity == Severity::error;
+    text.put(is_error ? "  error: " : "  warning: ", is_error ? Style::red : Style::yellow);
+    const std::string place = place_in_object(result, reported);
+    text.put(policy::message_with_tenant(what));
+    text.put((place.empty() ? "" : " (" + place + ')') + " [" + what.code + ']', Style::dim)
+        .end_line();
+    // The message about a limit has all that its line would show.
+    if (!what.from_policy) put_excerpt(text, reported);
+    if (const std::string hint = hint_of(reported.finding); std::exchange(last_hint, hint) != hint)
+      put_hint(text, hint);
+    put_concerned(text, reported.installations);
+  }
   text.end_line();
 }
 
@@ -318,7 +382,8 @@ class TextWriter : public ReportWriter {
     for (CheckResult& result : part.results) {
       has_objects_ = has_objects_ || result.written == Written::object;
       if (listed_ == Listed::of_cluster) std::erase_if(result.findings, is_told_by_release);
-      if (listed_ == Listed::all || !result.findings.empty()) put_result(text, result);
+      if (listed_ == Listed::all || !result.findings.empty())
+        (listed_ == Listed::of_cluster ? put_stored_result : put_result)(text, result);
       recap_.add(result);
     }
     if (listed_ == Listed::of_cluster)

@@ -87,6 +87,8 @@ bool shares_config_map_with_config(const Subject& subject) {
 
 std::string advice_on_webhook(const CheckResult& of_tempo, const CheckResult& of_webhook,
                               const policy::Finding& refusal) {
+  if (refusal.what.code == code::configmap_defaults_above_limit.code)
+    return "the webhook checks the default even if no tenant gets it; " + refusal.what.hint;
   if (refusal.what.code == code::overrides_legacy_format.code &&
       of_webhook.tempo_version == of_tempo.tempo_version)
     return "the webhook sees enable_legacy_overrides in another ConfigMap only with "
@@ -107,6 +109,7 @@ Diagnostic as_refusal_of_webhook(const CheckResult& of_tempo, const CheckResult&
                                "the webhook would refuse this: " + cause.message,
                                advice_on_webhook(of_tempo, of_webhook, refusal), cause.path);
   what.tenant_name = cause.tenant_name;
+  what.hint_paths = cause.hint_paths;
   // Nobody knows whether this Tempo loads the file, so the webhook may be right.
   if (has_newer_field(of_tempo)) what.severity = Severity::warning;
   return what;

@@ -49,7 +49,7 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
       return diagnostic(code::manifest_tokens_not_checked, {},
                         "no gateway asks for the declared tokens: every tenant can be read and "
                         "written without one",
-                        "give gateway-values.yaml of the chart tempo-tenants to the release of "
+                        "give gateway-values.yaml of the tempo-tenants chart to the release of "
                         "tempo-distributed, as its last values file");
     case no_network_policy:
       return diagnostic(

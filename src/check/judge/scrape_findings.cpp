@@ -63,15 +63,12 @@ std::string how_to_drop(const ScrapeTarget& target) {
 Diagnostic second_scrape(const ScrapeTarget& kept, const ScrapeTarget& surplus,
                          const ScrapeTarget& to_drop) {
   const bool depends_on_collector = kept.is_by_monitor() != surplus.is_by_monitor();
-  const std::string twice =
-      depends_on_collector
-          ? " scraped twice by a collector that obeys both monitors and annotations"
-          : " scraped twice";
-  const std::string how =
+  std::string how =
       surplus.by == By::added_annotations
-          ? " would be" + twice + " once the webhook adds its annotations: it is scraped by " +
+          ? " would be scraped twice: by the annotations that the webhook adds, and by " +
                 scraper_of(kept)
-          : " is" + twice + ": by " + scraper_of(surplus) + " and " + scraper_of(kept);
+          : " is scraped twice: by " + scraper_of(surplus) + " and " + scraper_of(kept);
+  if (depends_on_collector) how += ", if a collector obeys both monitors and annotations";
   Diagnostic what = diagnostic(code::manifest_scraped_twice, {},
                                "port " + std::to_string(surplus.port) + how, how_to_drop(to_drop));
   if (depends_on_collector) what.detail = Detail::depends_on_collector;

@@ -18,8 +18,10 @@ namespace tempo_admission::policy {
 // Why a request was denied, as the API server shows it to the person who made it; nullopt if no
 // finding denies. 422 Invalid for the content of a new object, else 403 Forbidden; neither status
 // nor text makes a client delete a stored object. Bounded: findings that do not fit are counted.
+// `note` has further lines of advice.
 [[nodiscard]] std::optional<kube::Status> denial_of(const Decision& decision,
-                                                    const kube::AdmissionRequest& request);
+                                                    const kube::AdmissionRequest& request,
+                                                    const std::string& note = {});
 
 // Whether the write adds, changes or removes this key of a ConfigMap or Secret.
 [[nodiscard]] inline bool changes_key(const kube::AdmissionRequest& request, std::string_view key) {
@@ -28,8 +30,8 @@ namespace tempo_admission::policy {
 }
 
 // Warnings for the person who made the request: new findings in mode warn or enforce that do not
-// deny, and one error that the ratchet tolerates. They are few, each safe as an HTTP Warning
-// header. Each names the object, is a whole statement, and has its hint if that fits. The
+// deny, and one line on the errors that the ratchet tolerates. They are few, each safe as an HTTP
+// Warning header. Each names the object, is a whole statement, and has its hint if that fits. The
 // annotations that a Service lacks share one line, because one `helm install` prints the warnings
 // of many Services.
 [[nodiscard]] std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
@@ -49,8 +51,7 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::vector<std::string> confirmed_losses(const Decision& decision,
                                                         std::string_view object_name);
 
-// The first reason of a denial, and its confirmation. Of several refusals Helm may print only the
-// last, but it prints every warning. A workload that waits for its ConfigMap repeats nothing.
+// The first reason of a denial, and its confirmation.
 [[nodiscard]] std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings,
                                                           std::string_view object_name,
                                                           const std::string& owners_command = {});

@@ -20,6 +20,7 @@ constexpr std::size_t max_warnings = 10;
 constexpr std::size_t max_warning_bytes = 256;
 constexpr std::size_t max_missing_bytes = 190;   // of the message about what a Service lacks
 constexpr std::size_t max_name_characters = 48;  // where a name must give way to the message
+constexpr std::size_t max_place_characters = 32;
 
 std::string_view prefix(const Finding& finding) {
   if (finding.mode != Mode::warn) return "";
@@ -42,42 +43,80 @@ bool is_command(const Finding& finding) {
 
 // From the fullest to the shortest. Each is a whole statement: a message up to one of its
 // explanations, or at last what the code means.
-std::vector<std::string> wordings_of(const Finding& finding) {
+std::vector<std::string_view> shorter_messages(const Diagnostic& what) {
   constexpr std::size_t min_clause_bytes = 40;  // a shorter one may be only a subject
-  const std::string& message = finding.what.message;
-  std::vector<std::string> wordings;
-  if (!is_command(finding) && !finding.what.hint.empty())
-    wordings.push_back(message + "; " + hint_in_one_line(finding.what.hint));
-  wordings.push_back(message);
+  const std::string_view message = what.message;
+  std::vector<std::string_view> messages{message};
   for (auto end = std::min(message.size(), max_warning_bytes); end > min_clause_bytes; --end)
-    if (is_one_of(std::string_view(message).substr(end, 2), {"; ", ": ", " ("}))
-      wordings.push_back(message.substr(0, end));
-  if (const FindingInfo* info = find_finding(finding.what.code))
-    wordings.emplace_back(info->meaning);
-  return wordings;
+    if (is_one_of(message.substr(end, 2), {"; ", ": ", " ("}))
+      messages.push_back(message.substr(0, end));
+  if (const FindingInfo* info = find_finding(what.code)) messages.push_back(info->meaning);
+  return messages;
 }
 
-// Helm does not say which object it wrote, so the name always stays, and so does the code.
-std::string warning_text(const Finding& finding, std::string_view object_name) {
-  const std::string code = finding.key.empty() ? "" : " [" + finding.what.code + "]";
-  const std::string start(prefix(finding));
-  const std::string named = object_name.empty() ? start : start + std::string(object_name) + ' ';
-  const std::size_t room = max_warning_bytes - std::min(code.size(), max_warning_bytes / 2);
-  const std::string shortest = start + shortened(object_name, max_name_characters) + ' ' +
-                               shortened(short_location(finding), max_name_characters) + ": ";
-  const auto wordings = wordings_of(finding);
-  for (const std::string& wording : wordings) {
-    const std::string& lead = finding.key.empty() && has_word(wording, object_name) ? start : named;
-    for (const std::string& place :
-         {lead + location(finding), lead + short_location(finding) + ": "})
-      if (place.size() + wording.size() <= room) return kube::clean_warning(place + wording + code);
-    // A hint is not worth the end of a name, but the message is.
-    const bool has_hint = wording.starts_with(finding.what.message + "; ");
-    if (!has_hint && shortest.size() + wording.size() <= room)
-      return kube::clean_warning(shortest + wording + code);
+// Fits a finding into one warning. Helm does not say which object it wrote, so the name always
+// stays, and so does the code. `outcome` follows the name, as in " was refused".
+class WarningText {
+ public:
+  WarningText(const Finding& finding, std::string_view object_name, std::string_view outcome = {})
+      : finding_(finding), object_name_(object_name), outcome_(outcome) {}
+
+  [[nodiscard]] std::string text() const { return kube::clean_warning(fullest() + code_); }
+
+ private:
+  // A hint is not worth the end of a name, but the message is.
+  [[nodiscard]] std::string fullest() const {
+    Statement statement = statement_of(finding_);
+    if (is_command(finding_)) statement.advice.clear();
+    if (!finding_.what.reasons.empty())
+      if (auto text = fitting(statement, ' ' + (before_reason + finding_.what.reasons.front())))
+        return *text;
+    if (auto text = fitting(statement)) return *text;
+    statement.advice.clear();
+    std::string shortest;
+    for (const std::string_view message : shorter_messages(finding_.what)) {
+      statement.message = message;
+      if (auto text = fitting(statement)) return *text;
+      shortest = with_short_names(statement);
+      if (shortest.size() <= room_) break;
+    }
+    return shortened(shortest, room_);
   }
-  return kube::clean_warning(shortened(shortest + wordings.back(), room) + code);
-}
+
+  [[nodiscard]] std::optional<std::string> fitting(const Statement& statement,
+                                                   const std::string& ending = {}) const {
+    if (statement.message.size() + statement.advice.size() > room_) return std::nullopt;
+    std::string text = named(object_name_, statement) + ending;
+    if (text.size() > room_) text = named(object_name_, with_short_place(statement)) + ending;
+    return text.size() <= room_ ? std::optional(text) : std::nullopt;
+  }
+
+  [[nodiscard]] Statement with_short_place(Statement statement) const {
+    const Position position = finding_.what.position;
+    statement.place = position.known() ? "line " + std::to_string(position.line)
+                                       : shortened(statement.place, max_place_characters);
+    return statement;
+  }
+
+  [[nodiscard]] std::string with_short_names(Statement statement) const {
+    statement.tenant = shortened(statement.tenant, max_name_characters);
+    statement.path.clear();
+    return named(shortened(object_name_, max_name_characters), with_short_place(statement));
+  }
+
+  [[nodiscard]] std::string named(std::string_view name, const Statement& statement) const {
+    std::string text(prefix(finding_));
+    const bool names_service = finding_.key.empty() && has_word(statement.message, name);
+    if (!name.empty() && !names_service) text.append(name).append(outcome_) += ": ";
+    return text + in_sentences(statement, finding_);
+  }
+
+  const Finding& finding_;
+  std::string_view object_name_;
+  std::string_view outcome_;
+  std::string code_ = finding_.key.empty() ? "" : " [" + finding_.what.code + "]";
+  std::size_t room_ = max_warning_bytes - std::min(code_.size(), max_warning_bytes / 2);
+};
 
 void add(const Finding& finding, std::string_view object_name, std::vector<std::string>& warnings,
          std::size_t& more) {
@@ -85,7 +124,7 @@ void add(const Finding& finding, std::string_view object_name, std::vector<std::
     ++more;
     return;
   }
-  auto text = warning_text(finding, object_name);
+  auto text = WarningText(finding, object_name).text();
   // The API server drops duplicates anyway; dropping them here leaves room for others.
   if (std::find(warnings.begin(), warnings.end(), text) != warnings.end()) return;
   warnings.push_back(std::move(text));
@@ -109,6 +148,7 @@ Finding all_missing(const Finding& first, const std::vector<Finding>& findings,
   const bool would_get = first.mode == Mode::warn && first.what.severity != Severity::error;
   line.what.message = "Service " + std::string(service) + (would_get ? " would get " : " lacks ");
   line.what.hint.clear();
+  line.what.reasons.clear();
   std::string_view last_rule = first.rule;
   std::string_view last_prefix;
   std::size_t left_out = 0;
@@ -158,11 +198,43 @@ bool is_warned_of(const Finding& finding) {
   return action_of(finding) == Action::warn;
 }
 
+bool is_tolerated(const Finding& finding) {
+  return is_warned_of(finding) && is_from_before(finding) && finding.what.is_tolerated;
+}
+
+bool is_violation_of_tenant(const Finding& finding) {
+  return !finding.what.stops_tempo() && !shown_tenant(finding.what).empty();
+}
+
+// The writer is rarely the one to fix these, so they get no details and no advice.
+std::string line_of_old_violations(const std::vector<Finding>& findings,
+                                   std::string_view object_name) {
+  constexpr std::size_t max_named = 3;
+  constexpr std::size_t max_list_characters = 72;
+  std::set<std::string_view> tenants;
+  std::set<std::string_view> codes;
+  bool may_be_more = false;
+  for (const Finding& finding : findings) {
+    may_be_more |= finding.omitted && is_warned_of(finding);
+    if (!is_tolerated(finding) || !is_violation_of_tenant(finding)) continue;
+    tenants.insert(shown_tenant(finding.what));
+    codes.insert(finding.what.code);
+  }
+  const std::string start =
+      shortened(object_name, max_name_characters) + (may_be_more ? ": At least " : ": ") +
+      counted(tenants.size(), "tenant") +
+      (tenants.size() == 1 ? " already violates" : " already violate") + " the policy (";
+  const std::string end = "). That does not block this change." +
+                          (codes.size() == 1 ? " [" + std::string(*codes.begin()) + ']' : "");
+  const std::string names = first_few(std::vector(tenants.begin(), tenants.end()), max_named);
+  return kube::clean_warning(start + shortened(names, max_list_characters) + end);
+}
+
 // Of those that the ratchet lets pass, one that stops Tempo matters most: no pod can restart.
 const Finding* worst_tolerated(const std::vector<Finding>& findings) {
   const Finding* worst = nullptr;
   for (const Finding& one : findings) {
-    if (!is_warned_of(one) || !is_from_before(one) || !one.what.is_tolerated) continue;
+    if (!is_tolerated(one)) continue;
     if (one.what.stops_tempo()) return &one;
     if (worst == nullptr) worst = &one;
   }
@@ -176,15 +248,19 @@ void add_summaries(const std::vector<Finding>& findings, std::string_view object
     return is_warned_of(one) && !is_from_before(one) && one.what.is_of_some_versions;
   });
   if (of_versions != findings.end()) add(about_versions(*of_versions), object_name, warnings, more);
-  if (const Finding* tolerated = worst_tolerated(findings))
-    add(*tolerated, object_name, warnings, more);
+  if (const Finding* tolerated = worst_tolerated(findings)) {
+    if (is_violation_of_tenant(*tolerated))
+      warnings.push_back(line_of_old_violations(findings, object_name));
+    else
+      add(*tolerated, object_name, warnings, more);
+  }
   const bool is_cut = std::ranges::any_of(findings, [](const Finding& one) {
     return one.omitted && is_warned_of(one) && !is_from_before(one);
   });
   if (more > 0)
     warnings.push_back(kube::clean_warning(
         shortened(object_name, max_name_characters) + (is_cut ? " has at least " : " has ") +
-        counted(more, "more finding") + "; run tempo-admission check to see all"));
+        counted(more, "more finding") + ". Run tempo-admission check to see all."));
 }
 
 }  // namespace
@@ -195,17 +271,16 @@ std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings
   // It comes first, and leaves the other warnings their room.
   constexpr std::size_t max_way_on_bytes = 900;
   const auto first = std::ranges::find_if(findings, denies);
-  if (first == findings.end() || first->evidence.has(Evidence::awaits_config_map)) return {};
+  if (first == findings.end()) return {};
   Finding refusal = *first;
-  refusal.what.message.insert(0, "refused: ");
   // The way on follows, and the error has the way back.
   if (!first->confirmation.empty() || !owners_command.empty()) refusal.what.hint.clear();
-  std::vector<std::string> warnings{warning_text(refusal, object_name)};
+  std::vector<std::string> warnings{WarningText(refusal, object_name, " was refused").text()};
   if (first->confirmation.empty() && owners_command.empty()) return warnings;
   const std::string way_on = owners_command.empty()
-                                 ? "to confirm it, add to the policy's suppressions: " +
+                                 ? "To confirm it, add to the policy's suppressions: " +
                                        with_single_quotes(first->confirmation)
-                                 : "to confirm it, run: " + owners_command;
+                                 : "To confirm it, run: " + owners_command;
   // An entry that is cut or cleaned would confirm nothing.
   if (kube::clean_text(way_on, max_way_on_bytes) == way_on) warnings.push_back(way_on);
   return warnings;
@@ -220,9 +295,8 @@ std::vector<std::string> confirmed_losses(const Decision& decision, std::string_
       continue;
     Finding loss = one.finding;
     loss.what.severity = Severity::warning;
-    loss.what.message.insert(0, "confirmed: ");
     loss.what.hint.clear();
-    warnings.push_back(warning_text(loss, object_name));
+    warnings.push_back(WarningText(loss, object_name, " has a loss that was confirmed").text());
   }
   return warnings;
 }

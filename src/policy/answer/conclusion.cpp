@@ -72,17 +72,21 @@ void mark_rules_that_would_deny(const Policy& policy, Decision& decision) {
     });
 }
 
-// The policy's author can give a rule a `reason`, which often says whom to ask. This appends the
-// reason to the hint of one finding: the first with the strictest mode. Only a broken demand of the
-// policy, such as a limit, gets the reason. An error that Tempo itself would raise does not.
-void give_reason_once(const TextRule& rule, std::vector<Finding>& findings) {
-  Finding* first = nullptr;
+// The policy's author can give a rule a `reason`, which often says whom to ask. Every error of the
+// rule carries it to the answer. A report shows it once, in the hint of a broken demand of the
+// policy: the first with the strictest mode.
+void give_reason(const auto& rule, std::vector<Finding>& findings) {
+  if (rule.reason.empty()) return;
+  Finding* first_demand = nullptr;
+  bool is_in_a_hint = false;
   for (Finding& finding : findings) {
-    if (finding.rule != rule.name || !breaks_a_demand(finding)) continue;
-    if (finding.what.hint.ends_with(rule.reason)) return;
-    if (first == nullptr || finding.mode > first->mode) first = &finding;
+    if (finding.what.severity != Severity::error || finding.rule != rule.name) continue;
+    finding.what.reasons.push_back(rule.reason);
+    is_in_a_hint |= finding.what.hint.ends_with(rule.reason);
+    if (breaks_a_demand(finding) && (first_demand == nullptr || finding.mode > first_demand->mode))
+      first_demand = &finding;
   }
-  if (first != nullptr) first->what.hint += (first->what.hint.empty() ? "" : "; ") + rule.reason;
+  if (first_demand != nullptr && !is_in_a_hint) add_reason(first_demand->what, rule.reason);
 }
 
 // A finding about lost traces offers a suppression with which the user can confirm the loss. This
@@ -95,31 +99,29 @@ void withhold_confirmations(std::vector<Finding>& findings) {
 
 std::string_view note_on_age(const Finding& finding) {
   const EvidenceSet evidence = finding.evidence;
-  if (evidence.has(Evidence::old)) return "already present before this change";
-  if (finding.excuse == Excuse::improvement) return passes_as_improvement;
+  if (evidence.has(Evidence::old)) return "it was already present before this change";
+  if (finding.excuse == Excuse::improvement) return note_on_improvement;
   if (finding.what.severity != Severity::error) return {};
   if (evidence.has(Evidence::kept_by_edit))
     return finding.what.tenant_name.empty()
                ? ""
-               : "already present, but this edit of the tenant must fix it";
+               : "the violation is already present, but this edit of the tenant must fix it";
   if (evidence.has(Evidence::just_corrected))
     return "this value was just corrected in the cluster, so change it in Git too";
   return {};
 }
 
-// Notes in the hint that the stored object had the fault too, or was just rid of it. The note goes
-// in front, because a hint may end in YAML to paste.
+// Notes in the hint that the stored object had the fault too, or was just rid of it.
 void say_if_old(Finding& finding) {
-  const std::string_view note = note_on_age(finding);
-  if (note.empty()) return;
-  std::string& hint = finding.what.hint;
-  hint = std::string(note) + (hint.empty() ? "" : "; " + hint);
+  if (const std::string_view note = note_on_age(finding); !note.empty())
+    start_hint_with(finding.what, note);
 }
 
 // A loss has words of its own for an undo.
 void say_if_undo(Finding& finding) {
-  if (finding.evidence.has(Evidence::undo) && !is_about_loss(finding.what))
-    finding.what.hint = "this undoes the last change, so it passes";
+  if (!finding.evidence.has(Evidence::undo) || is_about_loss(finding.what)) return;
+  finding.what.hint = "this is only a warning, because it undoes the last change";
+  finding.what.reasons.clear();
 }
 
 // Removes credentials, because denials, warnings, the audit record, the log and reports all repeat
@@ -128,6 +130,7 @@ void redact(Finding& finding) {
   for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
                      &finding.missing, &finding.confirmation, &finding.owners_entry})
     tempo::redact(*text);
+  for (std::string& reason : finding.what.reasons) tempo::redact(reason);
 }
 
 }  // namespace
@@ -164,8 +167,8 @@ void append_part(Decision& part, Decision& decision) {
 }
 
 void conclude(const Policy& policy, Decision& decision) {
-  for (const TextRule& rule : policy.model().texts)
-    if (!rule.reason.empty()) give_reason_once(rule, decision.findings);
+  for (const TextRule& rule : policy.model().texts) give_reason(rule, decision.findings);
+  for (const auto& rule : policy.model().services) give_reason(rule, decision.findings);
   for (auto& finding : decision.findings) redact(finding);
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
   if (decision.findings.empty()) return;

@@ -4,7 +4,9 @@
 #include <array>
 
 #include "policy/answer/finding_text.hpp"
+#include "policy/answer/sentences.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::policy {
@@ -12,7 +14,7 @@ namespace {
 
 constexpr std::size_t max_lines = 20;
 constexpr std::size_t max_causes = 50;
-constexpr std::size_t max_line_bytes = 500;
+constexpr std::size_t max_line_bytes = 550;
 constexpr std::size_t max_confirmation_bytes = 4096;
 constexpr std::size_t max_field_bytes = 300;
 
@@ -40,10 +42,16 @@ std::string name_of(const kube::AdmissionRequest& request) {
   return std::string(request.name);
 }
 
-std::string headline(const std::string& errors, const Decision& decision,
+std::string headline(const std::string& errors, const Denying& denying, const Decision& decision,
                      const kube::AdmissionRequest& request) {
   std::string text = errors + " in " + std::string(request.kind.kind) + " " +
                      std::string(request.namespace_name) + "/" + name_of(request);
+  const auto holds_for_any_version = [](const Finding* finding) {
+    return finding->what.from_policy &&
+           finding->what.code != code::configmap_defaults_above_limit.code;
+  };
+  if (std::ranges::all_of(denying, holds_for_any_version))
+    return one_line(text, max_line_bytes) + ":";
   if (decision.tempo_version_from == VersionSource::unknown)
     text += " (Tempo's version is unknown, so each possible one was checked)";
   else if (decision.tempo_version)
@@ -66,21 +74,59 @@ std::string_view how_to_set_version(const Denying& denying, const Decision& deci
          "policy's rule";
 }
 
-// A team must not take the cluster's limit for Tempo's own. Empty if no demand is broken.
-std::string whose_demand(const Denying& denying) {
-  const auto broken =
-      std::ranges::count_if(denying, [](const Finding* one) { return breaks_a_demand(*one); });
-  if (broken == 0) return {};
-  return std::string(broken == std::ssize(denying) ? "this" : "some of this") +
-         " is the cluster's policy, not a limit of Tempo";
+// Of the findings that stop Tempo, the first says so, unless its message has the consequence.
+Statement refusal_of(const Denying& denying, std::size_t index, const Decision& decision) {
+  const Finding& finding = *denying[index];
+  const Diagnostic& what = finding.what;
+  Statement statement = statement_of(finding);
+  const auto stops_tempo = [](const Finding* other) { return other->what.stops_tempo(); };
+  const bool is_read_by_tempo = decision.tempo_accepts == false || decision.tempo_runs == false;
+  if (is_read_by_tempo && what.stops_tempo() && !mentions(what.message, "would") &&
+      std::ranges::none_of(std::span(denying).first(index), stops_tempo))
+    statement.advice.insert(0, what.tempo_fatal == Fatal::later
+                                   ? "Tempo would crash; "
+                                   : "Tempo would not start with this file; ");
+  if (!finding.confirmation.empty()) statement.advice += or_confirm;
+  return statement;
+}
+
+// kubectl prints a cause after its field, which has the tenant and the whole path.
+Statement after_field(Statement statement, std::string_view field, const Diagnostic& what) {
+  const std::size_t start = statement.tenant.empty() ? 0 : statement.tenant.size() + 1;
+  if (start < what.path.size() && statement.message.starts_with(what.path.substr(start) + " is "))
+    statement.message.replace(0, what.path.size() - start, "the value");
+  if (statement.place == field) statement.place.clear();
+  if (field.ends_with(what.path)) statement.tenant = statement.path = std::string();
+  return statement;
+}
+
+std::string line_of(const Statement& statement, const Finding& finding) {
+  const std::string code = " [" + finding.what.code + "]";
+  return one_line(in_sentences(statement, finding), max_line_bytes - code.size()) + code;
 }
 
 // The confirmation of a loss gets a line of its own, to be pasted.
-std::string lines_of(const Finding& finding, const std::string& said) {
-  if (finding.confirmation.empty() || said.find(finding.confirmation) != said.npos)
-    return "\n  " + describe(finding, max_line_bytes);
-  return "\n  " + describe(finding, max_line_bytes) + "\n    " +
-         one_line(finding.confirmation, max_confirmation_bytes);
+void add_confirmation(const Finding& finding, std::string& text) {
+  if (text.find(finding.confirmation) == text.npos)
+    text += "\n    " + one_line(finding.confirmation, max_confirmation_bytes);
+}
+
+// The lines that follow the errors. Each reason stands once, and last, since it names the contact.
+std::string ending_of(const Denying& denying, const Decision& decision, const std::string& note) {
+  std::string ending;
+  if (const auto how = how_to_set_version(denying, decision); !how.empty())
+    ending.append("\n  If another version of Tempo reads this, ").append(how) += '.';
+  ending += note;
+  std::vector<std::string_view> said;
+  for (const Finding* finding : denying)
+    for (const std::string& reason : finding->what.reasons) {
+      if (said.size() == max_lines || is_one_of(reason, said)) continue;
+      ending.append(ending.ends_with('\n') ? "  " : "\n  ")
+          .append(said.empty() ? before_reason : "It also says: ")
+          .append(one_line(reason, max_line_bytes));
+      said.push_back(reason);
+    }
+  return ending;
 }
 
 std::string message_of(const Denying& denying, const Decision& decision,
@@ -88,7 +134,7 @@ std::string message_of(const Denying& denying, const Decision& decision,
   // Every stored workload of a release repeats this, and the client names the workload itself.
   if (const Finding& first = *denying.front(); first.evidence.has(Evidence::awaits_config_map) &&
                                                request.operation == kube::Operation::update)
-    return "it " + describe_after_field(field_of(first, request), first, max_line_bytes);
+    return line_of(statement_of(first), first);
   std::size_t errors = denying.size();
   std::string at_least;
   for (const Finding& finding : decision.findings) {
@@ -96,14 +142,13 @@ std::string message_of(const Denying& denying, const Decision& decision,
     errors += finding.omitted->errors;
     if (finding.omitted->is_cut) at_least = "at least ";
   }
-  std::string message = headline(at_least + counted(errors, "error"), decision, request);
-  for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i)
-    message += lines_of(*denying[i], message);
+  std::string message = headline(at_least + counted(errors, "error"), denying, decision, request);
+  for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i) {
+    message += "\n  " + line_of(refusal_of(denying, i, decision), *denying[i]);
+    add_confirmation(*denying[i], message);
+  }
   if (denying.size() > max_lines)
     message += "\n  ... and " + at_least + std::to_string(errors - max_lines) + " more";
-  if (const auto how = how_to_set_version(denying, decision); !how.empty())
-    message.append("\n  if another version of Tempo reads this, ").append(how);
-  if (const auto whose = whose_demand(denying); !whose.empty()) message += "\n  " + whose;
   return message;
 }
 
@@ -127,7 +172,8 @@ std::uint16_t code_of(const Denying& denying, const kube::AdmissionRequest& requ
 }  // namespace
 
 std::optional<kube::Status> denial_of(const Decision& decision,
-                                      const kube::AdmissionRequest& request) {
+                                      const kube::AdmissionRequest& request,
+                                      const std::string& note) {
   Denying denying;
   for (const auto& finding : decision.findings)
     if (denies(finding)) denying.push_back(&finding);
@@ -136,17 +182,22 @@ std::optional<kube::Status> denial_of(const Decision& decision,
   kube::Status status;
   status.code = code_of(denying, request);
   status.reason = kube::status_reason(status.code);
-  status.message = without_deleting_phrases(message_of(denying, decision, request));
-  for (std::size_t i = 0; i < std::min(denying.size(), max_causes); ++i) {
-    const std::string field = field_of(*denying[i], request);
-    status.causes.push_back(
-        {cause_reasons.at(static_cast<std::size_t>(denying[i]->what.cause)),
-         without_deleting_phrases(describe_after_field(field, *denying[i], max_line_bytes)),
-         without_deleting_phrases(field)});
+  const std::string ending = ending_of(denying, decision, note);
+  status.message = without_deleting_phrases(message_of(denying, decision, request) + ending);
+  // For 422, kubectl prints the causes in place of the message, so they must say as much.
+  const bool causes_replace_message = status.code == 422;
+  const std::size_t count = std::min(denying.size(), max_causes);
+  for (std::size_t i = 0; i < count; ++i) {
+    const Finding& finding = *denying[i];
+    const std::string field = field_of(finding, request);
+    std::string text =
+        line_of(after_field(refusal_of(denying, i, decision), field, finding.what), finding);
+    if (causes_replace_message) add_confirmation(finding, text);
+    if (causes_replace_message && i + 1 == count) text += ending;
+    status.causes.push_back({cause_reasons.at(static_cast<std::size_t>(finding.what.cause)),
+                             without_deleting_phrases(std::move(text)),
+                             without_deleting_phrases(field)});
   }
-  // For 422, kubectl prints the causes in place of the message.
-  if (const auto whose = whose_demand(denying); status.code == 422 && !whose.empty())
-    status.causes.back().message += "; " + whose;
   status.kind = one_line(request.kind.kind, max_field_bytes);
   status.name = without_deleting_phrases(one_line(name_of(request), max_field_bytes));
   return status;

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "policy/answer/sentences.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/status.hpp"
 
 namespace tempo_admission::policy {
 namespace {
-
-constexpr std::size_t short_name = 32;
 
 // "overrides.yaml:4:7"; for a Service the name of its rule.
 std::string place(const Finding& finding) {
@@ -18,20 +18,13 @@ std::string place(const Finding& finding) {
   return finding.key + ":" + std::to_string(position.line) + ":" + std::to_string(position.column);
 }
 
-std::string followed_by_colon(const std::string& text) {
-  return text.empty() ? "" : text + ": ";
-}
-
-std::string described(const std::string& where, const Finding& finding, std::size_t max_bytes) {
-  const Diagnostic& what = finding.what;
-  std::string text = where + what.message;
-  // A denial prints the confirmation below this line.
-  if (!finding.confirmation.empty())
-    text += "; " + what.hint + or_confirm;
-  else if (!what.hint.empty())
-    text += "; " + hint_in_one_line(what.hint);
-  const std::string code = " [" + what.code + "]";
-  return one_line(text, max_bytes > code.size() ? max_bytes - code.size() : 0) + code;
+std::string hint_without_reasons(const Diagnostic& what) {
+  if (what.reasons.empty()) return what.hint;
+  std::string clauses = "; " + what.hint + "; ";
+  for (const std::string& reason : what.reasons)
+    if (const auto start = clauses.find("; " + reason + "; "); start != clauses.npos)
+      clauses.erase(start, reason.size() + 2);
+  return clauses.size() > 4 ? clauses.substr(2, clauses.size() - 4) : "";
 }
 
 }  // namespace
@@ -64,34 +57,62 @@ std::string shortened(std::string_view text, std::size_t max_characters) {
   return std::string(text);
 }
 
-std::string location(const Finding& finding) {
-  std::string text = place(finding);
-  if (!finding.key.empty() && !finding.what.path.empty()) text += " " + finding.what.path;
-  return followed_by_colon(text);
-}
-
-std::string short_location(const Finding& finding) {
-  if (finding.key.empty()) return shortened(finding.rule, short_name);
-  const auto& position = finding.what.position;
-  const auto line = position.known() ? "line " + std::to_string(position.line)
-                                     : shortened(finding.key, short_name);
-  std::string_view path = finding.what.path;
-  for (auto dot = path.rfind('.'); dot != path.npos; dot = path.rfind('.')) {
-    const auto field = path.substr(dot + 1);
-    if (finding.what.message.find(field.substr(0, field.find('['))) == std::string::npos) break;
-    path = path.substr(0, dot);
-  }
-  return path.empty() ? line : line + " " + std::string(path);
-}
-
 std::string describe(const Finding& finding, std::size_t max_bytes) {
-  return described(location(finding), finding, max_bytes);
+  const Diagnostic& what = finding.what;
+  std::string text = place(finding);
+  if (!finding.key.empty() && !what.path.empty()) text += " " + what.path;
+  text += (text.empty() ? "" : ": ") + what.message;
+  if (!what.hint.empty()) text += "; " + hint_in_one_line(what.hint);
+  if (!finding.confirmation.empty()) text += or_confirm;
+  const std::string code = " [" + what.code + "]";
+  return one_line(text, max_bytes > code.size() ? max_bytes - code.size() : 0) + code;
 }
 
-std::string describe_after_field(std::string_view field, const Finding& finding,
-                                 std::size_t max_bytes) {
-  const std::string where = place(finding);
-  return described(where == field ? "" : followed_by_colon(where), finding, max_bytes);
+std::string_view unsaid_path(const Diagnostic& what) {
+  constexpr std::size_t max_searched_bytes = 500;
+  std::string_view path = what.path;
+  if (const auto tenant = shown_tenant(what); !tenant.empty())
+    path.remove_prefix(std::min(tenant.size() + 1, path.size()));
+  if (path.size() > max_searched_bytes) return path;
+  const auto message = std::string_view(what.message).substr(0, max_searched_bytes);
+  while (!path.empty()) {
+    const auto dot = path.rfind('.');
+    if (!mentions(message, path.substr(dot + 1))) break;
+    path = path.substr(0, dot == path.npos ? 0 : dot);
+  }
+  return path;
+}
+
+Statement statement_of(const Finding& finding) {
+  const Diagnostic& what = finding.what;
+  Statement statement{.tenant = std::string(shown_tenant(what)),
+                      .message = what.message,
+                      .place = {},
+                      .path = std::string(finding.key.empty() ? "" : unsaid_path(what)),
+                      .advice = hint_in_one_line(hint_without_reasons(what))};
+  // After "the policy allows at most 5", a bare name of a file would read as the policy's own.
+  const bool has_place =
+      what.position.known() || (!what.from_policy && finding.key != pod_template_key);
+  if (finding.key.empty())
+    statement.place = finding.rule.empty() ? "" : "rule " + finding.rule;
+  else if (has_place)
+    statement.place = place(finding);
+  return statement;
+}
+
+std::string in_sentences(const Statement& statement, const Finding& finding) {
+  constexpr std::size_t max_point_characters = 350;  // so that no later cut takes the place
+  std::vector<std::string> clauses = clauses_of(statement.message);
+  if (clauses.empty()) clauses.emplace_back();
+  std::string& point = clauses.front();
+  if (!statement.tenant.empty() && point.find(in_quotes(statement.tenant)) == point.npos)
+    point.insert(0, "Tenant " + in_quotes(statement.tenant) + ": ");
+  if (point.size() > max_point_characters) point = shortened(point, max_point_characters);
+  std::string where = statement.place;
+  if (!statement.path.empty()) where += (where.empty() ? "in " : ", in ") + statement.path;
+  if (!where.empty()) point += " (" + where + ')';
+  for (std::string& clause : clauses_of(statement.advice)) clauses.push_back(std::move(clause));
+  return as_sentences(clauses, finding.what.path);
 }
 
 }  // namespace tempo_admission::policy

@@ -8,21 +8,27 @@
 
 namespace tempo_admission::policy {
 
-// "overrides.yaml:4:7 team-a.ingestion.rate_limit_byte: unknown field [overrides/unknown-field]",
-// at most max_bytes.
+// The form of the audit annotations, at most max_bytes:
+// "overrides.yaml:4:7 team-a.ingestion.rate_limit_byte: unknown field [overrides/unknown-field]".
 [[nodiscard]] std::string describe(const Finding& finding, std::size_t max_bytes);
 
-// The same for a reader who already sees `field`: without the path, and without a place that only
-// repeats that field.
-[[nodiscard]] std::string describe_after_field(std::string_view field, const Finding& finding,
-                                               std::size_t max_bytes);
+// What the writer of an object is told of a finding. Any part but the message may be empty.
+struct Statement {
+  std::string tenant;
+  std::string message;
+  std::string place;   // "overrides.yaml:4:7"; for a Service its rule
+  std::string path;    // as far as the message leaves it unsaid
+  std::string advice;  // the hint, without the reasons of the policy's author
+};
 
-// "overrides.yaml:4:7 team-a.ingestion.rate_limit_byte: "; for a Service the name of its rule.
-[[nodiscard]] std::string location(const Finding& finding);
+[[nodiscard]] Statement statement_of(const Finding& finding);
 
-// "line 4 team-a", to leave room for the message. The path keeps its start, which is the tenant,
-// and loses the fields at its end that the message names.
-[[nodiscard]] std::string short_location(const Finding& finding);
+// "Tenant 'a': unknown field 'rat' (overrides.yaml:4:7, in ingestion). Did you mean 'rate'?" The
+// result still needs one_line().
+[[nodiscard]] std::string in_sentences(const Statement& statement, const Finding& finding);
+
+// A reason follows this as it was written, because it may be an address or a name.
+inline constexpr const char* before_reason = "The policy says: ";
 
 // A hint of several lines ends in YAML to paste, for which this refers to `check`.
 [[nodiscard]] std::string hint_in_one_line(std::string_view hint);

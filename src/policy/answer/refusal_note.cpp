@@ -54,7 +54,7 @@ std::string note_on_ignored_entries(const Model& model, const Decision& decision
   for (const auto& [fault, count] : model.ignored_confirmations.by_fault)
     counts.push_back(std::to_string(count) + ' ' + fault);
   if (counts.empty() || !refuses_a_loss(decision)) return {};
-  return std::string("\n  ignored entries of the ConfigMap ") + confirmations_config_map + ": " +
+  return std::string("\n  Ignored entries of the ConfigMap ") + confirmations_config_map + ": " +
          joined(counts);
 }
 
@@ -62,17 +62,6 @@ std::string note_on_ignored_entries(const Model& model, const Decision& decision
 // under another name. Returns whether the reviewed object is such a copy.
 bool is_trial_before_upgrade(const Decision& decision) {
   return decision.is_of_copy;
-}
-
-// Returns whether the write changes the tempo.yaml that Tempo will read at its next start.
-bool changes_config(const Model& model, const Question& question, const Decision& decision) {
-  if (is_trial_before_upgrade(decision)) return false;
-  const auto is_changed = [&](const std::string& key) {
-    return changes_key(question.request, key);
-  };
-  return std::ranges::any_of(model.texts, [&](const TextRule& rule) {
-    return rule.format == TextFormat::config && std::ranges::any_of(rule.keys, is_changed);
-  });
 }
 
 // Returns the label selector for the object's Helm release, or "" if that is not known.
@@ -102,8 +91,8 @@ std::string note_on_revoking_without_helm(const kube::AdmissionRequest& request,
       {"get", "configmap", "-o", "name", "-l", selector + ",tempo-admission.io/tenants=true"});
   // Deleting a token from the list does not revoke the token until an upgrade succeeds. So the
   // words in parentheses tell the user how to list a deleted token again.
-  return "\n  to revoke a token meanwhile, set only its status to inactive (if it is not listed, "
-         "give its name to a copy of another token); the CronJob then ends it:\n    " +
+  return "\n  To revoke a token meanwhile, set only its status to inactive (if it is not listed, "
+         "give its name to a copy of another token). The CronJob then ends it:\n    " +
          kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
 }
 
@@ -131,11 +120,21 @@ std::string note_on_revoking_despite_errors(const Model& model, const Question& 
   if (!updates_declared_access(question, decision)) return {};
   for (const Finding& finding : decision.findings)
     if (would_refuse_revocation(finding, model)) return {};
-  return "\n  to revoke a token meanwhile, set only its status to inactive: that passes despite "
-         "old errors, and a rotation does not";
+  return "\n  To revoke a token meanwhile, set only its status to inactive. That passes despite "
+         "old errors, and a rotation does not.";
 }
 
 }  // namespace
+
+bool changes_config(const Model& model, const Question& question, const Decision& decision) {
+  if (is_trial_before_upgrade(decision)) return false;
+  const auto is_changed = [&](const std::string& key) {
+    return changes_key(question.request, key);
+  };
+  return std::ranges::any_of(model.texts, [&](const TextRule& rule) {
+    return rule.format == TextFormat::config && std::ranges::any_of(rule.keys, is_changed);
+  });
+}
 
 // A finding about a loss offers its entry in two formats: `confirmation` for the policy, and
 // `owners_entry` for the owners' ConfigMap. Returns one command that stores all the owners'
@@ -164,16 +163,21 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
     return denies(finding) && !finding.confirmation.empty();
   };
   if (std::ranges::any_of(decision.findings, shows_policy_entry))
-    note += "\n  with the webhook's Helm chart, add such an entry to the value policy.suppressions";
+    note +=
+        "\n  To confirm, have the webhook's administrators add that entry to policy.suppressions "
+        "in its Helm values, and try again.";
   // The command is `kubectl create configmap ... --dry-run=client -o yaml | kubectl apply ...`.
   if (!owners_command.empty())
-    note += "\n  if you intend this, confirm it and try again:\n    " + owners_command +
-            "\n  with GitOps, run only the part before the |, and commit its output first";
+    note += "\n  If you intend this, confirm it with this command and try again:\n    " +
+            owners_command +
+            "\n  With GitOps, run only the part before the |, and commit its output first.";
   // Charts restart pods by putting the checksum of tempo.yaml on the pod template. Helm goes on
   // after a refused ConfigMap, so the pods may restart now, with the new checksum and the old file.
   // The user's second attempt stores the new file, but changes no checksum and restarts no pod.
   if (refuses_a_loss(decision) && changes_config(model, question, decision))
-    note += "\n  then restart the pods that do not roll";
+    note +=
+        "\n  If you go ahead, restart each pod of Tempo that has not restarted by "
+        "itself.";
   const std::string chart_note = note_on_revoking_without_helm(question.request, decision);
   return note + (chart_note.empty() ? note_on_revoking_despite_errors(model, question, decision)
                                     : chart_note);
@@ -186,7 +190,7 @@ std::optional<std::string> restart_advice(const Policy& policy, const Question& 
                                           const Decision& decision) {
   if (!changes_config(policy.model(), question, decision)) return std::nullopt;
   const kube::AdmissionRequest& request = question.request;
-  std::string advice = "pods that do not roll now keep the old tempo.yaml; restart them";
+  std::string advice = "Pods that do not roll now keep the old tempo.yaml, so restart them";
   const std::string release = selector_of_release(request);
   const std::string_view name = request.object.labels().find(name_label).value_or("");
   if (release.empty() || !kube::is_dns_subdomain(name)) return advice;

@@ -12,11 +12,16 @@
 #include <optional>
 #include <string>
 
+#include "policy/model/model.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::policy {
+
+// Returns whether the write changes the tempo.yaml that Tempo will read at its next start.
+[[nodiscard]] bool changes_config(const Model& model, const Question& question,
+                                  const Decision& decision);
 
 // Returns the owners' kubectl command for all refused losses, or "" if the owners cannot confirm
 // any. A denial should show only one way to confirm. So if the command covers a finding, this

@@ -45,13 +45,29 @@ bool may_repeat_on_every_write(const Finding& finding) {
          finding.what.code == code::configmap_plaintext_credential.code;
 }
 
+bool changes_version(const kube::AdmissionRequest& request) {
+  return request.object.labels().find(kube::version_label) !=
+         request.old_object.labels().find(kube::version_label);
+}
+
+// Helm goes on after a refused update. If it then fails to create an object, it prints only that
+// error, and the warnings. Under `strictUpdates`, a refused tempo.yaml or file for another version
+// can cause just that, because a new component does not start on the stored file. kubectl prints
+// every error. tests/e2e/test_refusals_in_clients.py shows both.
+bool may_be_hidden_by_its_effect(const Model& model, const Question& question,
+                                 const Decision& decision) {
+  const kube::AdmissionRequest& request = question.request;
+  const bool updates_files = request.operation == kube::Operation::update &&
+                             (request.is_core("ConfigMap") || request.is_core("Secret"));
+  const bool is_by_kubectl =
+      request.options["fieldManager"].string_or_empty().starts_with("kubectl");
+  return model.has_strict_updates && updates_files && !is_by_kubectl &&
+         (changes_config(model, question, decision) || changes_version(request));
+}
+
 // Returns whether the write changes the finding's file, or the label with Tempo's version.
 bool changes_file_or_version(const kube::AdmissionRequest& request, const Finding& finding) {
-  const auto version_of = [](const kube::Object& object) {
-    return object.labels().find(kube::version_label);
-  };
-  return changes_key(request, finding.key) ||
-         version_of(request.object) != version_of(request.old_object);
+  return changes_key(request, finding.key) || changes_version(request);
 }
 
 // A finding may hold only for some versions of Tempo. Returns whether such a finding can wait for
@@ -150,10 +166,7 @@ std::vector<std::string> warnings_for_writer(const Policy& policy, const Questio
     // A Helm hook may try out a change on a copy of the ConfigMap. Such a copy loses no traces.
     if (!decision.is_of_copy)
       warnings = warnings_of_confirmed_losses(policy, question, decision, name);
-  } else if (policy.model().has_strict_updates) {
-    // Under the policy's `strictUpdates`, a refused ConfigMap may get its workloads refused too.
-    // Helm may print only the last denial, but prints every warning. So the denial is repeated as a
-    // warning.
+  } else if (may_be_hidden_by_its_effect(policy.model(), question, decision)) {
     warnings = denial_as_warnings(decision.findings, request.name, owners_command);
   }
   std::ranges::move(as_warning_texts(worth_a_warning(policy.model(), question, decision)),

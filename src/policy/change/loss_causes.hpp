@@ -83,6 +83,11 @@ struct LossCause {
   [[nodiscard]] bool is_about_volume() const {
     return kind == Kind::volume || kind == Kind::claims;
   }
+  // Whether a hidden tenant has an entry is hidden too.
+  [[nodiscard]] bool shows_added_entry() const { return adds_overrides && !hidden.tenant; }
+  [[nodiscard]] bool shows_removed_entry() const {
+    return removes_overrides && edited_tenant == tenant && !hidden.tenant;
+  }
   [[nodiscard]] bool is_certain() const { return missing.empty(); }
   [[nodiscard]] bool rests_on_neighbour() const { return evidence.has(Evidence::neighbour); }
   // Returns whether the write only takes back the previous change of the object, as in a rollback.

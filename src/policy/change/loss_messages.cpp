@@ -33,8 +33,6 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::string_view arrow = " \u2192 ";
-
 // A hint should name the key that the user edits, but tempo.yaml is often generated. Throughout
 // this file, `chart_or_kind` names the generator: a Helm chart, or a kind of tempo-operator's
 // resources. A row says from which `key` the generator fills a retention `field` of tempo.yaml.
@@ -77,43 +75,91 @@ std::string short_digest(std::string_view text) {
   return std::to_string(fnv1a<std::uint32_t>(text) % 1'000'000U);
 }
 
-// Returns a text such as "a, b, c and 2 more". The causes that name a tenant must come first.
+// Returns a text such as "tenants 'a', 'b', 'c' and 2 more". The causes that name a tenant must
+// come first.
 std::string affected_tenants_text(std::span<const LossCause> causes) {
   if (causes.front().affects == LossCause::Affects::overrides_without_retention)
     return "tenants whose overrides set no retention";
   const auto named_count = static_cast<std::size_t>(
       std::ranges::count(causes, LossCause::Affects::tenant, &LossCause::affects));
-  std::vector<std::string_view> names;
+  std::vector<std::string> names;
   for (const LossCause& cause : causes.first(std::min(named_count, max_tenants_in_loss)))
-    names.push_back(cause.tenant);
-  std::string text = joined(names);
+    names.push_back(in_quotes(cause.tenant));
+  if (names.empty()) return "tenants without overrides";
+  std::string text = (named_count == 1 ? "tenant " : "tenants ") + joined(names);
   if (named_count > max_tenants_in_loss)
     text += " and " + std::to_string(named_count - max_tenants_in_loss) + " more";
-  if (named_count == causes.size()) return text;
-  return text.empty() ? "tenants without overrides" : text + ", and tenants without overrides";
+  return named_count == causes.size() ? text : text + " and of tenants without overrides";
+}
+
+// A value or a tenant's name is "hidden" if it comes from a ConfigMap that the webhook fetched. The
+// sender of the request may have no right to read that ConfigMap, so no finding may quote it.
+//
+// Lists the affected tenants without the hidden names.
+std::string visible_tenants_text(std::span<const LossCause> causes) {
+  std::vector<LossCause> visible_causes;
+  std::ranges::copy_if(causes, std::back_inserter(visible_causes),
+                       [](const LossCause& cause) { return !cause.hidden.tenant; });
+  if (visible_causes.empty()) return "some tenants";
+  return affected_tenants_text(visible_causes) +
+         (visible_causes.size() < causes.size() ? " and of others" : "");
+}
+
+// Returns the retention that all causes have on one side of the change, or "" if they differ in it,
+// or it is hidden or unknown.
+std::string common_retention(std::span<const LossCause> causes, const Setting* LossCause::* side,
+                             bool LossCause::Hidden::* is_hidden) {
+  const Setting& first = *(causes.front().*side);
+  const bool is_common = std::ranges::all_of(causes, [&](const LossCause& cause) {
+    return !(cause.hidden.*is_hidden) && (cause.*side)->is_same(first);
+  });
+  return is_common && first.is_known() ? retention_text(first) : "";
+}
+
+// Returns " to 14d", or "" if there is neither a retention nor a name for it.
+std::string retention_after(const char* preposition, const std::string& retention,
+                            const std::string& name = {}) {
+  const std::string& text = retention.empty() ? name : retention;
+  return text.empty() ? "" : preposition + text;
+}
+
+std::string deleted_traces_text(const LossCause& cause, const std::string& new_retention) {
+  if (new_retention.empty()) return "older traces would be deleted";
+  return cause.after->number == 0 ? "all traces would be deleted"
+                                  : "traces older than " + new_retention + " would be deleted";
 }
 
 std::string retention_loss_message(std::span<const LossCause> causes) {
   const LossCause& cause = causes.front();
-  const auto is_like_first = [&](const LossCause& other) {
-    return other.before->is_same(*cause.before) && other.after->is_same(*cause.after);
-  };
-  std::string text = affected_tenants_text(causes) + ": retention ";
-  if (!std::ranges::all_of(causes, is_like_first))
-    return text + (cause.is_certain() ? "gets shorter; older traces are deleted" : "changes");
-  if (!cause.before->is_known() && !cause.after->is_known()) return text + "changes";
-  const std::string after = retention_text(*cause.after);
-  text += retention_text(*cause.before).append(arrow) + after;
-  if (!cause.is_certain()) return text;
-  return text + (cause.after->number == 0 ? "; all traces are deleted"
-                                          : "; traces older than " + after + " are deleted");
+  // Which old value a hidden tenant had tells something of its entry.
+  const bool hides_tenant =
+      std::ranges::any_of(causes, &LossCause::Hidden::tenant, &LossCause::hidden);
+  const std::string before =
+      hides_tenant ? "" : common_retention(causes, &LossCause::before, &LossCause::Hidden::before);
+  const std::string after = common_retention(causes, &LossCause::after, &LossCause::Hidden::after);
+  const std::string from = retention_after(" from ", before);
+  const std::string to = retention_after(" to ", after);
+  const std::string tenants = visible_tenants_text(causes);
+  if (!cause.is_certain())
+    return "the retention of " + tenants + " would change" + (hides_tenant ? "" : from + to);
+  const std::string deleted = "; " + deleted_traces_text(cause, after);
+  const bool is_one = causes.size() == 1;
+  const std::string cut = is_one ? " would cut its retention" : " would cut their retention";
+  if (std::ranges::all_of(causes, &LossCause::shows_removed_entry))
+    return "removing " + tenants + cut + from + retention_after(" to ", after, "the default") +
+           deleted;
+  if (std::ranges::all_of(causes, &LossCause::shows_added_entry))
+    return (is_one ? "the new entry for " : "the new entries for ") + tenants + cut +
+           retention_after(" from ", before, "the default") + to + deleted;
+  return "the retention of " + tenants + " would fall" + from + to + deleted;
 }
 
 std::string multitenancy_loss_message(const LossCause& cause) {
   if (!cause.is_certain()) return "multitenancy may be switched";
-  return cause.after->is_on()
-             ? "multitenancy is switched on; stored traces belong to the tenant 'single-tenant'"
-             : "multitenancy is switched off; the traces of all tenants cannot be read";
+  return cause.after->is_on() ? "multitenancy would be switched on; stored traces belong to the "
+                                "tenant 'single-tenant'"
+                              : "multitenancy would be switched off; the traces of all tenants "
+                                "would become unreadable";
 }
 
 // Some kinds of causes always get the same message and hint. A row has them for one kind.
@@ -132,19 +178,20 @@ constexpr auto fixed_words = std::to_array<FixedWords>({
      .message = "the tenants' overrides may change",
      .hint = "check that no tenant gets a shorter retention"},
     {.kind = LossCause::Kind::overrides_path,
-     .message = "the path of the tenants' overrides changes",
+     .message = "the path of the tenants' overrides would change",
      .hint = "keep the path, or compare both files with tempo-admission tenants --base"},
     {.kind = LossCause::Kind::bundled_store,
-     .message = "the bundled MinIO is dropped; its volume is deleted with all stored traces",
+     .message =
+         "the bundled MinIO would be dropped; its volume would be deleted with all stored traces",
      .hint = "move the blocks to an object store outside the release first, or annotate MinIO's "
              "claim with helm.sh/resource-policy: keep",
      .new_value = "no-minio"},
     {.kind = LossCause::Kind::claims,
-     .message = "with fewer replicas, Kubernetes deletes a claim that holds traces",
-     .hint = "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain (in the chart tempo: "
+     .message = "with fewer replicas, Kubernetes would delete a claim that holds traces",
+     .hint = "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain (in the tempo chart: "
              "persistence.enableStatefulSetAutoDeletePVC: false)"},
     {.kind = LossCause::Kind::config_file,
-     .message = "tempo.yaml is removed",
+     .message = "tempo.yaml would be removed",
      .hint = "keep the key",
      .new_value = "no-tempo-yaml"},
 });
@@ -161,18 +208,20 @@ std::string other_loss_message(const LossCause& cause) {
   if (const FixedWords* words = fixed_words_for(cause)) return words->message;
   switch (cause.kind) {
     case LossCause::Kind::volume:
-      return is_certain
-                 ? "the volume that holds the traces is dropped; they are deleted with the pod"
-                 : "the volume that holds the traces changes";
+      return is_certain ? "the volume that holds the traces would be dropped; they would be "
+                          "deleted with the pod"
+                        : "the volume that holds the traces would change";
     case LossCause::Kind::tenant_id:
-      return std::string(cause.tenant) + ": the tenantId changes; its stored traces cannot be read";
+      return "the tenantId of " + in_quotes(cause.tenant) +
+             " would change; its stored traces would become unreadable";
     case LossCause::Kind::multitenancy:
       return multitenancy_loss_message(cause);
     default:
       if (is_certain)
-        return "the storage moves: " + field + " changes; stored traces cannot be read";
+        return "the storage would move, because " + field +
+               " changes; stored traces would become unreadable";
       if (field.empty() || cause.before->text == cause.after->text) return "the storage may move";
-      return "the storage may move: " + field + " changes";
+      return "the storage may move, because " + field + " changes";
   }
 }
 
@@ -264,44 +313,20 @@ std::string how_to_keep(const LossCause& cause, std::string_view chart_or_kind) 
   }
 }
 
-// A value or a tenant's name is "hidden" if it comes from a ConfigMap that the webhook fetched. The
-// sender of the request may have no right to read that ConfigMap, so no finding may quote it.
-//
 // Returns a hint that shows neither a hidden retention nor the field that sets it.
 std::string how_to_keep_hidden(const LossCause& cause, std::string_view chart_or_kind,
                                std::string_view namespace_name) {
+  if (cause.shows_removed_entry()) return "to keep them, keep the tenant's overrides";
   const ShellCommand tenants_command{"tempo-admission", "tenants", "--cluster", "-n",
                                      namespace_name};
   const std::string where_to_look = " (" + tenants_command.text() + " shows it)";
   if (!cause.edited_tenant.empty())
-    return "to keep them, set compaction.block_retention in the tenant's overrides to its current "
-           "retention" +
+    return "to keep them, set compaction.block_retention in the tenant's overrides to " +
+           std::string(cause.shows_added_entry() ? "the default" : "its current retention") +
            where_to_look;
   return (cause.hidden.after ? "keep the current retention"
                              : how_to_set_for_all(cause, chart_or_kind, "the current retention")) +
          where_to_look;
-}
-
-// Lists the affected tenants without the hidden names.
-std::string visible_tenants_text(std::span<const LossCause> causes) {
-  std::vector<LossCause> visible_causes;
-  std::ranges::copy_if(causes, std::back_inserter(visible_causes),
-                       [](const LossCause& cause) { return !cause.hidden.tenant; });
-  if (visible_causes.empty()) return "some tenants";
-  return affected_tenants_text(visible_causes) +
-         (visible_causes.size() < causes.size() ? ", and others" : "");
-}
-
-std::string hidden_retention_loss_message(std::span<const LossCause> causes) {
-  const LossCause& cause = causes.front();
-  const std::string text = visible_tenants_text(causes) + ": retention ";
-  if (!cause.is_certain()) return text + "changes";
-  const bool shows_value = std::ranges::all_of(causes, [&](const LossCause& other) {
-    return !other.hidden.after && other.after->is_same(*cause.after);
-  });
-  return text + "gets shorter; " +
-         (shows_value ? "traces older than " + retention_text(*cause.after) : "older traces") +
-         " are deleted";
 }
 
 }  // namespace
@@ -368,8 +393,7 @@ Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_v
                                 std::string_view namespace_name) {
   const LossCause& cause = causes.front();
   const bool is_retention = cause.kind == LossCause::Kind::retention;
-  std::string message =
-      is_retention ? hidden_retention_loss_message(causes) : other_loss_message(cause);
+  std::string message = is_retention ? retention_loss_message(causes) : other_loss_message(cause);
   if (!cause.is_certain()) message += "; traces may be lost";
   // Only a hint about a retention quotes values, so any other cause gets its general hint.
   Diagnostic description =
@@ -387,7 +411,7 @@ Diagnostic describe_secret_retention(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   Diagnostic description = diagnostic(
       is_certain ? code::change_loses_traces : code::change_not_known, Position(),
-      is_certain ? "a retention gets shorter; older traces are deleted"
+      is_certain ? "a retention would fall; older traces would be deleted"
                  : "a retention may get shorter; traces may be lost: " + std::string(cause.missing),
       "keep the old retention; its value is not shown, because it may be in a Secret");
   description.from_policy = true;

@@ -1,5 +1,5 @@
-// These functions word the findings about a change that loses stored traces, such as "shop:
-// retention 30d -> 14d; traces older than 14d are deleted". A LossCause is one way in which the
+// These functions word the findings about a change that loses stored traces, such as "the
+// retention of tenant 'shop' would fall from 30d to 14d". A LossCause is one way in which the
 // change loses traces, and points to the old and the new value of a setting.
 #pragma once
 

@@ -66,11 +66,6 @@ bool edits_an_entry(const LossCause& cause) {
   return !cause.edited_tenant.empty();
 }
 
-// Whether a hidden tenant had an entry is hidden too.
-bool adds_an_entry(const LossCause& cause) {
-  return cause.adds_overrides && !cause.hidden.tenant;
-}
-
 // Causes with equal keys share a finding. The key has every fact that shapes the finding's text.
 // Hidden values are left out, because the grouping would reveal which of them are equal.
 struct CauseGroupKey {
@@ -105,7 +100,7 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
           .new_value = cause.hidden.after ? "" : suggested_new_value(cause),
           .edits_an_entry = edits_an_entry(cause),
-          .adds_an_entry = adds_an_entry(cause),
+          .adds_an_entry = cause.shows_added_entry(),
           .is_confirmed_as_removal =
               cause.hidden.after && cause.removes_overrides && !hides_edited_tenant(cause),
           .rests_on_neighbour = cause.rests_on_neighbour(),
@@ -209,7 +204,11 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
     hint = "this undoes the last change, so it needs no confirmation";
     return;
   }
-  if (first.rests_on_neighbour() && !context.neighbour.empty())
+  const bool adds_tenants = std::ranges::all_of(group.causes, &LossCause::shows_added_entry);
+  if (adds_tenants)
+    start_hint_with(finding.what,
+                    "a new tenant has no traces to lose, but one that has used the defaults does");
+  else if (first.rests_on_neighbour() && !context.neighbour.empty() && !first.shows_removed_entry())
     hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
   if (first.lasts_until_restart)
     hint +=
@@ -217,10 +216,6 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
         "tenants";
   const auto naming = naming_of(group, context);
   if (group.confirmed_by != nullptr || !naming) return;
-  if (std::ranges::all_of(group.causes, adds_an_entry))
-    hint += group.causes.size() == 1
-                ? "; this tenant had no entry, so confirm only if it has sent no traces"
-                : "; these tenants had no entry, so confirm only if they have sent no traces";
   offer_confirmation(group.causes, *naming, context, finding);
 }
 

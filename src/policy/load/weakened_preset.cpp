@@ -124,7 +124,7 @@ std::vector<WeakenedSetting> with_audits_joined(std::vector<WeakenedSetting> set
   if (count < 2) return settings;
   const PolicyTree* first = std::ranges::find_if(settings, &WeakenedSetting::audits)->entry;
   std::erase_if(settings, [](const WeakenedSetting& setting) { return setting.audits(); });
-  settings.push_back({first, "all that " + std::to_string(count) + " settings only audit",
+  settings.push_back({first, "the writes that " + std::to_string(count) + " checks only audit",
                       "to enforce them, change each 'audit' to 'enforce'"});
   return settings;
 }

@@ -19,6 +19,7 @@
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/field.hpp"
 
@@ -59,6 +60,21 @@ std::string in_unit_of(const tempo::FieldValue& bound, long double number,
   return (rounded == thousandths ? "" : "about ") +
          thousandths_as_decimal(static_cast<std::uint64_t>(rounded)) + std::string(unit) +
          after_number;
+}
+
+std::string but_at_most(const tempo::FieldValue& max) {
+  return ", but the policy allows at most " + max.text;
+}
+
+std::string but_at_least(const tempo::FieldValue& min) {
+  return ", but the policy requires at least " + min.text;
+}
+
+std::string bound_to_write(const Limit& limit, const Diagnostic& fault) {
+  const bool is_too_low = fault.code == code::tenants_below_minimum.code;
+  const auto& bound = is_too_low ? limit.min : limit.max;
+  if (!is_about_bound(fault) || !bound || as_in_entry(*bound) == bound->text) return {};
+  return "write " + as_in_entry(*bound) + (is_too_low ? " or more" : " or less");
 }
 
 std::string as_in_entry(const tempo::FieldValue& value) {

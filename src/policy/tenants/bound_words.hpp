@@ -35,4 +35,12 @@ void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic&
 [[nodiscard]] BrokenLimit broken_limit(const Limit& limit, std::string_view subject,
                                        std::string_view field);
 
+// These end a message that has named the value. A team must not take the bound for Tempo's own.
+[[nodiscard]] std::string but_at_most(const tempo::FieldValue& max);
+[[nodiscard]] std::string but_at_least(const tempo::FieldValue& min);
+
+// Tempo refuses a size such as "50MB", which a reader would copy from the message. Returns a hint
+// with the plain number for such a bound, and "" for any other fault.
+[[nodiscard]] std::string bound_to_write(const Limit& limit, const Diagnostic& fault);
+
 }  // namespace tempo_admission::policy

@@ -99,7 +99,9 @@ Diagnostic change_fault(const FindingInfo& info, const FieldsPair& pair, const s
   const auto before = all_of(pair.before, path);
   const auto after = all_of(pair.after, path);
   const bool is_present = !after.empty() && after.front()->value.position.known();
-  return tenant_fault(info, path + " " + what + ": " + text_of(before) + " -> " + text_of(after),
+  return tenant_fault(info,
+                      path + " would change from " + text_of(before) + " to " + text_of(after) +
+                          ", but the policy " + what,
                       pair.tenant.name + "." + path,
                       is_present ? after.front()->value.position : pair.tenant.position);
 }
@@ -119,9 +121,8 @@ std::optional<Diagnostic> check_max_change(const MaximumChange& most, const Fiel
   if (!exceeds_percentage(most, pair.before, pair.after)) return std::nullopt;
   auto step = step_in_place_of(most, pair.before, pair.after, limits_of(pair.tenant, most.path));
   if (!step) return std::nullopt;
-  Diagnostic what =
-      change_fault(code::tenants_change_too_large, pair, most.path,
-                   "may change by at most " + std::to_string(most.percent) + " % at a time");
+  Diagnostic what = change_fault(code::tenants_change_too_large, pair, most.path,
+                                 "allows at most " + std::to_string(most.percent) + " % at a time");
   what.hint = *std::move(step);
   return what;
 }
@@ -129,7 +130,7 @@ std::optional<Diagnostic> check_max_change(const MaximumChange& most, const Fiel
 // A stored value that breaks a limit blocks every edit of its entry, so the entry itself must go.
 Diagnostic changed_immutable(const std::string& path, const FieldsPair& pair,
                              const tempo::Tenant& stored, const FindLimits& limits_of) {
-  Diagnostic what = change_fault(code::tenants_immutable_field, pair, path, "must not change");
+  Diagnostic what = change_fault(code::tenants_immutable_field, pair, path, "allows no change");
   const auto is_broken = [&](const Limit* limit) { return breaks(*limit, stored, pair.before); };
   if (std::ranges::any_of(limits_of(stored, path).refusing, is_broken))
     what.hint = "the stored value breaks a limit, so remove the entry, and then add it again";
@@ -224,11 +225,13 @@ void check_hidden_changes(const ChangeRules& rules, const std::vector<TenantPair
     const tempo::Tenant& stored = *pair.before;
     const auto add = [&](const FindingInfo& info, const std::string& path) {
       if (!found.wants(info)) return;
-      found.note(stored.name, tenant_fault(info,
-                                           path + " may change: tenant '" + stored.name +
-                                               "' depends on the environment (${...})",
-                                           stored.name + "." + path, {},
-                                           "write the tenant's name and fields without ${...}"));
+      found.note(
+          stored.name,
+          tenant_fault(info,
+                       path + " may change: tenant '" + stored.name +
+                           "' depends on the environment (${...}), so the policy cannot be checked",
+                       stored.name + "." + path, {},
+                       "write the tenant's name and fields without ${...}"));
     };
     if (!rules.immutable.empty()) add(code::tenants_immutable_field, rules.immutable.front());
     const TenantFields fields(stored);
@@ -246,10 +249,12 @@ void check_removals(const ChangeRules& rules, const std::vector<std::string>& re
   for (const auto& tenant : removed) {
     if (!found.wants(code::tenants_removed)) return;
     if (names.contains(tenant)) continue;
-    found.note(tenant, tenant_fault(code::tenants_removed,
-                                    "tenant '" + tenant + "' would be removed", tenant, {},
-                                    "to allow it, annotate the ConfigMap with " +
-                                        rules.removal_annotation + ": " + as_announced(tenant)));
+    found.note(tenant,
+               tenant_fault(code::tenants_removed,
+                            "tenant '" + tenant + "' would be removed, but the policy protects it",
+                            tenant, {},
+                            "to allow it, annotate the ConfigMap with " + rules.removal_annotation +
+                                ": " + as_announced(tenant)));
   }
 }
 
@@ -262,7 +267,7 @@ Diagnostics check_deletion(const TextRule& rule, const std::vector<std::string>&
   if (is_announced) return {};
   return {caller_fault(
       code::tenants_delete_protected,
-      "this ConfigMap is protected because it contains tenants: " + name_list(tenants),
+      "the policy protects this ConfigMap, because it contains tenants: " + name_list(tenants),
       rule.changes.removal_annotation.empty()
           ? reason_or(rule, "turn off deleteProtection")
           : "list all of them in the annotation " + rule.changes.removal_annotation + " first")};
@@ -305,9 +310,10 @@ Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& re
                           Asker asker) {
   if (rule.allowed_changers.empty() || is_allowed_changer(rule, request, asker)) return {};
   if (request.operation == kube::Operation::remove && is_being_taken_down(request)) return {};
-  return {caller_fault(code::tenants_changer_not_allowed,
-                       "'" + std::string(request.username) + "' may not change these tenants",
-                       reason_or(rule, "ask one of the allowedChangers"))};
+  return {caller_fault(
+      code::tenants_changer_not_allowed,
+      "the policy does not let '" + std::string(request.username) + "' change these tenants",
+      reason_or(rule, "ask one of the allowedChangers"))};
 }
 
 void check_changes(const TextRule& rule, const FileDiff& diff,
@@ -329,7 +335,7 @@ void check_changes(const TextRule& rule, const FileDiff& diff,
 }
 
 WayOfLeaving by_labels(const TextRule& rule) {
-  return {.message = "rule '" + rule.name +
+  return {.message = "the policy's rule '" + rule.name +
                      "' would no longer check these tenants, but the ConfigMap keeps them",
           .hint = "keep the labels"};
 }

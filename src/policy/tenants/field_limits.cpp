@@ -19,7 +19,7 @@ namespace tempo_admission::policy {
 namespace {
 
 constexpr const char* not_checkable =
-    "depends on the environment (${...}), so the limit cannot be checked";
+    "depends on the environment (${...}), so the policy's limit cannot be checked";
 
 constexpr std::array<std::pair<std::string_view, ZeroMeans>, 23> meanings = {{
     {"ingestion.rate_limit_bytes", ZeroMeans::nothing},
@@ -75,9 +75,8 @@ void check_range(const Limit& limit, const tempo::FieldValue& value, Complaints&
   const auto meaning = sign <= 0 ? zero_means(limit.path) : ZeroMeans::zero;
   if (meaning == ZeroMeans::unlimited || meaning == ZeroMeans::unlimited_if_written) {
     if (limit.max)
-      out.emplace_back(&code::tenants_unlimited, "is " + value.text +
-                                                     ", which means unlimited; at most " +
-                                                     limit.max->text + " is allowed");
+      out.emplace_back(&code::tenants_unlimited,
+                       "is " + value.text + ", which means unlimited" + but_at_most(*limit.max));
     if (limit.max || sign == 0) return;
   }
   const auto beside = [&](const tempo::FieldValue& bound) {
@@ -85,10 +84,10 @@ void check_range(const Limit& limit, const tempo::FieldValue& value, Complaints&
   };
   if (limit.min && !(compare(value, *limit.min) >= 0))
     out.emplace_back(&code::tenants_below_minimum,
-                     "is " + beside(*limit.min) + "; at least " + limit.min->text + " is required");
+                     "is " + beside(*limit.min) + but_at_least(*limit.min));
   if (limit.max && !(compare(value, *limit.max) <= 0))
     out.emplace_back(&code::tenants_above_maximum,
-                     "is " + beside(*limit.max) + "; at most " + limit.max->text + " is allowed");
+                     "is " + beside(*limit.max) + but_at_most(*limit.max));
 }
 
 const std::vector<std::string>* list_in(const tempo::FieldValue& value) {
@@ -119,7 +118,7 @@ void check_allowed(const Limit& limit, const tempo::FieldValue& value, Complaint
   else if (std::ranges::none_of(limit.allowed, is_it))
     wrong = "is " + value.text;
   if (!wrong.empty())
-    out.emplace_back(&code::tenants_value_not_allowed, wrong + "; " + supported_values(limit));
+    out.emplace_back(&code::tenants_value_not_allowed, wrong + ", but " + supported_values(limit));
 }
 
 void check_pattern(const re2::RE2& pattern, const tempo::FieldValue& value, Complaints& out) {
@@ -132,13 +131,14 @@ void check_pattern(const re2::RE2& pattern, const tempo::FieldValue& value, Comp
     wrong = value.has_placeholder && !value.secret ? "has ${...}" : "is " + value.text;
   if (!wrong.empty())
     out.emplace_back(&code::tenants_pattern_mismatch,
-                     wrong + ", which does not match " + pattern.pattern());
+                     wrong + ", which does not match the policy's pattern " + pattern.pattern());
 }
 
 // No bound holds for a value from the environment; a pattern is about the text as written. A 0 that
 // selects Tempo's own setting is not the tenant's choice.
 Complaints check_value(const Limit& limit, const tempo::FieldValue& value) {
-  if (limit.forbidden) return {{&code::tenants_forbidden_field, "must not be set"}};
+  if (limit.forbidden)
+    return {{&code::tenants_forbidden_field, "is set, but the policy forbids that field"}};
   Complaints out;
   if (value.has_placeholder) {
     if (limit.refuses_placeholder(value))
@@ -173,8 +173,7 @@ class LimitCheck {
     const auto check_listed = [&](const std::string& path, Position position) {
       if (goes_on_ && forbids(limit_, path))
         note(path, position, code::tenants_forbidden_field,
-             "must not be set; the policy allows only " +
-                 first_few(limit_.allowed_fields, max_named));
+             "is set, but the policy allows only " + first_few(limit_.allowed_fields, max_named));
     };
     for (const auto* fields : {&tenant_.fields, &tenant_.unknown_fields})
       for (const tempo::Field& field : *fields)
@@ -232,7 +231,8 @@ class LimitCheck {
   }
 
   void check_absent() {
-    if (limit_.required) return note_absent(code::tenants_required_field, "must be set");
+    if (limit_.required)
+      return note_absent(code::tenants_required_field, "is not set, but the policy requires it");
     if (limit_.forbidden) return;
     const auto null = limit_.zero ? fields_.null_at(limit_.path) : std::nullopt;
     if (!null) return check_unwritten();
@@ -248,13 +248,13 @@ class LimitCheck {
     if (is_idle_ && !limit_.may_gain_processors) return;
     if (!allows_zero(limit_))
       return note_absent(code::tenants_value_not_allowed,
-                         "is not set, which means 0; " + supported_values(limit_));
+                         "is not set, which means 0, but " + supported_values(limit_));
     if (meaning == ZeroMeans::unlimited && limit_.max)
-      return note_absent(code::tenants_unlimited, "is not set, which means unlimited; at most " +
-                                                      limit_.max->text + " is allowed");
+      return note_absent(code::tenants_unlimited,
+                         "is not set, which means unlimited" + but_at_most(*limit_.max));
     if (meaning == ZeroMeans::nothing && limit_.min && sign_of(*limit_.min) > 0)
       note_absent(code::tenants_below_minimum,
-                  "is not set, which means 0; at least " + limit_.min->text + " is required");
+                  "is not set, which means 0" + but_at_least(*limit_.min));
   }
 
   // A field whose value could not be read is not absent.
@@ -267,8 +267,9 @@ class LimitCheck {
             const std::string& what) {
     constexpr std::size_t max_compared_bytes = 1024;
     if (!goes_on_) return;
-    Diagnostic fault =
-        tenant_fault(info, path + " " + what, tenant_.name + "." + path, position, limit_.reason);
+    Diagnostic fault = tenant_fault(info, path + " " + what, tenant_.name + "." + path, position);
+    fault.hint = bound_to_write(limit_, fault);
+    add_reason(fault, limit_.reason);
     if (const auto* field = fields_.find(path); field != nullptr && !field->value.secret)
       fault.offending_value = field->value.text.substr(0, max_compared_bytes);
     if (is_idle_) fault.detail = Detail::may_gain_processors;
@@ -331,10 +332,10 @@ Diagnostics check_hidden_tenants(const TextRule& rule, const std::vector<Limit>&
   if (std::ranges::any_of(limits, is_checked)) unknown = "limits";
   if (limits_names(rule)) unknown += unknown.empty() ? "names" : " and names";
   if (unknown.empty()) return {};
-  return {tenant_fault(
-      code::tenants_placeholder,
-      "the tenants depend on the environment (${...}), so " + unknown + " cannot be checked",
-      "overrides", {})};
+  return {tenant_fault(code::tenants_placeholder,
+                       "the tenants depend on the environment (${...}), so " + unknown +
+                           " cannot be checked against the policy",
+                       "overrides", {})};
 }
 
 bool forbids(const Limit& limit, std::string_view path) {

@@ -41,36 +41,37 @@ bool fits_charset(NameCharset charset, std::string_view name) {
 
 std::string why_not_allowed(const TenantNameRules& rules, const Globs& allowed) {
   constexpr std::size_t max_named = 3;
-  if (rules.allow_by_namespace.empty()) return "is not on the list of allowed tenants";
-  return "is not allowed in this namespace, which may have only " + first_few(allowed, max_named);
+  if (rules.allow_by_namespace.empty()) return "is not on the policy's list of allowed tenants";
+  return "is not allowed in this namespace, where the policy allows only " +
+         first_few(allowed, max_named);
 }
 
 void check_name(const TenantNameRules& rules, const Globs& allowed, const TenantName& tenant,
                 Diagnostics& out) {
   const auto name = tenant.name;
   const auto note = [&](const FindingInfo& info, const std::string& what) {
-    out.push_back(
-        tenant_fault(info, "the tenant name " + what, std::string(name), tenant.position));
+    out.push_back(tenant_fault(info, "the name " + what, std::string(name), tenant.position));
     out.back().tenant_name = name;
   };
   if (!fits_charset(rules.charset, name))
     note(code::tenants_name_charset,
-         "may only contain " + std::string(charset_of(rules.charset).words));
+         "breaks the policy, which allows only " + std::string(charset_of(rules.charset).words));
   if (name.size() < rules.min_length)
-    note(code::tenants_name_length,
-         "is shorter than " + std::to_string(rules.min_length) + " characters");
+    note(code::tenants_name_length, "is shorter than the policy's minimum of " +
+                                        std::to_string(rules.min_length) + " characters");
   if (rules.max_length && name.size() > *rules.max_length)
-    note(code::tenants_name_length,
-         "is longer than " + std::to_string(*rules.max_length) + " characters");
+    note(code::tenants_name_length, "is longer than the policy's maximum of " +
+                                        std::to_string(*rules.max_length) + " characters");
   if (rules.pattern &&
       !re2::RE2::FullMatch(re2::StringPiece(name.data(), name.size()), *rules.pattern))
-    note(code::tenants_name_pattern, "does not match " + rules.pattern->pattern());
+    note(code::tenants_name_pattern,
+         "does not match the policy's pattern " + rules.pattern->pattern());
   if (std::find(rules.reserved.begin(), rules.reserved.end(), name) != rules.reserved.end())
-    note(code::tenants_name_reserved, "is reserved");
+    note(code::tenants_name_reserved, "is reserved by the policy");
   if (!allowed.empty() && !matches_any(allowed, name))
     note(code::tenants_name_not_allowed, why_not_allowed(rules, allowed));
   if (matches_any(rules.deny, name))
-    note(code::tenants_name_denied, "is on the list of denied tenants");
+    note(code::tenants_name_denied, "is on the policy's list of denied tenants");
 }
 
 void check_wildcard(const TextRule& rule, const std::vector<TenantName>& tenants,
@@ -79,13 +80,14 @@ void check_wildcard(const TextRule& rule, const std::vector<TenantName>& tenants
   const bool is_there = found != tenants.end();
   if (is_there && rule.names.wildcard == WildcardTenant::forbidden)
     out.push_back(tenant_fault(code::tenants_wildcard_forbidden,
-                               "the wildcard tenant \"*\" is not allowed", std::string(wildcard),
-                               found->position));
+                               "the policy forbids the wildcard tenant \"*\"",
+                               std::string(wildcard), found->position));
   if (!is_there && rule.names.wildcard == WildcardTenant::required)
-    out.push_back(tenant_fault(code::tenants_wildcard_required,
-                               "the wildcard tenant \"*\" is required, for tenants that are "
-                               "not listed",
-                               {}, {}));
+    out.push_back(
+        tenant_fault(code::tenants_wildcard_required,
+                     "the policy requires the wildcard tenant \"*\", for tenants that are "
+                     "not listed",
+                     {}, {}));
 }
 
 }  // namespace
@@ -124,8 +126,9 @@ void check_names(const TextRule& rule, std::optional<std::string_view> namespace
   if (rule.max_tenants && tenants.size() > *rule.max_tenants) {
     const auto& first_over = tenants[*rule.max_tenants];
     found.push_back(tenant_fault(code::tenants_too_many,
-                                 std::to_string(tenants.size()) + " tenants; at most " +
-                                     std::to_string(*rule.max_tenants) + " are allowed",
+                                 "the file has " + counted(tenants.size(), "tenant") +
+                                     ", but the policy allows at most " +
+                                     std::to_string(*rule.max_tenants),
                                  {}, first_over.position));
     found.back().offending_value = std::to_string(tenants.size());
   }

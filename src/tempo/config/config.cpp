@@ -51,8 +51,8 @@ void report_death(GoNode null, std::string_view path, Report& report) {
   report.add(code::config_dies_on_null, position_of(null), Path{.name = path}, [&] {
     const std::string name(path);
     if (name.empty())
-      return Message{"a file that is only null crashes Tempo", "write {} for all defaults"};
-    return Message{"an empty value (null) in '" + name + "' crashes Tempo",
+      return Message{"a file that is only null would crash Tempo", "write {} for all defaults"};
+    return Message{"an empty value (null) in '" + name + "' would crash Tempo",
                    "write {} for the defaults, or remove the key"};
   });
 }

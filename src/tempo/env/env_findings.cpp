@@ -27,9 +27,9 @@ Message bad_reference_words(const EnvProblem& problem) {
 Message describe_problem(const EnvProblem& problem) {
   if (problem.code == &code::env_bad_reference) return bad_reference_words(problem);
   if (problem.code == &code::env_negative_length)
-    return {
-        "'" + problem.reference + ":...}' has a negative length: Tempo crashes when it expands it",
-        "to cut off the end, use ${NAME%PATTERN}"};
+    return {"'" + problem.reference +
+                ":...}' has a negative length: Tempo would crash when it expands it",
+            "to cut off the end, use ${NAME%PATTERN}"};
   if (problem.code == &code::env_open_reference)
     return {"'" + problem.reference +
                 "...' is not closed in this value: Tempo reads the following lines as part of it",

@@ -77,7 +77,8 @@ void check_gzip(const OverridesSettings& settings, Report& report) {
   if (unpacking.contains(settings.version)) return;
   report.add(code::configmap_gzip_unsupported, {}, {}, [&] {
     return Message{"Tempo " + std::string(to_string(settings.version)) +
-                       " cannot read gzip files (since " + exact_name(unpacking.first()) + ")",
+                       " cannot read gzip files, which need " + exact_name(unpacking.first()) +
+                       " or later",
                    "store the file unpacked, under a key without .gz"};
   });
 }

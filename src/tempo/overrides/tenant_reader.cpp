@@ -146,9 +146,10 @@ void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const
 
 void TenantReader::check_reference(GoNode block, const Path& path) {
   report_.add(code::env_whole_tenant, position_of(block), path, [&] {
-    return Message{"tenant " + quoted_excerpt(path.text()) +
-                       " is only a ${...} variable: if it expands to nothing, running pods crash",
-                   "write the tenant's fields here, and use variables only for their values"};
+    return Message{
+        "tenant " + quoted_excerpt(path.text()) +
+            " is only a ${...} variable: if it expands to nothing, running pods would crash",
+        "write the tenant's fields here, and use variables only for their values"};
   });
 }
 
@@ -162,7 +163,7 @@ void TenantReader::check_null(GoNode key, const Path& path) {
   if (is_loaded) info.effect = Effect::fatal_later;
   report_.add(info, position_of(key), path, [&] {
     return Message{
-        "tenant " + quoted_excerpt(key.as_string()) + " is empty: running pods crash " +
+        "tenant " + quoted_excerpt(key.as_string()) + " is empty: running pods would crash " +
             (is_loaded ? "at the next scrape of /metrics" : "when they reload this"),
         "add limits or remove the line; `{}` does not help: every span would be refused"};
   });
@@ -251,10 +252,9 @@ std::string why_spans_are_refused(const Tenant& tenant,
   const bool has_burst = is_positive(tenant.field(required_rate_limits()[1]->path));
   const bool has_zero = std::ranges::any_of(
       missing, [&](const FieldSpec* spec) { return tenant.field(spec->path) != nullptr; });
-  return (has_burst ? "spans of this tenant are refused once its burst is used up: "
-                    : "every span of this tenant is refused: ") +
-         subject_of(missing) + (has_zero ? " not above 0" : " not set") +
-         ", and tenants do not inherit defaults";
+  return subject_of(missing) + (has_zero ? " not above 0" : " not set") +
+         ", so Tempo would refuse every span" + (has_burst ? " once the burst is used up" : "") +
+         "; tenants do not inherit defaults";
 }
 
 // A tenant replaces the defaults as a whole: a rate limit that is not set is 0.

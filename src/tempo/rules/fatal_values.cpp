@@ -37,34 +37,37 @@ constexpr std::array fatal_values = {
     // modules/generator/registry/job.go: time.NewTicker(interval)
     FatalValue{"metrics_generator.collection_interval",
                [](std::int64_t interval) { return interval < 0; },
-               "makes the metrics-generator panic: non-positive interval for NewTicker",
+               "would make the metrics-generator panic: non-positive interval for NewTicker",
                "write 15s to 5m, or remove the line to use Tempo's default"},
     // modules/distributor/queue/queue.go, New(): make(chan T, size)
     FatalValue{"metrics_generator.forwarder.queue_size",
                [](std::int64_t size) { return size < 0 || size > longest_channel; },
-               "crashes distributors within a minute, and every push of this tenant fails "
+               "would crash distributors within a minute, and every push of this tenant would fail "
                "(makechan: size out of range)",
                "write a number such as 100, or remove the line to use Tempo's default"},
-    FatalValue{"metrics_generator.forwarder.queue_size",
-               [](std::int64_t size) { return size >= affordable_queue; },
-               "makes distributors allocate 8 GiB or more at once for this tenant and crash (out "
-               "of memory)",
-               "write a number such as 100, or remove the line to use Tempo's default"},
+    FatalValue{
+        "metrics_generator.forwarder.queue_size",
+        [](std::int64_t size) { return size >= affordable_queue; },
+        "would make distributors allocate 8 GiB or more at once for this tenant and crash (out "
+        "of memory)",
+        "write a number such as 100, or remove the line to use Tempo's default"},
     // modules/distributor/queue/queue.go, StartWorkers(): wg.Add(1) for each worker
-    FatalValue{"metrics_generator.forwarder.workers",
-               [](std::int64_t workers) { return workers > max_workers; },
-               "crashes distributors: they start goroutines until they run out of memory or panic "
-               "(negative WaitGroup counter)",
-               "write a number such as 2, or remove the line to use Tempo's default"},
-    FatalValue{"metrics_generator.forwarder.workers",
-               [](std::int64_t workers) { return workers >= affordable_workers; },
-               "makes distributors start goroutines with 8 GiB of stacks or more and crash (out of "
-               "memory)",
-               "write a number such as 2, or remove the line to use Tempo's default"},
+    FatalValue{
+        "metrics_generator.forwarder.workers",
+        [](std::int64_t workers) { return workers > max_workers; },
+        "would crash distributors: they start goroutines until they run out of memory or panic "
+        "(negative WaitGroup counter)",
+        "write a number such as 2, or remove the line to use Tempo's default"},
+    FatalValue{
+        "metrics_generator.forwarder.workers",
+        [](std::int64_t workers) { return workers >= affordable_workers; },
+        "would make distributors start goroutines with 8 GiB of stacks or more and crash (out of "
+        "memory)",
+        "write a number such as 2, or remove the line to use Tempo's default"},
     // tempodb/blockselector, windowForTime(): t.Unix() / int64(window / time.Second)
     FatalValue{"compaction.compaction_window",
                [](std::int64_t window) { return window > 0 && window < second; },
-               "makes compaction of this tenant's blocks panic (integer divide by zero)",
+               "would make compaction of this tenant's blocks panic (integer divide by zero)",
                "write 1s or more, for example 1h, or remove the line to use Tempo's default"},
 };
 
@@ -141,7 +144,7 @@ std::vector<FatalField> fatal_pairs(const Tenant& tenant, Version version, Versi
       (both || notes.stops(version, VersionSet::before(Version::v3_0))))
     found.push_back(
         {trace_id_label,
-         {quoted_excerpt(*label) + " makes the metrics-generator panic: "
+         {quoted_excerpt(*label) + " would make the metrics-generator panic: "
                                    "native histograms do not accept this label",
           "write at most 96 characters that do not start with __, for example traceID"}});
   const auto unchecked = VersionSet::before(both ? Version::v2_10 : Version::v2_9);
@@ -149,7 +152,7 @@ std::vector<FatalField> fatal_pairs(const Tenant& tenant, Version version, Versi
     if (!is_unsorted(tenant, path) || !notes.stops(version, unchecked)) continue;
     found.push_back(
         {path,
-         {"buckets that are not in ascending order make the metrics-generator panic where "
+         {"buckets that are not in ascending order would make the metrics-generator panic where "
           "generate_native_histograms is " +
               *mode,
           "sort them, and remove duplicates and nulls"}});

@@ -255,14 +255,14 @@ def test_the_charts_empty_opencensus_is_left_alone(tmp_path, port):
     assert findings(".", cwd=tmp_path) == []
 
 
-@pytest.mark.parametrize(("limits", "start"), [
-    ("burst_size_bytes: 1000", "spans of this tenant are refused once its burst is used up"),
-    ("burst_size_bytes: 1000, rate_limit_bytes: 0", "spans of this tenant are refused once its burst is used up"),
-    ("rate_limit_bytes: 1000", "every span of this tenant is refused"),
+@pytest.mark.parametrize(("limits", "words"), [
+    ("burst_size_bytes: 1000", "would refuse every span once the burst is used up"),
+    ("burst_size_bytes: 1000, rate_limit_bytes: 0", "would refuse every span once the burst is used up"),
+    ("rate_limit_bytes: 1000", "would refuse every span;"),
 ])
-def test_a_burst_without_a_rate_lasts_a_while(limits, start):
+def test_a_burst_without_a_rate_lasts_a_while(limits, words):
     [found] = findings("--tempo-version", "3.0", "--overrides", "-", stdin="overrides: {a: {ingestion: {" + limits + "}}}")
-    assert found["message"].startswith(start)
+    assert words in found["message"]
 
 
 @pytest.mark.parametrize(("tag", "valid", "refused"), [("2.7.2", "", "compaction."), ("2.8.2", "compaction.", "")])

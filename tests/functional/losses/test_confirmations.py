@@ -114,7 +114,7 @@ def test_a_refusal_has_the_safe_edit_and_then_one_confirmation(cluster):
     refused = cluster.write(objects_of(replace(values, tenants={"noisy": None}))[0])
     said = refused.refusal + str(refused.warnings)
     assert said.index("set compaction.block_retention") < said.index("tenants --cluster -n tempo") < said.index("newValue")
-    assert refused.refusal.count("newValue") == str(refused.warnings).count("newValue") == 1 and not re.search(r"\b(77d|1848h)", said)
+    assert said.count("newValue") == 1 and not re.search(r"\b(77d|1848h)", said)
 
 
 def test_an_owners_entry_names_one_change_and_a_near_day(owned):

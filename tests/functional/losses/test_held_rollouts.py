@@ -51,7 +51,7 @@ def start(cluster, request):
 
 def test_the_workload_waits_for_its_file_and_rolls_with_the_retry(cluster, start):
     config, compactor = apply(cluster, replace(start, retention=2))
-    assert compactor.refusal == f"it waits for the update of ConfigMap 'pier-config' {HELD}"
+    assert compactor.refusal == f"ConfigMap 'pier-config' was not updated, so fix its error first. {HELD}"
     assert not compactor.warnings
     cluster.confirm(config.confirmations)
     assert is_quiet(apply(cluster, replace(start, retention=2))[1])
@@ -84,8 +84,9 @@ def test_a_tools_label_locks_no_release_out_and_causes_no_warning(cluster, chart
 def test_a_compactor_that_comes_before_its_file_gets_no_confirmation(cluster):
     apply(cluster, replace(START, chart="tempo-distributed", major=3, retention=90))
     config, compactor = apply(cluster, replace(START, chart="tempo-distributed"))
-    assert config.confirmations and "to confirm it" in config.warnings[1]
-    assert "'pier-config' was probably refused; an earlier warning or the Event Refused says why [change/loses-traces]" in compactor.refusal
+    assert config.confirmations and "To confirm it" in config.warnings[1]
+    assert "'pier-config' was probably refused. An earlier warning or the Event Refused says why." in compactor.refusal
+    assert "[change/loses-traces]" in compactor.refusal
     assert not compactor.confirmations and not compactor.warnings
 
 
@@ -133,10 +134,10 @@ def test_a_workload_is_not_held_if_its_manager_has_written_the_configmap_since(c
 def test_without_proof_the_confirmed_write_says_what_it_loses_and_to_restart(cluster):
     apply(cluster, START)
     config, compactor = apply(cluster, replace(START, retention=2))
-    assert is_quiet(compactor) and config.refusal.endswith("then restart the pods that do not roll")
+    assert is_quiet(compactor) and config.refusal.endswith("restart each pod of Tempo that has not restarted by itself.")
     cluster.confirm(config.confirmations)
     loss, restart = apply(cluster, replace(START, retention=2))[0].warnings
-    assert "confirmed: " in loss and "30d → 2d" in loss
+    assert "confirmed: " in loss and "30d to 2d" in loss
     selector = "app.kubernetes.io/instance=pier,app.kubernetes.io/name=tempo,"
     assert f"kubectl -n tempo rollout restart deployment,statefulset -l '{selector}" in restart
 
@@ -194,7 +195,7 @@ def test_new_tenants_are_compared_with_the_stored_file_of_the_same_configmap(clu
 
 def test_a_bucket_in_a_flag_needs_no_configmap(cluster):
     assert cluster.write(workload(args=["-storage.trace.gcs.bucket=one"])).is_allowed
-    assert "the storage moves" in cluster.write(workload(args=["-storage.trace.gcs.bucket=two"])).refusal
+    assert "storage would move" in cluster.write(workload(args=["-storage.trace.gcs.bucket=two"])).refusal
 
 
 def test_removing_the_key_needs_a_confirmation(cluster, start):
@@ -202,6 +203,6 @@ def test_removing_the_key_needs_a_confirmation(cluster, start):
     warned = update(config_of(start), emptied)
     assert warned["allowed"] and codes_in(warned) == ["change/not-known"]
     refused = cluster.write(emptied)
-    assert "tempo.yaml is removed" in refused.refusal
+    assert "tempo.yaml would be removed" in refused.refusal
     cluster.confirm(refused.confirmations)
     assert cluster.write(emptied).is_allowed

@@ -28,21 +28,21 @@ PLAIN = Tempo()
 SHORT = Tempo(retention="120h")
 OWN = Tempo(tenants={"maps": kept("2400h")})
 LOCAL = {"backend": "local", "local": {"path": "/data/blocks"}, "wal": {"path": "/data/wal"}}
-SHORTENED = "tenants without overrides: retention 60d → 5d; traces older than 5d are deleted"
+SHORTENED = "the retention of tenants without overrides would fall from 60d to 5d; traces older than 5d would be deleted"
 
 
-def shorter(who, before, after):
-    return f"{who}: retention {before} → {after}; traces older than {after} are deleted"
+def shorter(who, before, after, cause="the retention of {} would fall"):
+    return f"{cause.format(who)} from {before} to {after}; traces older than {after} would be deleted"
 
 
 RETENTIONS = {
-    "its own value": (OWN, Tempo(tenants={"maps": kept("96h")}), shorter("maps", "100d", "4d")),
-    "its own 0 is that of the process": (OWN, Tempo(tenants={"maps": kept("0s")}), shorter("maps", "100d", "60d")),
-    "a block goes": (OWN, PLAIN, shorter("maps", "100d", "60d")),
+    "its own value": (OWN, Tempo(tenants={"maps": kept("96h")}), shorter("tenant 'maps'", "100d", "4d")),
+    "its own 0 is that of the process": (OWN, Tempo(tenants={"maps": kept("0s")}), shorter("tenant 'maps'", "100d", "60d")),
+    "a block goes": (OWN, PLAIN, shorter("tenant 'maps'", "100d", "60d", "removing {} would cut its retention")),
     "a block comes, and inherits nothing": (
         Tempo(defaults=kept("2400h")),
         Tempo(defaults=kept("2400h"), tenants={"maps": {}}),
-        shorter("maps", "100d", "60d"),
+        shorter("tenant 'maps'", "100d", "60d", "the new entry for {} would cut its retention"),
     ),
     "the wildcard comes": (PLAIN, Tempo(tenants={"*": kept("120h")}), SHORTENED),
     "the defaults": (PLAIN, Tempo(defaults=kept("120h")), SHORTENED),
@@ -51,13 +51,14 @@ RETENTIONS = {
     "compaction is enabled again": (
         Tempo(tenants={"maps": {"compaction_disabled": True}}),
         Tempo(tenants={"maps": {"compaction_disabled": False}}),
-        shorter("maps", "unlimited", "60d"),
+        shorter("tenant 'maps'", "unlimited", "60d"),
     ),
-    "the 0 of the process": (PLAIN, Tempo(retention="0s"), "tenants without overrides: retention 60d → 0; all traces are deleted"),
+    "the 0 of the process": (PLAIN, Tempo(retention="0s"),
+                             "the retention of tenants without overrides would fall from 60d to 0; all traces would be deleted"),
     "many tenants with one cause": (
         Tempo(tenants={name: kept("2400h") for name in "abcde"}),
         Tempo(tenants={name: kept("96h") for name in "abcde"}),
-        shorter("a, b, c and 2 more", "100d", "4d"),
+        shorter("tenants 'a', 'b', 'c' and 2 more", "100d", "4d"),
     ),
 }
 
@@ -112,13 +113,13 @@ def only_overrides(tempo):
 
 
 CHANGES = {
-    "backend": (stored(s3()), stored({"backend": "gcs", "gcs": {"bucket_name": "spans"}}), LOSS, "storage moves.*backend"),
-    "bucket": (helm_release(PLAIN), helm_release(Tempo(storage=s3("spans-2"))), LOSS, "storage moves.*bucket"),
-    "prefix": (stored(s3()), stored(s3(prefix="west")), LOSS, "storage moves.*prefix"),
-    "path": (with_volumes("kept:/data"), with_volumes("kept:/data", path="/data/traces"), LOSS, "storage moves.*path"),
+    "backend": (stored(s3()), stored({"backend": "gcs", "gcs": {"bucket_name": "spans"}}), LOSS, "storage would move.*backend"),
+    "bucket": (helm_release(PLAIN), helm_release(Tempo(storage=s3("spans-2"))), LOSS, "storage would move.*bucket"),
+    "prefix": (stored(s3()), stored(s3(prefix="west")), LOSS, "storage would move.*prefix"),
+    "path": (with_volumes("kept:/data"), with_volumes("kept:/data", path="/data/traces"), LOSS, "storage would move.*path"),
     "endpoint": (stored(s3()), stored(s3(endpoint="other.example.org")), NOT_KNOWN, "endpoint"),
-    "volume": (single_binary(True), single_binary(False), LOSS, "volume .* is dropped"),
-    "a volume of Compose": (with_volumes("traces:/data"), with_volumes(), LOSS, "volume .* is dropped"),
+    "volume": (single_binary(True), single_binary(False), LOSS, "volume .* would be dropped"),
+    "a volume of Compose": (with_volumes("traces:/data"), with_volumes(), LOSS, "volume .* would be dropped"),
     "a claim of another release": (single_binary(True), single_binary(True, name="spans"), NOT_KNOWN, "volume"),
     "a claim in another namespace": (
         single_binary(True, namespace="a"),
@@ -126,12 +127,12 @@ CHANGES = {
         f"{LOSS}|{NOT_KNOWN}",
         "volume",
     ),
-    "bundled store": (with_minio(True), with_minio(False), LOSS, "MinIO is dropped"),
+    "bundled store": (with_minio(True), with_minio(False), LOSS, "MinIO would be dropped"),
     "multitenancy off": (manifests(PLAIN), manifests(Tempo(multitenancy=False)), LOSS, "switched off"),
     "multitenancy on": (manifests(Tempo(multitenancy=False)), manifests(PLAIN), LOSS, "switched on.*single-tenant"),
-    "a key that the new chart does not read": (with_chart("2.26.2"), with_chart("3.3.0"), LOSS, "60d → 2d"),
-    "TempoStack": (stack("1440h"), stack("120h"), LOSS, "60d → 5d"),
-    "beside an unknown value": (with_secret_key(PLAIN), with_secret_key(SHORT), LOSS, "60d → 5d"),
+    "a key that the new chart does not read": (with_chart("2.26.2"), with_chart("3.3.0"), LOSS, "60d to 2d"),
+    "TempoStack": (stack("1440h"), stack("120h"), LOSS, "60d to 5d"),
+    "beside an unknown value": (with_secret_key(PLAIN), with_secret_key(SHORT), LOSS, "60d to 5d"),
     "the default of a variable": (expanding("${KEEP:-1440h}"), expanding("${KEEP:-120h}"), NOT_KNOWN, "KEEP"),
     "a variable in .env": (with_dotenv("1440h"), with_dotenv("120h"), NOT_KNOWN, "KEEP"),
     "a variable without a value": (expanding("1440h"), expanding("${KEEP}", environment=["KEEP"]), NOT_KNOWN, "KEEP"),
@@ -139,7 +140,7 @@ CHANGES = {
         only_overrides(OWN),
         only_overrides(Tempo(tenants={"maps": kept("0s")})),
         NOT_KNOWN,
-        "maps: .*100d → unknown.*tempo.yaml",
+        "'maps' would change from 100d.*tempo.yaml",
     ),
 }
 
@@ -258,7 +259,7 @@ def test_tenants_shows_losses_first(tmp_path, form):
     lines = (
         PullRequest(tmp_path, helm_release(before), helm_release(after)).run("tenants", ".", "--format", form).stdout.decode().splitlines()
     )
-    assert shorter("maps", "100d", "4d") in lines[0] and any("ads" in line for line in lines[1:])
+    assert shorter("tenant 'maps'", "100d", "4d") in lines[0] and any("ads" in line for line in lines[1:])
 
 
 def test_an_error_in_staging_does_not_excuse_one_in_production(tmp_path):

@@ -29,15 +29,15 @@ def misspelt(one, key):
 
 
 LOSSES = {
-    "a tenant's retention": (overrides(OWN.tenants), overrides(OWN.tenants | {"maps": kept("96h")}), "maps: retention 100d → 4d"),
-    "a block goes": (overrides(OWN.tenants), overrides({"*": kept("120h")}), "maps: retention 100d → 5d"),
-    "the process's retention": (config(), config(retention="120h"), "60d → 5d"),
-    "an upgrade of the chart": (from_chart("2.26.2"), from_chart("3.3.0", version="3.0", retention="48h"), "60d → 2d"),
-    "an upgrade to Tempo's default": (config(), config(version="3.0", retention=None), "60d → 14d"),
-    "backend": (config(), config(storage={"backend": "gcs", "gcs": {"bucket_name": "spans"}}), "the storage moves"),
-    "bucket": (config(), config(storage=s3("spans-2")), "the storage moves"),
-    "prefix": (config(), config(storage=s3(prefix="west")), "the storage moves"),
-    "multitenancy": (config(), config(multitenancy=False), "multitenancy is switched off"),
+    "a tenant's retention": (overrides(OWN.tenants), overrides(OWN.tenants | {"maps": kept("96h")}), "'maps' would fall from 100d to 4d"),
+    "a block goes": (overrides(OWN.tenants), overrides({"*": kept("120h")}), "tenant 'maps' would cut its retention from 100d to 5d"),
+    "the process's retention": (config(), config(retention="120h"), "60d to 5d"),
+    "an upgrade of the chart": (from_chart("2.26.2"), from_chart("3.3.0", version="3.0", retention="48h"), "60d to 2d"),
+    "an upgrade to Tempo's default": (config(), config(version="3.0", retention=None), "60d to 14d"),
+    "backend": (config(), config(storage={"backend": "gcs", "gcs": {"bucket_name": "spans"}}), "storage would move"),
+    "bucket": (config(), config(storage=s3("spans-2")), "storage would move"),
+    "prefix": (config(), config(storage=s3(prefix="west")), "storage would move"),
+    "multitenancy": (config(), config(multitenancy=False), "would be switched off"),
 }
 BOTH_FILES = pytest.mark.parametrize("name", ["a tenant's retention", "the process's retention"])
 
@@ -54,7 +54,7 @@ def test_a_loss_is_a_warning_until_the_policy_makes_it_an_error(policy, before, 
 def test_what_the_object_does_not_show_is_not_known_and_not_refused(policy):
     response = update(overrides({"maps": kept("2400h"), "ads": {}}), overrides({"ads": {}}), "--policy", policy(REFUSE_LOSSES))
     assert response["allowed"] and codes_in(response) == [NOT_KNOWN]
-    assert "maps: retention 100d → unknown" in response["warnings"][0]
+    assert "'maps' would change from 100d" in response["warnings"][0]
     assert "tempo.yaml is in another object" in response["auditAnnotations"]["loses-traces"]
 
 
@@ -87,7 +87,7 @@ def test_the_hint_names_the_value_of_the_new_chart(policy):
 
 def test_refusing_losses_enforces_nothing_else_in_tempo_yaml(policy):
     response = update(config(), misspelt(config(), "max_bytes_per_tag_values_query"), "--policy", policy(REFUSE_LOSSES))
-    assert response["allowed"] and "unknown field" in response["warnings"][0]
+    assert response["allowed"] and "Unknown field" in response["warnings"][0]
 
 
 @BOTH_FILES
@@ -132,5 +132,5 @@ def test_the_ratchet_does_not_apply(policy):
 def test_only_a_new_tenant_is_told_that_it_had_no_entry(policy):
     after = overrides(OWN.tenants | {"maps": kept("96h"), "ferry": kept("96h")})
     lines = update(overrides(OWN.tenants), after, "--policy", policy(REFUSE_LOSSES))["status"]["message"].splitlines()
-    told, = (line for line in lines if "had no entry, so confirm only if it has sent no traces" in line)
+    told, = (line for line in lines if "A new tenant has no traces to lose" in line)
     assert "ferry" in told and "maps" not in told

@@ -21,13 +21,13 @@ USUAL = release(values_of(Tempo()))
 ANCHORED = USUAL | {"release.yaml": text(USUAL["release.yaml"]).replace("compaction:\n", "compaction: &shared\n")}
 OWN_CONFIG = release({"config": bare_files(Tempo())["tempo.yaml"]})
 LOSSES = {
-    "the usual key": (USUAL, "60d → 2d"),
-    "below an anchor": (ANCHORED, "60d → 2d"),
-    "a flag": (release(values_of(Tempo(retention=None, flag="1440h"))), "60d → 2d"),
-    "global_overrides": (release({"global_overrides": {"defaults": {"compaction": kept("1440h")}}}, "1.28.2"), "60d → 2d"),
-    "a tempo.yaml of one's own": (OWN_CONFIG, "60d → 14d"),
-    "Compose": (compose_project(Tempo()), "60d → 14d"),
-    "the bundled MinIO": (release({"minio": {"enabled": True}}), "MinIO is dropped; its volume is deleted"),
+    "the usual key": (USUAL, "60d to 2d"),
+    "below an anchor": (ANCHORED, "60d to 2d"),
+    "a flag": (release(values_of(Tempo(retention=None, flag="1440h"))), "60d to 2d"),
+    "global_overrides": (release({"global_overrides": {"defaults": {"compaction": kept("1440h")}}}, "1.28.2"), "60d to 2d"),
+    "a tempo.yaml of one's own": (OWN_CONFIG, "60d to 14d"),
+    "Compose": (compose_project(Tempo()), "60d to 14d"),
+    "the bundled MinIO": (release({"minio": {"enabled": True}}), "MinIO would be dropped; its volume would be deleted"),
 }
 
 
@@ -57,7 +57,7 @@ def test_an_upgrade_that_loses_nothing_passes(tmp_path, files):
 def test_losses_come_first_and_fail_only_on_request(tmp_path, form, heading):
     done = plan(tmp_path, USUAL, "--format", form)
     lines = [line for line in done.stdout.decode().splitlines() if line]
-    assert done.returncode == 0 and lines[1] == heading and "60d → 2d" in lines[2]
+    assert done.returncode == 0 and lines[1] == heading and "60d to 2d" in lines[2]
 
 
 def test_the_plan_starts_from_the_tempo_of_the_chart(tmp_path):

@@ -67,7 +67,7 @@ def test_an_old_breach_blocks_no_other_edit_but_a_restore_names_the_tenant(clust
     assert cluster.write(longer).is_allowed
     del cluster.stored["pier-runtime"]
     refusal = cluster.write(longer).refusal
-    assert "tenant 'audit' has no entry" in refusal and "'namespaces'" in refusal
+    assert "Tenant 'audit' has no entry" in refusal and "'namespaces'" in refusal
 
 
 @pytest.mark.parametrize(("unread", "written"), [("pier-config", runtime_of(without("audit"))),

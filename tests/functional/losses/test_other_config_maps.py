@@ -113,7 +113,7 @@ def test_the_neighbour_says_who_falls_back_to_the_process(ask):
 def test_the_neighbour_does_not_excuse_a_loss_that_the_object_shows(ask):
     before, after = runtime({"maps": kept("2400h"), "ads": kept("96h")}), runtime({"maps": kept("96h"), "ads": {}})
     response = ask(after, before, [config(multitenancy=False)])
-    assert not response["allowed"] and "maps: retention 100d → 4d" in response["status"]["message"]
+    assert not response["allowed"] and "'maps' would fall from 100d to 4d" in response["status"]["message"]
 
 
 def test_a_policy_that_refuses_the_unknown_still_refuses_what_the_neighbour_makes_certain(ask):
@@ -186,10 +186,10 @@ def test_a_copy_gets_the_verdict_of_the_update_that_it_stands_for(ask, policy, b
 def test_the_refusal_of_a_copy_says_what_is_the_copys_own(ask):
     before, after = UPDATES["a tenant's retention"]
     message = ask(copy_of(after), stored=[before])["status"]["message"]
-    assert "maps: retention gets shorter; traces older than 4d are deleted" in message
+    assert "'maps' would fall to 4d" in message
     assert [(entry["tenants"], entry["newValue"]) for entry in printed_suppressions(message)] == [(["maps"], "4d")]
     typo = after | {"data": {"overrides.yaml": after["data"]["overrides.yaml"].replace("max_traces_per_user", "max_traces_per_usr")}}
-    assert "did you mean 'max_traces_per_user'" in ask(copy_of(typo), stored=[before])["status"]["message"]
+    assert "Did you mean 'max_traces_per_user'" in ask(copy_of(typo), stored=[before])["status"]["message"]
 
 
 def test_a_removal_that_the_original_announces_holds_for_its_copy(ask):

@@ -71,7 +71,7 @@ def test_the_refusal_counts_ignored_entries_and_quotes_none(owned, cut):
                                 f"{entry} marker=1", f"{entry} marker=2", entry.replace("7d", '"7d"'), entry.replace("7d", "1w")))
     refusal = owned.write(shorter).refusal
     assert "marker" not in refusal
-    assert (f"ignored entries of the ConfigMap {CONFIRMATIONS}: 1 expired, 1 with a date more than 31 days ahead, "
+    assert (f"Ignored entries of the ConfigMap {CONFIRMATIONS}: 1 expired, 1 with a date more than 31 days ahead, "
             "1 with a retention that is not like 14d or 336h, 2 with an unknown key, 1 with quotes\n") in refusal
     owned.store(confirmations(*[entry.replace("billing", "other")] * 32, entry))
     assert "1 beyond the first 32" in owned.write(shorter).refusal

@@ -49,7 +49,7 @@ def changed(certs, tmp_path):
 def test_it_passes_with_a_warning_for_an_hour(changed, name):
     cluster, stored = changed(*REPAIRS[name]), REPAIRS[name][1]
     undone = cluster.write(stored, dry_run=True)
-    assert undone.is_allowed and "this undoes the last change, so it passes" in str(undone.warnings), undone
+    assert undone.is_allowed and "because it undoes the last change" in str(undone.warnings), undone
     annotations = cluster.stored[stored["metadata"]["name"]]["metadata"]["annotations"]
     seconds, rest = annotations[RECORD].split("-", 1)
     annotations[RECORD] = f"{int(seconds) - 3700}-{rest}"

@@ -120,7 +120,7 @@ def test_the_writer_hears_it_once(cluster_with):
     with cluster_with(limited(CAP)) as cluster:
         assert not heard(cluster, *release("2.10.8"))
         (warning,) = heard(cluster, *release("3.0.3"))
-        assert f"set 'overrides.defaults.{RATE}' to 18000000" in warning
+        assert f"Set 'overrides.defaults.{RATE}' to 18000000" in warning
         assert not heard(cluster, *release("3.0.3", server={"log_level": "warn"}))
 
 
@@ -153,7 +153,7 @@ def test_a_tempo_stack_is_told_its_own_key(cluster_with):
         return tempo_stack(with_spec(limits={"global": {"ingestion": {"ingestionRateLimitBytes": megabytes * 10**6}}}))
 
     with cluster_with(limited(CAP) | REFUSING) as cluster:
-        assert "set 'spec.limits.global.ingestion.ingestionRateLimitBytes' to 18000000" in cluster.write(stack(19)).refusal
+        assert "Set 'spec.limits.global.ingestion.ingestionRateLimitBytes' to 18000000" in cluster.write(stack(19)).refusal
         assert cluster.write(stack(18)).is_allowed
 
 
@@ -258,3 +258,15 @@ def test_the_row_about_defaults_names_only_namespaces_in_which_they_are_checked(
     assert Policy(tmp_path, rules).refusals(config(rate(50))) == set()
     assert [row for row in Policy(tmp_path, rules).validated() if "defaults beyond" in row] == [
         f"tenants/overrides: enforce prod refuses defaults beyond the limit on {RATE}"]
+
+
+def test_the_hint_beside_a_wildcard_lowers_the_default(tmp_path):
+    def checked(**values):
+        wildcard = {"multitenancyEnabled": True, "per_tenant_overrides": {"*": rate(4)}}
+        (tmp_path / "values.yaml").write_text(yaml.safe_dump(VALUES | wildcard | values))
+        return run("check", "values.yaml", "--chart=tempo-distributed@3.3.0", "--policy", policy.file, cwd=tmp_path)
+
+    policy = Policy(tmp_path, limited(CAP) | REFUSING)
+    refused = checked()
+    assert refused.returncode == 1 and f"set 'overrides.defaults.{RATE}' to 18000000" in refused.stdout.decode()
+    assert checked(overrides={"defaults": {"ingestion": {"rate_limit_bytes": 18000000}}}).returncode == 0

@@ -45,7 +45,7 @@ def test_an_absent_key_means_false(policy):
 
 def test_a_reference_does_not_get_around_a_max_and_both_reasons_are_named(policy):
     lines = answer(overrides(RATE), "--policy", policy(rules("auto", LIMITED)))["status"]["message"].splitlines()[1:]
-    assert len(lines) == 3 and "the cluster's policy" in lines[2]
+    assert len(lines) == 2 and "the policy's limit" in lines[0]
     assert "with -config.expand-env" in lines[0] and lines[0].endswith("[tenants/placeholder]")
     assert "without -config.expand-env" in lines[1] and lines[1].endswith("[overrides/wrong-type]")
 

@@ -69,7 +69,7 @@ def test_the_writer_and_the_auditor_learn_what_remains(certs, tmp_path):
         assert "tenants/changer-not-allowed" in cluster.write(mail(rate=2), user="stranger").refusal
         assert cluster.write(mail(rate=71)).refusal.count("already present") == 2
         throttle = cluster.write(mail(rate=2))
-    assert ["only improves the tenant" in warning for warning in throttle.warnings] == [True, True]
+    assert ["improves the tenant" in warning for warning in throttle.warnings] == [True, True]
     assert "improvement: tenants/above-maximum for mail" in throttle.annotations["excused"]
 
 

@@ -22,7 +22,7 @@ def test_only_the_step_from_a_selected_file_to_an_unselected_one_is_reported(cer
         assert CODE not in str(cluster.write(mounting("labelled")))
         left = cluster.write(mounting("bare"))
         assert left.is_allowed == (severity == "warning") and "billing" not in str(left)
-        assert f"ConfigMap 'bare'; label it app.kubernetes.io/name=tempo [{CODE}]" in left.refusal + " ".join(left.warnings)
+        assert f"ConfigMap 'bare'. Label it app.kubernetes.io/name=tempo [{CODE}]" in left.refusal + " ".join(left.warnings)
         cluster.store(mounting("bare"))
         assert CODE not in str(cluster.write(mounting("also-bare")))
 
@@ -30,7 +30,7 @@ def test_only_the_step_from_a_selected_file_to_an_unselected_one_is_reported(cer
 def test_tenants_in_a_secret_are_reported_although_the_policy_checks_secrets(certs, tmp_path):
     with GuardedCluster(certs, tmp_path, RECOMMENDED + "configs: [{name: config, secrets: true}]\n") as cluster:
         cluster.store(runtime_of(START), config_of(START))
-        assert "'vault' is not checked; keep the tenants in a ConfigMap" in " ".join(cluster.write(WITH_SECRET).warnings)
+        assert "'vault' is not checked. Keep the tenants in a ConfigMap" in " ".join(cluster.write(WITH_SECRET).warnings)
         cluster.store(DISTRIBUTOR)
         assert CODE in str(cluster.write(WITH_SECRET).warnings)
 

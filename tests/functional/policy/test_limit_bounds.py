@@ -26,8 +26,8 @@ def test_a_value_beyond_several_bounds_is_told_the_one_that_it_must_meet(bounds,
     limits = ", ".join(f"{{{PATH}, {one}}}" for one in (*bounds, "min: 1MB", "min: 3MB, tenants: [low]"))
     policy = Policy(tmp_path, f"tenants: [{{name: overrides, limits: [{limits}]}}]")
     found = messages(policy.result(tenants({"dev": 60, "shop": 60, "low": rate(0)})))
-    assert [one.split("; ")[1] for one in found if "; at " in one] == [
-        "at most 5MB is allowed", "at least 3MB is required", "at most 20MB is allowed"]
+    assert [one.split(", but the policy ")[1] for one in found if ", but the policy " in one] == [
+        "allows at most 5MB", "requires at least 3MB", "allows at most 20MB"]
 
 
 def test_a_stricter_bound_with_another_finding_does_not_hide_the_wider_one(tmp_path):
@@ -44,7 +44,7 @@ def test_a_removed_tenant_is_held_against_the_defaults_beside_it(tmp_path):
         assert policy.refusals(written, stored) == set()
         return [message for message in messages(policy.result(written, stored)) if "without its entry" in message]
 
-    assert "tenant 'dev' gets the defaults of tempo.yaml" in warnings_with("")[0]
+    assert "tenant 'dev' would get the defaults of tempo.yaml" in warnings_with("")[0]
     assert warnings_with("overrides: {defaults: {ingestion: {rate_limit_bytes: 4000000}}}") == []
 
 

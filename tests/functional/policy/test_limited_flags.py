@@ -30,7 +30,8 @@ def cluster_with(certs, tmp_path):
 def test_no_confirmation_lifts_a_minimum(cluster_with):
     cluster = cluster_with("ownersConfirm: true\nretention: [{min: 20d, reason: ask legal}]\n", compactor("720h"))
     refusal = cluster.write(compactor("72h")).refusal
-    assert f"the flag {RETENTION_FLAG} breaks a limit: the retention must be at least 20d; change the flag; ask legal" in refusal
+    assert f"The flag {RETENTION_FLAG} breaks a limit of the policy: the retention must be at least 20d. Change the flag." in refusal
+    assert refusal.endswith("The policy says: ask legal")
     assert "confirm" not in refusal
     entry = f"code=change/loses-traces newValue=3d until={date.today() + timedelta(days=2)}"
     cluster.store(config_map({"cut": entry}, named("tempo-admission-confirmations")))

@@ -38,7 +38,7 @@ def test_case_118_expectation_2_the_caller_is_told_in_warn_and_only_there(in_mod
                 *warned.post("validate", review(overrides(TYPO))).review["warnings"]]
     assert any("prometheus.io/scrape" in warning for warning in warnings)
     name = overrides(TYPO)["metadata"]["name"]
-    assert any(f" {name} " in warning and "unknown field 'rate_limit_byte'" in warning for warning in warnings), warnings
+    assert any(f" {name}: " in warning and "unknown field 'rate_limit_byte'" in warning for warning in warnings), warnings
     assert all(len(warning) <= 256 and warning.isprintable() for warning in warnings)
     audited = in_mode("audit")
     assert "warnings" not in audited.post("mutate", review(service())).review

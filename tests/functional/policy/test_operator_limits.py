@@ -23,7 +23,7 @@ def limited(limit):
 def test_only_a_field_of_the_resource_refuses_it(certs, tmp_path, limit, is_allowed, warns):
     with GuardedCluster(certs, tmp_path, yaml.safe_dump(limited(limit))) as cluster:
         answer = cluster.write(STACK)
-    assert (answer.is_allowed, "a TempoStack cannot set it" in str(answer.warnings)) == (is_allowed, warns), answer
+    assert (answer.is_allowed, "A TempoStack cannot set it" in str(answer.warnings)) == (is_allowed, warns), answer
 
 
 @pytest.mark.parametrize(("limit", "entry", "codes"), [

@@ -15,7 +15,7 @@ def test_a_refusal_names_the_policy_and_its_reason_once(tmp_path):
     policy = with_rule(tmp_path, reason="ask at the north desk", limits=limits)
     done = run("review", "--phase=validate", "--policy", policy.file, "-", stdin=review(tenants({"mail": 9, "maps": 12}, IN_MAPS)))
     refusal = json.loads(done.stdout)["response"]["status"]["message"]
-    assert [refusal.count(words) for words in ("north desk", "cluster's policy", "is 12MB", "ended on 2020-01-31")] == [1] * 4
+    assert [refusal.count(words) for words in ("north desk", "is 12MB, but the policy", "ended on 2020-01-31")] == [1] * 3
     assert "in this namespace" in refusal and len(refusal.splitlines()) == 4
 
 
@@ -25,10 +25,10 @@ def test_a_refusal_does_not_give_the_reason_of_the_default_policy(policy, is_cop
     if is_copy:
         file.write_bytes(run("policy", "validate", file, "--print").stdout)
     message = verdict(file, None, "DELETE", TENANTS)["status"]["message"]
-    assert "turn off deleteProtection" in message and "crashes" not in message
+    assert "Turn off deleteProtection" in message and "crashes" not in message
 
 
 def test_a_reason_of_several_lines_is_shown_whole(tmp_path):
     policy = capped(tmp_path, reason="storage is finite:\n\n  ask the desk\n")
     answer = run("review", "--phase", "validate", "--policy", policy, "-", stdin=review(tenants({"mill": 1}))).stdout
-    assert b"allowed; storage is finite: ask the desk [tenants/above-maximum]" in answer
+    assert b"The policy says: storage is finite: ask the desk" in answer

@@ -116,7 +116,7 @@ def test_a_policy_without_recognize_goes_by_the_name_label_alone(policy):
 @pytest.mark.parametrize("phase", ["mutate", "validate"])
 def test_a_service_gets_one_line_with_its_name_in_warn(phase):
     assert answer(service(), "--mode", "warn", phase=phase)["warnings"] == [
-        "[warn] component-metrics: Service tempo-querier would get prometheus.io/scrape=true, port=3200, path=/metrics"]
+        "[warn] Service tempo-querier would get prometheus.io/scrape=true, port=3200, path=/metrics (rule component-metrics)."]
     long_name = "a" * 63
     line, = answer(service(long_name), "--mode", "warn", phase=phase)["warnings"]
     assert long_name in line and len(line) <= 256

@@ -86,13 +86,13 @@ def test_a_scan_agrees(tmp_path, policy, case):
 
 def test_tempo_yaml_alone_is_refused_although_its_rule_only_warns(policy):
     response = created(config_map_of(Tempo(LONG), "tempo.yaml"), policy(RANGE))
-    assert "by compactor.compaction.block_retention; at most 40d is allowed" in response["status"]["message"]
+    assert "by compactor.compaction.block_retention, but the policy allows at most 40d" in response["status"]["message"]
 
 
 @pytest.mark.parametrize(("tempo", "who"), [(Tempo(SHORT, {"maps": {}}), "tenants without a retention of their own keep"),
                                             (Tempo(GOOD, {"maps": {}}, kept(SHORT)), "tenants without overrides keep")])
 def test_the_message_includes_blocks_only_if_they_inherit_the_value(policy, tempo, who):
-    assert who in created(config_map_of(tempo), policy(RANGE))["status"]["message"]
+    assert who.capitalize() in created(config_map_of(tempo), policy(RANGE))["status"]["message"]
 
 
 def test_what_one_config_map_does_not_show_is_not_refused(policy):

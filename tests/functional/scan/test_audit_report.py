@@ -29,7 +29,15 @@ def test_the_row_names_the_blocked_tenants_and_no_others(api):
     api.store(*audited_cluster())
     text = printed(api)
     assert re.search(r"tempo-prod +audit +2 +tenants mobile, shop +2 Services +none +not ready: edits would be refused\n.* ready\n$", text)
-    assert "except for edits of tenants mobile, shop" in text and "edits of 2 tenants would be denied" in text
+    assert "edits of 2 tenants would be denied" in text
+
+
+def test_an_object_is_named_once_and_each_violation_starts_with_its_tenant(api):
+    api.store(*audited_cluster())
+    title, *lines = printed(api).split("\n\n")[0].splitlines()
+    assert title == "ConfigMap tempo-prod/tempo: Tempo 2.9 (label) loads it, and 2 tenants violate the policy"
+    assert [line.split(": ")[1] for line in lines if line.startswith("  error")] == ["tenant 'mobile'", "tenant 'shop'"]
+    assert "tempo-prod" not in str(lines)
 
 
 @pytest.mark.parametrize("more_rules", ["", "  ratchet: false\n", "  maxTenants: 2\n  tenantIds: {deny: [b]}\n",

@@ -34,7 +34,7 @@ def test_a_finding_has_its_line_in_the_file_of_the_config_map(api):
     api.store(overrides(MISSPELT))
     done = api.scan()
     assert done.returncode == 1
-    assert "tempo/configmap/runtime/overrides.yaml:4:14: error: " in done.stdout.decode()
+    assert "(overrides.yaml:4:14) [overrides/unknown-field]" in done.stdout.decode()
     assert "4 |     global: {max_bytes_per_trase: 1}" in done.stdout.decode()
 
 

@@ -89,7 +89,7 @@ def test_a_mounted_file_without_labels_is_unguarded_and_not_denied(api):
     api.store(tempo(), config(), runtime(MISSPELT, {}))
     done = api.scan()
     assert done.returncode == 1
-    assert re.search(r"ConfigMap tempo/runtime .* unguarded", done.stdout.decode()) and b"0 denied" in done.stdout
+    assert re.search(r"ConfigMap tempo/runtime:.* unguarded", done.stdout.decode()) and b"0 denied" in done.stdout
     assert b"kubectl -n tempo label configmap runtime app.kubernetes.io/name=tempo --overwrite\n" in done.stdout
 
 
@@ -200,7 +200,7 @@ def test_what_only_the_ratchet_lets_pass_cannot_be_restored(api, extended, polic
     api.store(overrides(GOOD + "    compaction: {block_retention: 20d}\n"))
     text = api.scan(*extended(policy)).stdout.decode()
     assert "1 object" in text
-    assert ("[scan/not-restorable]" in text) == ("(existing violation; " in text) == is_tolerated
+    assert ("[scan/not-restorable]" in text) == is_tolerated
 
 
 def test_the_plan_of_an_upgrade_is_that_of_check(api):

@@ -19,7 +19,7 @@ def test_another_programs_file_is_named_and_passes_under_the_suggested_key(clust
 
 def test_the_example_of_an_overrides_file_lets_its_tenant_send_spans(cluster):
     refusal = cluster.write(objects.config_map({"overrides.yaml": "overrides: [pier]"})).refusal
-    written = cluster.write(objects.config_map({"overrides.yaml": re.search(r"for example (.*})", refusal)[1]}))
+    written = cluster.write(objects.config_map({"overrides.yaml": re.search(r"For example (.*})", refusal)[1]}))
     assert written.is_allowed and "no-rate-limit" not in str(written.warnings)
 
 

@@ -217,7 +217,7 @@ def test_warnings(usual):
     tenants = "".join(f"  {'t' * 200}{index}: {{ingestion: {{rate_limit_bytes: 1}}}}\n" for index in range(50))
     warnings = usual.post("validate", review(overrides("overrides:\n" + tenants))).review["warnings"]
     assert len(warnings) == 11
-    assert " more findings; " in warnings[10]
+    assert " more findings. " in warnings[10]
     assert max(map(len, warnings)) <= 256
 
 

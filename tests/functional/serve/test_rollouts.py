@@ -195,7 +195,7 @@ def test_a_loss_is_found_among_as_many_tenants_as_fit_into_a_resource(policy):
     kept = {f"t{n}": {"traces": "720h"} for n in range(4_990)}
     shortened = kept | {"t999": {"traces": "24h"}}
     old, new = (resource(tenants={"mode": "static"}, retention={"perTenant": tenants}) for tenants in (kept, shortened))
-    assert "t999: retention 30d → 1d" in ask(new, old, "--policy", policy("extends: recommended\n"))["status"]["message"]
+    assert "'t999' would fall from 30d to 1d" in ask(new, old, "--policy", policy("extends: recommended\n"))["status"]["message"]
 
 
 @pytest.mark.parametrize(("relabelings", "code"), [(20, "change/loses-traces"), (700, "change/not-known")])

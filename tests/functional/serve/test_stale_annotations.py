@@ -67,9 +67,9 @@ UNSURE = {
 @pytest.mark.parametrize("case", [*WRITTEN, *UNSURE])
 def test_any_other_value_stays_and_the_warning_names_the_service(case):
     response = answer(*{**WRITTEN, **UNSURE}[case])
-    warning = f'component-metrics: Service tempo-querier: {PORT} is not "3200", the value of the rule'
+    warning = f'Service tempo-querier: {PORT} is not "3200", the value of the rule (rule component-metrics).'
     assert patch_of(response) == []
-    by_owner = f"{warning}; fix it where the Service is written; if it is not written there, run: {REMOVAL}"
+    by_owner = f"{warning} Fix it where the Service is written. If it is not written there, run: {REMOVAL}"
     assert response["warnings"] == ([warning, f"run: {REMOVAL}"] if case in UNSURE else [by_owner])
 
 
@@ -83,7 +83,7 @@ def test_warn_says_the_same_in_both_phases_with_a_command_that_needs_no_webhook(
     mutated, validated = (answer(querier(3200), querier(3100), "--mode", "warn", phase=phase) for phase in ("mutate", "validate"))
     assert "patch" not in mutated
     assert mutated["warnings"] == validated["warnings"] == [
-        f'[warn] component-metrics: Service tempo-querier: {PORT} is stale and would become "3200"',
+        f'[warn] Service tempo-querier: {PORT} is stale and would become "3200" (rule component-metrics).',
         f"[warn] run: kubectl annotate service tempo-querier -n tempo --overwrite {PORT}=3200"]
 
 

@@ -25,7 +25,7 @@ def test_an_unknown_version_gets_one_warning_unless_the_workloads_review_will_kn
     unversioned = without_version(edited(PIER, "compactor:", r"ingester: {}\ncompactor:"))
     assert not pier.write(unversioned).warnings
     (warning,) = json.loads(run("review", "--phase", "validate", "-", stdin=review(unversioned)).stdout)["response"]["warnings"]
-    assert "backend_worker" not in warning and "set the label" in warning
+    assert "backend_worker" not in warning and "Set the label" in warning
     assert "Tempo 2 may still read" in str(pier.write(without_version(objects_of(replace(START, major=3))[1])))
 
 

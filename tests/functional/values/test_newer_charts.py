@@ -95,8 +95,8 @@ def test_an_ignored_retention_has_a_hint_that_works(tmp_path, version, is_ignore
 
 
 @pytest.mark.parametrize(("old", "new", "tempo", "words"), [
-    ("2.2.4", "3.0.0", {"retention": "1200h"}, "50d → 14d"), ("1.24.4", "3.1.0", {"retention": "1200h"}, "50d → 14d"),
-    ("3.0.0", "3.2.0", {"retention": "72h"}, "14d → 3d"), ("3.1.0", "3.2.1", {}, "14d → 1d"),
+    ("2.2.4", "3.0.0", {"retention": "1200h"}, "50d to 14d"), ("1.24.4", "3.1.0", {"retention": "1200h"}, "50d to 14d"),
+    ("3.0.0", "3.2.0", {"retention": "72h"}, "14d to 3d"), ("3.1.0", "3.2.1", {}, "14d to 1d"),
 ])
 def test_a_chart_that_shortens_the_retention_is_a_loss(tmp_path, old, new, tempo, words):
     [(code, message)] = PullRequest(tmp_path, single(old, **tempo), single(new, **tempo)).said()
@@ -121,7 +121,7 @@ def test_raising_a_chart_to_one_that_was_not_read_is_not_known(tmp_path, chart, 
 def test_a_shorter_retention_is_seen_in_a_chart_without_a_version(tmp_path, tempo):
     before, after = (single("", retention=retention, **tempo) for retention in ("1200h", "72h"))
     [(code, message)] = PullRequest(tmp_path, before, after).said()
-    assert code == LOSS and "50d → 3d" in message
+    assert code == LOSS and "50d to 3d" in message
 
 
 @pytest.mark.parametrize(("files", "goal", "expected"), [

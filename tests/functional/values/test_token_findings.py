@@ -44,8 +44,8 @@ def test_a_finding_names_the_token_and_only_a_line_that_somebody_wrote(token, wo
     if is_generated:
         declared["metadata"]["labels"]["app.kubernetes.io/name"] = "tempo-tenants"
     _, told = answer(None, declared)
-    assert f"token 'desk' {words} (tenants 'mail', 'maps')" in told
-    assert ("tokens[0]" in told) == ("tenants.yaml:1" in told) == (not is_generated)
+    assert f"'desk' {words} (tenants 'mail', 'maps')" in told
+    assert ("tokens[0]" in told) == ("tenants.yaml:1" in told or "(line 1" in told) == (not is_generated)
 
 
 @pytest.mark.parametrize("expiration", ["2031-04-01T00:00:00Z", "2031-05-09T00:00:00Z"])
@@ -81,7 +81,7 @@ def test_only_a_preflight_declaration_may_be_deleted(name, annotations, user, re
 def test_a_declaration_that_becomes_a_preflight_loses_all_its_tenants():
     real = declaration(name="teams-preflight")
     is_allowed, told = answer(real, with_key(real, "metadata.annotations", HOOK))
-    assert not is_allowed and "tenants/delete-protected" in told and "tenant 'mail' would be removed" in told
+    assert not is_allowed and "tenants/delete-protected" in told and "Tenant 'mail' would be removed" in told
     announced = with_key(real, "metadata.annotations", HOOK | {"example.com/remove-tenants": "maps,mail"})
     assert answer(real, announced)[0]
     assert "tenants/changer-not-allowed" in answer(real, announced, "alice")[1]

@@ -40,4 +40,4 @@ def test_a_parameter_and_another_image_are_left_alone(tmp_path):
 
 def test_the_webhook_refuses_such_a_value(cluster):
     cluster.write(config(OTLP))
-    assert "quote the number" in cluster.write(component("all", with_args(f"-{RATE_FLAG}=4e+06"))).refusal
+    assert "Quote the number" in cluster.write(component("all", with_args(f"-{RATE_FLAG}=4e+06"))).refusal

@@ -112,7 +112,7 @@ def test_check_says_that_the_services_of_values_are_not_checked(tmp_path, values
 
 def test_without_its_pods_a_service_is_compared_with_its_monitors(admitted):
     objects = [querier(), querier("other", TEMPO), monitor("m", {"app.kubernetes.io/instance": "t"})]
-    for state, words in ((objects, "port 3200 would be scraped twice by"), (admitted(objects), "port 3200 is scraped twice")):
+    for state, words in ((objects, "port 3200 would be scraped twice: by"), (admitted(objects), "port 3200 is scraped twice")):
         found = [(result["name"], words in one["message"]) for result in checked(state)["results"] for one in result["findings"]]
         assert found == [("querier", True)]
 
@@ -136,7 +136,7 @@ def messages(stored):
     ({"targetPort": "metrics"}, True), ({"port": "http-.*"}, True), ({"path": "/metrics"}, True), ({"targetPort": 3200}, True),
     ({"targetPort": "http-metrics"}, False), ({"port": "http"}, False), ({"relabelings": [{"action": "keep"}]}, False)], ids=str)
 def test_a_monitors_port_is_matched_as_by_the_operator(endpoint, is_target):
-    assert ["by a collector that obeys both" in one for one in messages(installation(**endpoint))] == [True] * is_target
+    assert ["if a collector obeys both" in one for one in messages(installation(**endpoint))] == [True] * is_target
 
 
 def test_a_scrape_through_a_mesh_is_no_finding_and_one_of_the_gossip_port_is():

@@ -24,14 +24,15 @@ TEST(CallerWarnings, Case118AreOfWarnAndEnforceOnly) {
                   {finding(Mode::audit, Severity::error), finding(Mode::audit, Severity::warning)}),
               testing::IsEmpty());
   EXPECT_THAT(caller_warnings({finding(Mode::enforce, Severity::warning)}),
-              ElementsAre("overrides.yaml:2:3 a: is odd [overrides/x]"));
+              ElementsAre("Is odd (overrides.yaml:2:3, in a). [overrides/x]"));
   EXPECT_THAT(caller_warnings({finding(Mode::warn, Severity::warning)}),
-              ElementsAre("[warn] overrides.yaml:2:3 a: is odd [overrides/x]"));
+              ElementsAre("[warn] Is odd (overrides.yaml:2:3, in a). [overrides/x]"));
 }
 
 TEST(CallerWarnings, SayWhatWouldBeDenied) {
-  EXPECT_THAT(caller_warnings({finding(Mode::warn, Severity::error)}),
-              ElementsAre("[warn] would be denied: overrides.yaml:2:3 a: is odd [overrides/x]"));
+  EXPECT_THAT(
+      caller_warnings({finding(Mode::warn, Severity::error)}),
+      ElementsAre("[warn] would be denied: Is odd (overrides.yaml:2:3, in a). [overrides/x]"));
 }
 
 TEST(CallerWarnings, DoNotRepeatADenial) {
@@ -41,50 +42,53 @@ TEST(CallerWarnings, DoNotRepeatADenial) {
 TEST(CallerWarnings, NameTheObjectAndCarryTheHint) {
   auto hinted = finding(Mode::enforce, Severity::warning);
   hinted.what.hint = "make it even";
-  EXPECT_THAT(caller_warnings({hinted}, "limits"),
-              ElementsAre("limits overrides.yaml:2:3 a: is odd; make it even [overrides/x]"));
+  EXPECT_THAT(
+      caller_warnings({hinted}, "limits"),
+      ElementsAre("limits: Is odd (overrides.yaml:2:3, in a). Make it even. [overrides/x]"));
   hinted.what.hint = std::string(250, 'h');
   EXPECT_THAT(caller_warnings({hinted}, "limits"),
-              ElementsAre("limits overrides.yaml:2:3 a: is odd [overrides/x]"));
+              ElementsAre("limits: Is odd (overrides.yaml:2:3, in a). [overrides/x]"));
 }
 
 TEST(CallerWarnings, NameAServiceOnce) {
   auto service = finding(Mode::enforce, Severity::warning, "the port is odd");
   service.key = "";
-  EXPECT_THAT(caller_warnings({service}, "web"), ElementsAre("web r: the port is odd"));
+  EXPECT_THAT(caller_warnings({service}, "web"), ElementsAre("web: The port is odd (rule r)."));
   service.what.message = "Service web: the port is odd";
-  EXPECT_THAT(caller_warnings({service}, "web"), ElementsAre("r: Service web: the port is odd"));
+  EXPECT_THAT(caller_warnings({service}, "web"),
+              ElementsAre("Service web: the port is odd (rule r)."));
 }
 
 TEST(CallerWarnings, Case118EndWithAWholeClause) {
-  const std::string point = "this field is not read by any Tempo that is known here";
+  const std::string point = "This field is not read by any Tempo that is known here";
   EXPECT_THAT(caller_warnings(
                   {finding(Mode::warn, Severity::warning, point + ": " + std::string(300, 'x'))}),
-              ElementsAre("[warn] overrides.yaml:2:3 a: " + point + " [overrides/x]"));
+              ElementsAre("[warn] " + point + " (overrides.yaml:2:3, in a). [overrides/x]"));
 }
 
 TEST(CallerWarnings, Case118SayWhatTheCodeMeansIfNoClauseFits) {
   auto endless = finding(Mode::warn, Severity::warning, std::string(500, 'x') + "\n\x07");
   endless.what.code = "tenants/more-findings";
   EXPECT_THAT(caller_warnings({endless}),
-              ElementsAre("[warn] overrides.yaml:2:3 a: more findings than are reported "
+              ElementsAre("[warn] More findings than are reported (overrides.yaml:2:3, in a). "
                           "[tenants/more-findings]"));
 }
 
 TEST(CallerWarnings, KeepTheTenantWhereThePathIsTooLong) {
-  const std::string tenant(140, 't');
+  const std::string tenant(125, 't');
   auto long_path = finding(Mode::enforce, Severity::warning, "unknown field 'rate' in 'ingestion'");
   long_path.what.path = tenant + ".ingestion.rate";
+  long_path.what.tenant_name = tenant;
   const std::string name(50, 'n');
   EXPECT_THAT(caller_warnings({long_path}, name),
-              ElementsAre(name + " line 2 " + tenant +
-                          ": unknown field 'rate' in 'ingestion' [overrides/x]"));
+              ElementsAre(name + ": Tenant '" + tenant +
+                          "': unknown field 'rate' in 'ingestion' (line 2). [overrides/x]"));
 }
 
 TEST(CallerWarnings, CutLongNamesBeforeTheMessage) {
   const auto warning =
       caller_warnings({finding(Mode::enforce, Severity::warning)}, std::string(253, 'n')).at(0);
-  EXPECT_EQ(warning, std::string(45, 'n') + "... line 2 a: is odd [overrides/x]");
+  EXPECT_EQ(warning, std::string(45, 'n') + "...: Is odd (line 2). [overrides/x]");
 }
 
 TEST(CallerWarnings, Case118AreFew) {
@@ -93,7 +97,7 @@ TEST(CallerWarnings, Case118AreFew) {
     many.push_back(finding(Mode::warn, Severity::warning, std::to_string(i)));
   const auto warnings = caller_warnings(many, "limits");
   EXPECT_EQ(warnings.size(), 11);
-  EXPECT_EQ(warnings.back(), "limits has 40 more findings; run tempo-admission check to see all");
+  EXPECT_EQ(warnings.back(), "limits has 40 more findings. Run tempo-admission check to see all.");
 }
 
 TEST(CallerWarnings, TellFirstWhatWouldBeDenied) {

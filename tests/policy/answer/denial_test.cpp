@@ -50,7 +50,7 @@ TEST(Denial, IsNoneWithoutAnErrorThatIsEnforced) {
 TEST(Denial, Case107ReadsWellInATerminal) {
   EXPECT_EQ(denial({finding("overrides/x", "team-a.ingestion")})->message,
             "1 error in ConfigMap tempo/tempo-runtime:\n"
-            "  overrides.yaml:4:7 team-a.ingestion: is wrong; mend it [overrides/x]");
+            "  Is wrong (overrides.yaml:4:7, in team-a.ingestion). Mend it. [overrides/x]");
 }
 
 TEST(Denial, Case107HasACauseForEachFault) {
@@ -69,7 +69,7 @@ TEST(Denial, Case107HasACauseForEachFault) {
 TEST(Denial, Case107SaysThePathOnceInACause) {
   const auto cause = denial({finding("overrides/x", "team-a.ingestion")})->causes[0];
   EXPECT_EQ(cause.field + ": " + cause.message,
-            "data[overrides.yaml].team-a.ingestion: overrides.yaml:4:7: is wrong; mend it "
+            "data[overrides.yaml].team-a.ingestion: Is wrong (overrides.yaml:4:7). Mend it. "
             "[overrides/x]");
 }
 

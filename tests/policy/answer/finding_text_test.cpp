@@ -49,9 +49,27 @@ TEST(Describe, RefersToCheckForAHintOfSeveralLines) {
       describe(block, 200).ends_with("wrong; write (printed by tempo-admission check) [a/b]"));
 }
 
-TEST(DescribeAfterField, LeavesThePathOut) {
-  EXPECT_EQ(describe_after_field("data[overrides.yaml]", finding(), 200),
-            "overrides.yaml:4:7: wrong; fix it [a/b]");
+std::string told(const std::string& message, const std::string& hint) {
+  Finding of_tenant = finding();
+  of_tenant.what.tenant_name = "team-a";
+  of_tenant.what.message = message;
+  of_tenant.what.hint = hint;
+  return in_sentences(statement_of(of_tenant), of_tenant);
+}
+
+TEST(InSentences, NamesTheTenantAndTheFieldOnce) {
+  EXPECT_EQ(told("wrong; it would fail", "fix it"),
+            "Tenant 'team-a': wrong (overrides.yaml:4:7, in read). It would fail. Fix it.");
+  EXPECT_EQ(told("tenant 'team-a' has no 'read'", "did you forget it?"),
+            "Tenant 'team-a' has no 'read' (overrides.yaml:4:7). Did you forget it?");
+  EXPECT_EQ(told("already wrong", ""),
+            "Tenant 'team-a': already wrong (overrides.yaml:4:7, in read).");
+}
+
+TEST(InSentences, LeavesNamesQuotesAndCommandsAsTheyAre) {
+  EXPECT_EQ(told("Tempo's read is 'a; b'; read is odd; tempo.yaml has {c; d}", "run: ls -l here"),
+            "Tenant 'team-a': Tempo's read is 'a; b' (overrides.yaml:4:7). read is odd. "
+            "tempo.yaml has {c; d}. Run: ls -l here");
 }
 
 TEST(OneLine, TurnsLineEndsIntoSpaces) {

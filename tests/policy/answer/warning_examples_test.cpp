@@ -3,6 +3,7 @@
 
 #include "finding_example.hpp"
 #include "policy/answer/answer.hpp"
+#include "policy/answer/sentences.hpp"
 #include "policy/review.hpp"
 #include "table.hpp"
 #include "tempo_admission/kube/status.hpp"
@@ -46,8 +47,9 @@ TEST_EACH_ROW(WarningExamples, NameTheObjectAndSayAllThatIsWrong) {
           validate(policy, create(config_map({{GetParam().key, example}}, version)));
       for (const auto& finding : decision.findings) {
         const auto warning = caller_warnings({finding}, "traces-runtime").at(0);
-        EXPECT_THAT(warning, HasSubstr(kube::clean_warning(finding.what.message))) << example;
-        EXPECT_THAT(warning, HasSubstr(" traces-runtime ")) << example;
+        for (const std::string& clause : clauses_of(kube::clean_warning(finding.what.message)))
+          EXPECT_THAT(warning, HasSubstr(clause.substr(1))) << example;  // It may get a capital.
+        EXPECT_THAT(warning, HasSubstr(" traces-runtime: ")) << example;
       }
     }
 }

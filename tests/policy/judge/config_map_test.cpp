@@ -51,8 +51,8 @@ TEST(ValidateConfigMap, Case107RefusesABadOneWithEveryFault) {
   EXPECT_THAT(fields,
               testing::IsSupersetOf({"data[overrides.yaml].team-a.ingestion.rate_limit_byte",
                                      "data[overrides.yaml].team-b"}));
-  EXPECT_THAT(decision.denial->message, HasSubstr("overrides.yaml:4:7 "));
-  EXPECT_THAT(decision.denial->message, HasSubstr("overrides.yaml:5:3 team-b"));
+  EXPECT_THAT(decision.denial->message, HasSubstr("(overrides.yaml:4:7)"));
+  EXPECT_THAT(decision.denial->message, HasSubstr("(overrides.yaml:5:3)"));
 }
 
 TEST(ValidateConfigMap, RefusesWhatTempoLoadsAndDiesOf) {

@@ -220,7 +220,7 @@ TEST(CheckLimits, NamesTheItemsOfAListThatAreNotAllowed) {
   ASSERT_THAT(faults, testing::SizeIs(1));
   EXPECT_EQ(
       faults[0].message,
-      "metrics_generator.processors contains host-info, service-graphs; the policy allows only "
+      "metrics_generator.processors contains host-info, service-graphs, but the policy allows only "
       "span-metrics");
 }
 

@@ -115,7 +115,7 @@ TEST_F(Cap, SaysThatAFaultIsOldInFrontOfABlockToPaste) {
   Decision decision;
   append_part(part, decision);
   const auto& all = decision.findings;
-  EXPECT_EQ(all.front().what.hint, "already present before this change; the same:\na: 1\n");
+  EXPECT_EQ(all.front().what.hint, "it was already present before this change; the same:\na: 1\n");
   EXPECT_EQ(all.front().what.severity, Severity::warning);
 }
 

@@ -93,10 +93,6 @@ BrokenLimit demand_of(const Limit& limit) {
   return broken_limit(limit, subject, limit.path);
 }
 
-std::string with_reason(const std::string& hint, const Limit& limit) {
-  return limit.reason.empty() ? hint : hint + "; " + limit.reason;
-}
-
 bool is_zero_or_empty(const tempo::Setting& setting) {
   return setting.is_known() && setting.number == 0 && is_one_of(setting.text, {"", "0"});
 }
@@ -159,7 +155,8 @@ std::optional<LimitBreach> EffectiveLimits::check_default_in_file(const Limit& l
   const std::string path = tempo::path_of_default(field, config_.contents);
   const std::string value =
       limit.allowed.empty() ? as_in_entry(limit.max.value()) : "what is allowed";
-  breach->hint = with_reason("set " + in_quotes(path) + " to " + value, limit);
+  breach->hint = "set " + in_quotes(path) + " to " + value;
+  add_reason(*breach, limit.reason);
   breach->hint_paths = {path};
   if (setting.origin == tempo::Setting::Origin::builtin) breach->cause = Cause::missing;
   return LimitBreach{.diagnostic = *std::move(breach), .limit = demand_of(limit)};
@@ -174,8 +171,9 @@ std::optional<LimitBreach> EffectiveLimits::check_flags(const Limit& limit, Effo
     const BrokenLimit broken = demand_of(limit);
     breach->path = '-' + std::string(flag.flag);
     breach->message = "the flag " + breach->path + (flag.is_known() ? " breaks" : " may break") +
-                      " a limit: " + broken.demand;
-    breach->hint = with_reason("change the flag", limit);
+                      " a limit of the policy: " + broken.demand;
+    breach->hint = "change the flag";
+    add_reason(*breach, limit.reason);
     return LimitBreach{.diagnostic = *std::move(breach), .limit = broken};
   }
   return std::nullopt;

@@ -237,7 +237,7 @@ void check_named_file_stays(ConfigMapUnderRule& config_map) {
       continue;
     config_map.findings.note(
         key, diagnostic(code::configmap_overrides_not_read, {},
-                        "tempo.yaml names this file, and Tempo does not start without it",
+                        "tempo.yaml names this file, and Tempo would not start without it",
                         "keep the key, unless another volume has the file"));
   }
 }

@@ -100,15 +100,15 @@ std::optional<Diagnostic> retention_violation(const Limit& limit, const Setting&
                                               const std::string& subject,
                                               Shown shown = Shown::value) {
   const auto make_violation = [&](const FindingInfo& info, const std::string& message_end) {
-    Diagnostic violation =
-        tenant_fault(info, subject + " traces " + message_end, std::string(retention.field),
-                     retention.position, limit.reason);
+    Diagnostic violation = tenant_fault(info, subject + " traces " + message_end,
+                                        std::string(retention.field), retention.position);
+    add_reason(violation, limit.reason);
     violation.offending_value = std::to_string(retention.number);
     return violation;
   };
   if (is_from_variable(retention) && !limit.placeholders_allowed)
     return make_violation(code::tenants_placeholder,
-                          "for a time that cannot be checked" +
+                          "for a time that cannot be checked against the policy" +
                               (shown == Shown::value ? ": " + retention.missing : ""));
   if (!retention.is_known()) return std::nullopt;
   const auto duration_words = [&](const tempo::FieldValue& bound) {
@@ -118,10 +118,10 @@ std::optional<Diagnostic> retention_violation(const Limit& limit, const Setting&
   if (limit.max && retention.number > nanoseconds_of(*limit.max))
     return make_violation(
         retention.number == for_ever ? code::tenants_unlimited : code::tenants_above_maximum,
-        duration_words(*limit.max) + "; at most " + limit.max->text + " is allowed");
+        duration_words(*limit.max) + but_at_most(*limit.max));
   if (limit.min && retention.number < nanoseconds_of(*limit.min))
-    return make_violation(code::tenants_below_minimum, duration_words(*limit.min) + "; at least " +
-                                                           limit.min->text + " is required");
+    return make_violation(code::tenants_below_minimum,
+                          duration_words(*limit.min) + but_at_least(*limit.min));
   return std::nullopt;
 }
 
@@ -330,7 +330,8 @@ class RetentionCheck {
     Diagnostic unknown =
         tenant_fault(code::tenants_required_field,
                      subject + " traces for a time that is not known: " + retention.missing,
-                     /*path=*/std::string(), Position(), limit_.reason);
+                     /*path=*/std::string(), Position());
+    add_reason(unknown, limit_.reason);
     unknown.severity = Severity::warning;
     return unknown;
   }

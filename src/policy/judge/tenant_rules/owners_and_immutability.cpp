@@ -55,7 +55,7 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
   run_usual_checks(deleted);
   std::move(deleted.findings).close_into(deleted.decision);
   constexpr std::string_view consequence =
-      "a new ownerReference lets Kubernetes delete this ConfigMap: ";
+      "a new ownerReference would let Kubernetes delete this ConfigMap; ";
   for (Finding& finding : deleted.decision.findings)
     add_unless_known(std::move(finding), consequence, config_map.findings);
   for (SuppressedFinding& suppressed : deleted.decision.suppressed)

@@ -110,7 +110,7 @@ bool is_removed_tenant(const TenantPair& pair) {
 
 // Rewords a breach of a limit, so that the message names the removal as its cause.
 void blame_removal(Diagnostic& breach, const std::string& tenant, const char* source) {
-  breach.message = "without its entry, tenant " + in_quotes(tenant) + " gets " + source +
+  breach.message = "without its entry, tenant " + in_quotes(tenant) + " would get " + source +
                    ", in which " + breach.message;
   breach.hint = "keep the entry, unless the tenant sends no more spans";
   breach.position = Position();

@@ -70,7 +70,7 @@ class Columns {
     if (fault.empty()) return true;
     add(code::config_dedicated_column, item,
         {"dedicated column " + (column.name.empty() ? "" : quoted_or_redacted(column.name) + " ") +
-             fault + ": the storage does not start",
+             fault + ": the storage would not start",
          "for example {name: http.url, type: string, scope: span}"});
     return !looks_at_all;
   }
@@ -85,7 +85,7 @@ class Columns {
     add(starts ? code::config_too_many_dedicated_columns : code::config_dedicated_column, item,
         {"too many " + (type.empty() ? "" : quoted_excerpt(type) + ' ') +
              "columns: Tempo stores at most " + std::to_string(most) + " in scope " +
-             quoted_or_redacted(column.scope) + (starts ? "" : ", and the storage does not start"),
+             quoted_or_redacted(column.scope) + (starts ? "" : ", and the storage would not start"),
          "keep the ones that are queried most"});
   }
 

@@ -176,7 +176,7 @@ void check_read_only(const DirectoryRow& row, const WrittenDirectories& all,
     auto words = words_about(directory, mount, row.path);
     const auto later = row.later.empty() ? "Tempo cannot write there" : row.later;
     words.message += " of " + first_and_more(names) + ": ";
-    words.message += stops_tempo ? "Tempo does not start" : later;
+    words.message += stops_tempo ? "Tempo would not start" : later;
     report_at(info, row.path, words, report);
   }
 }

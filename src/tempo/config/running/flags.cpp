@@ -163,7 +163,7 @@ std::vector<FlagError> value_errors(const ConfigSettings& settings) {
     const auto shown = '-' + std::string(name);
     errors.push_back({shown,
                       {"invalid value for " + in_quotes(shown) + " in " +
-                           first_and_more(containers) + ": Tempo does not start",
+                           first_and_more(containers) + ": Tempo would not start",
                        hint}});
   }
   return errors;
@@ -181,7 +181,7 @@ std::vector<FlagError> flag_errors(const ConfigSettings& settings) {
     errors.push_back(
         {shown,
          {"unknown flag " + quoted_excerpt(shown + (name.find(' ') == name.npos ? "" : " ...")) +
-              " in " + first_and_more(containers) + ": Tempo does not start",
+              " in " + first_and_more(containers) + ": Tempo would not start",
           advice_on(flag_named(name), settings.version)}});
   }
   return errors;

@@ -39,7 +39,7 @@ void check_overrides_mount(const StartReport& report) {
   if (names.empty()) return;
   report_at(code::manifest_unmounted_overrides, field,
             {"no volume of " + first_and_more(names) +
-                 " provides the file of overrides: Tempo does not start",
+                 " provides the file of overrides: Tempo would not start",
              "mount its ConfigMap or its directory in every component, or correct the path"},
             report);
 }

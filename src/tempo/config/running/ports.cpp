@@ -166,7 +166,7 @@ class PortCheck {
     const auto hint = "write endpoint: 0.0.0.0:" + std::to_string(listener.default_port);
     if (address.is == Address::Is::invalid)
       add(code::config_invalid_receiver, listener,
-          {"the endpoint must be HOST:PORT: the distributor does not start", hint});
+          {"the endpoint must be HOST:PORT: the distributor would not start", hint});
     if (address.is == Address::Is::empty)
       add(code::config_unreachable_receiver, listener,
           {"empty endpoint: the receiver may listen on a random port", hint});
@@ -184,7 +184,7 @@ class PortCheck {
         listener.default_port != 0 && !taken_.contains(listener.default_port);
     add(code::config_invalid_receiver, listener,
         Message{
-            "port " + std::to_string(address.port) + " is taken: the distributor does not start",
+            "port " + std::to_string(address.port) + " is taken: the distributor would not start",
             has_free_default
                 ? "write its usual port " + std::to_string(listener.default_port) + " here"
                 : "write another port here, or in '" + other->second.path + "'"}
@@ -199,7 +199,7 @@ class PortCheck {
       return;
     const auto open = "0.0.0.0:" + std::to_string(address.port);
     Message words{"the receiver cannot listen on the cluster IP of Service " +
-                      in_quotes(labels.front()) + ": the distributor does not start",
+                      in_quotes(labels.front()) + ": the distributor would not start",
                   "write endpoint: " + open};
     words.fix = {std::string(listener.endpoint.as_string()), '"' + open + '"'};
     add(code::config_unreachable_receiver, listener, words);

@@ -32,7 +32,7 @@ namespace {
 using yaml::GoNode;
 using yaml::NodeKind;
 
-constexpr std::string_view no_distributor = ": the distributor does not start";
+constexpr std::string_view no_distributor = ": the distributor would not start";
 
 bool has_strict_type(Shape shape, const yaml::Scalar& value) {
   const bool is_text = std::holds_alternative<std::string>(value);

@@ -136,13 +136,14 @@ void check_builder_has_partitions(const StartReport& report) {
       may_have_flag("block-builder.partitions-per-instance", reading) ||
       may_have_flag("block-builder.assigned-partitions", reading))
     return;
-  report_at(code::config_kafka_partitions, per_instance,
-            Message{"the block-builder has no partitions: it does not start, and no trace reaches "
-                    "the storage",
-                    "set " + in_quotes(per_instance) +
-                        " to 1, and run a block-builder for each live-store"}
-                .about({per_instance}),
-            report);
+  report_at(
+      code::config_kafka_partitions, per_instance,
+      Message{
+          "the block-builder has no partitions: it would not start, and no trace would reach "
+          "the storage",
+          "set " + in_quotes(per_instance) + " to 1, and run a block-builder for each live-store"}
+          .about({per_instance}),
+      report);
 }
 
 // A live-store reads the partition of its ordinal, so those of several zones count once. A

@@ -69,7 +69,7 @@ void check_overrides_storage(const StartReport& report) {
     if (is_missing(row, block, reading))
       report_at(code::config_empty_value, block + std::string(row.field),
                 {"'user_configurable_overrides' has no 'client." + std::string(row.field) +
-                     "': Tempo does not start; the value is not inherited from 'storage.trace'",
+                     "': Tempo would not start; the value is not inherited from 'storage.trace'",
                  hint_of(row, "overrides")},
                 report);
 }
@@ -142,7 +142,7 @@ void check_storage(const StartReport& report) {
     if (!row.is_of_traces || !is_missing(row, block, reading) || may_have_flag(path, reading))
       continue;
     report_at(knows_flags ? code::config_empty_value : code::config_incomplete_storage, path,
-              {in_quotes(path) + " is not set: Tempo does not start" +
+              {in_quotes(path) + " is not set: Tempo would not start" +
                    (knows_flags ? "" : ", unless a flag sets it"),
                hint_of(row, "blocks")},
               report);

@@ -20,7 +20,7 @@ void check_listen_address(std::string_view path, StartReport& report) {
     return;
   report.add(code::config_endpoint, path, value,
              {in_quotes(path.substr(path.find('.') + 1)) +
-                  " is not a bare address: the server does not start",
+                  " is not a bare address: the server would not start",
               "write it without brackets, a scheme or a port, for example 0.0.0.0 or \"::\""});
 }
 

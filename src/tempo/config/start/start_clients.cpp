@@ -47,7 +47,7 @@ struct CheckedClient {
     report.add_for(
         versions, code::config_contradiction, block.path + '.' + std::string(name),
         {ConfigValue::From::file, node, {}},
-        {why + ": the " + std::string(report.scene().name_of(modules)) + " does not start", hint});
+        {why + ": the " + std::string(report.scene().name_of(modules)) + " would not start", hint});
   }
 
   void check_pair(std::string_view first, std::string_view second) const {
@@ -118,7 +118,7 @@ void check_plain_sasl(StartReport& report) {
     return;
   report_first_written(
       user, password,
-      {"'sasl_username' and 'sasl_password' must be set together: the distributor does not start",
+      {"'sasl_username' and 'sasl_password' must be set together: the distributor would not start",
        how_to_give_credentials},
       report);
 }
@@ -132,7 +132,7 @@ void check_lags(StartReport& report) {
   report_first_written(max_lag, target_lag,
                        {"'max_consumer_lag_at_startup' (" + duration_text(*most) +
                             ") does not fit 'target_consumer_lag_at_startup' (" +
-                            duration_text(*target) + "): the distributor does not start",
+                            duration_text(*target) + "): the distributor would not start",
                         "write a maximum that is not below the target, or 0s for both"},
                        report);
 }

@@ -30,7 +30,7 @@ void check_backend_block(const Storage& row, std::string_view backend, StartRepo
   if (value.from != ConfigValue::From::zero) return;
   report.add(code::config_empty_value, path, value,
              {quoted_excerpt(backend) + " is empty: the " +
-                  std::string(report.scene().name_of(row.modules)) + " does not start",
+                  std::string(report.scene().name_of(row.modules)) + " would not start",
               ""});
 }
 
@@ -50,7 +50,7 @@ void check_endpoint(const Storage& row, StartReport& report) {
   const auto slash = endpoint.find('/');
   if (slash == std::string_view::npos || slash + 1 == endpoint.size()) return;
   Message words{"the S3 endpoint must be a host, not a URL: the " +
-                    std::string(scene.name_of(row.modules)) + " does not start",
+                    std::string(scene.name_of(row.modules)) + " would not start",
                 "write the host only, for example s3.eu-central-1.amazonaws.com"};
   if (endpoint.starts_with("http://")) words.hint += ", and insecure: true";
   report.add(code::config_endpoint, path, value, words);

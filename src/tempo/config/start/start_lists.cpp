@@ -20,7 +20,7 @@ using yaml::NodeKind;
 
 constexpr std::string_view forwarders = "distributor.forwarders";
 constexpr std::string_view caches = "cache.caches";
-constexpr std::string_view no_start = ": Tempo does not start";
+constexpr std::string_view no_start = ": Tempo would not start";
 
 constexpr auto known_roles = std::to_array<std::string_view>(
     {"bloom", "parquet-footer", "parquet-column-idx", "parquet-offset-idx", "trace-id-index",
@@ -30,7 +30,7 @@ void check_forwarder(GoNode item, const Path& path, StartReport& report) {
   const BlockFields fields(item);
   if (fields.text("name").empty())
     report.add(code::config_empty_value, path, fields.place_of("name"),
-               {"forwarder without a name: the distributor does not start",
+               {"forwarder without a name: the distributor would not start",
                 "add the name that tenants use in 'forwarders', for example name: collector"});
   const auto backend = fields.text("backend");
   if (backend == "otlpgrpc" || has_env_syntax(fields.last("backend"))) return;
@@ -38,7 +38,7 @@ void check_forwarder(GoNode item, const Path& path, StartReport& report) {
       code::config_unknown_value, path, fields.place_of("backend"),
       {(backend.empty() ? "forwarder without a backend"
                         : "unknown backend " + quoted_or_redacted(backend) + " of a forwarder") +
-           ": the distributor does not start",
+           ": the distributor would not start",
        "write backend: otlpgrpc"});
 }
 

@@ -199,7 +199,7 @@ void report_name(const NameRow& row, std::string_view name, const ConfigValue& v
   std::vector<std::string_view> candidates(row.names.begin(), row.names.end());
   std::erase_if(candidates, [&](auto one) { return !versions_taking(one).contains(version); });
   const std::string consequence =
-      ": the " + std::string(report.scene().name_of(row.modules)) + " does not start";
+      ": the " + std::string(report.scene().name_of(row.modules)) + " would not start";
   const std::string what(row.what);
   Message words{name.empty() ? "empty " + what + consequence
                              : "unknown " + what + ' ' + quoted_or_redacted(name) + consequence,
@@ -256,7 +256,7 @@ void check_target(StartReport& report) {
   if (is_target(name, version)) return;
   report.note_stop(~versions_with_target(name));
   Message words{(name.empty() ? "empty target" : "unknown target " + quoted_or_redacted(name)) +
-                    ": Tempo does not start",
+                    ": Tempo would not start",
                 target_hint(name, version)};
   if (!name.empty() && !is_target(name)) words.fix = nearest_fix(name, targets_of(version));
   report.add(code::config_unknown_value, "target", value, words);
@@ -277,7 +277,7 @@ void check_target_flags(StartReport& report) {
   if (unknown.empty()) return;
   reading.report().add(
       code::config_unknown_value, report.place_for("target"), Path{.name = "target"}, [&] {
-        return Message{"a workload does not start because its -target is unknown: " + unknown,
+        return Message{"a workload would not start because its -target is unknown: " + unknown,
                        hints};
       });
 }

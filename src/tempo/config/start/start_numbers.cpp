@@ -246,7 +246,7 @@ void check_row(const NumberRow& row, StartReport& report) {
       versions, code, row.path, value,
       {quoted_excerpt(name) + " " + requirement(row.bound, is_duration(value)) + ", found " +
            number->text + ": the " + std::string(scene.name_of(row.modules)) +
-           (is_panic(row, number->value) ? " panics at startup" : " does not start"),
+           (is_panic(row, number->value) ? " would panic at startup" : " would not start"),
        hint_for(value)});
 }
 

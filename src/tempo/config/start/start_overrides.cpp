@@ -35,7 +35,7 @@ void check_start_overrides(StartReport& report) {
   const auto scoped = scoped_defaults(value.node, *reading.settings().yaml.effort);
   report.add(code::config_legacy_overrides_disabled, block, value,
              Message{"limits in the legacy format: Tempo " +
-                         std::string(to_string(reading.version())) + " does not start with them",
+                         std::string(to_string(reading.version())) + " would not start with them",
                      scoped.empty() ? "write them below 'overrides.defaults' in the scoped format, "
                                       "in sections such as 'ingestion'"
                                     : "write them in the scoped format:\n" + scoped}

@@ -30,7 +30,7 @@ void check_order(StartReport& report, std::string_view lower, std::string_view u
   };
   report.add(code::config_contradiction, at, report.written(at),
              {words(lower, *least) + " is above " + words(upper, *most) +
-                  ": the query-frontend does not start",
+                  ": the query-frontend would not start",
               at == lower ? "write " + duration_text(*most) + " or less"
                           : "write " + duration_text(*least) + " or more"});
 }
@@ -54,11 +54,11 @@ void check_source_ips(const std::string& server, StartReport& report) {
     report.add(code::config_contradiction, at, value,
                {quoted_excerpt(last_of(at)) + " needs " +
                     quoted_excerpt(last_of(regex.empty() ? regex_path : header_path)) +
-                    ": the server does not start",
+                    ": the server would not start",
                 "write both, or remove the line"});
   else if (report.reading().report().regexes().fault_of(regex))
     report.add(code::config_contradiction, at, value,
-               {"not a valid regular expression: the server does not start",
+               {"not a valid regular expression: the server would not start",
                 "write one in Go's syntax, with a group for the address"});
 }
 
@@ -74,7 +74,7 @@ void check_server(const std::string& server, StartReport& report) {
   const auto at = report.first_written(grpc_path, http_path);
   if (at.empty()) return;
   report.add(code::config_contradiction, at, report.written(at),
-             {"HTTP and gRPC share port " + std::to_string(*http) + ": the server does not start",
+             {"HTTP and gRPC share port " + std::to_string(*http) + ": the server would not start",
               "write another port, such as " + std::string(*http == 9095 ? "3200" : "9095")});
 }
 
@@ -116,7 +116,7 @@ void check_needed(const Needed& row, StartReport& report) {
   if (value.row == nullptr || !is_empty(value)) return;
   report.add(code::config_empty_value, row.path, value,
              {"empty " + std::string(row.what) + ": the " +
-                  std::string(scene.name_of(row.modules)) + " does not start",
+                  std::string(scene.name_of(row.modules)) + " would not start",
               needed_hint(value)});
 }
 
@@ -160,7 +160,7 @@ void check_missing(const Missing& row, StartReport& report) {
   reading.report().add(
       code::config_empty_value, report.place_for(row.path), Path{.name = row.path}, [&] {
         return Message{quoted_excerpt(row.path) + " is not set: the " +
-                           std::string(report.scene().name_of(row.modules)) + " does not start",
+                           std::string(report.scene().name_of(row.modules)) + " would not start",
                        std::string(row.hint)};
       });
 }

@@ -47,7 +47,7 @@ void check_queue(const BlockFields& queue, const Path& path, StartReport& report
                           const std::string& hint) {
     report.add_for(since_3_1, code, path.below(name).text(),
                    {ConfigValue::From::file, queue.last(name), {}},
-                   {in_quotes(name) + why + ": Tempo does not start", hint});
+                   {in_quotes(name) + why + ": Tempo would not start", hint});
   };
   for (const std::string_view name : positive_fields)
     if (queue_number(queue.last(name), false).value_or(1) <= 0)

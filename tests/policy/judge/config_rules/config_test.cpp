@@ -119,11 +119,15 @@ TEST(ConfigLimits, JudgeWhatTempoHolds) {
   EXPECT_THAT(
       broken(validate(enforced(limits), create(config("internal_server: {enable: true}\n")))),
       ElementsAre(
-          "storage.trace.backend: storage.trace.backend is not set; the policy allows only s3, gcs",
-          "multitenancy_enabled: multitenancy_enabled is false (the default); the policy allows "
+          "storage.trace.backend: storage.trace.backend is not set, but the policy allows only s3, "
+          "gcs",
+          "multitenancy_enabled: multitenancy_enabled is false (the default), but the policy "
+          "allows "
           "only true",
-          "usage_report.reporting_enabled: usage_report.reporting_enabled must be set",
-          "internal_server.enable: internal_server.enable must not be set"));
+          "usage_report.reporting_enabled: usage_report.reporting_enabled is not set, but the "
+          "policy requires it",
+          "internal_server.enable: internal_server.enable is set, but the policy forbids that "
+          "field"));
 }
 
 TEST(ConfigLimits, CoverTheFlatFormOfOverrides) {

@@ -22,7 +22,7 @@ TEST(ConfigColumnRules, TakeGoodColumns) {
 TEST(ConfigColumnRules, StopAtTheFirstBadOneSince2_10) {
   EXPECT_EQ(columns("[{type: int}, {type: string}]"),
             "1:55 config/dedicated-column storage.trace.block.parquet_dedicated_columns[0]: "
-            "dedicated column must have a name: the storage does not start; for example {name: "
+            "dedicated column must have a name: the storage would not start; for example {name: "
             "http.url, type: string, scope: span}\n");
 }
 

@@ -9,29 +9,31 @@ TEST(StartCaches, NeedEachRoleOnce) {
   EXPECT_EQ(warned("cache: {caches: [{roles: [bloom], redis: {endpoint: a}},\n"
                    "  {roles: [parquet-page], memcached: {host: b}}]}\n"),
             "");
-  EXPECT_EQ(warned("cache: {caches: [{roles: [bloom], redis: {}},\n"
-                   "  {roles: [bloom], memcached: {}}]}\n"),
-            "2:12 config/contradiction cache.caches[1]: role 'bloom' of two caches: Tempo does not "
-            "start; remove it from one of them\n");
+  EXPECT_EQ(
+      warned("cache: {caches: [{roles: [bloom], redis: {}},\n"
+             "  {roles: [bloom], memcached: {}}]}\n"),
+      "2:12 config/contradiction cache.caches[1]: role 'bloom' of two caches: Tempo would not "
+      "start; remove it from one of them\n");
 }
 
 TEST(StartCaches, NeedARoleThatTempoKnows) {
-  EXPECT_EQ(warned("cache: {caches: [{roles: [blom], redis: {}}]}\n"),
-            "1:27 config/unknown-value cache.caches[0]: unknown role 'blom' of a cache: Tempo does "
-            "not start; did you mean 'bloom'?\n");
+  EXPECT_EQ(
+      warned("cache: {caches: [{roles: [blom], redis: {}}]}\n"),
+      "1:27 config/unknown-value cache.caches[0]: unknown role 'blom' of a cache: Tempo would "
+      "not start; did you mean 'bloom'?\n");
   EXPECT_EQ(warned("cache: {caches: [{redis: {}}]}\n"),
-            "1:18 config/empty-value cache.caches[0]: cache without a role: Tempo does not start; "
+            "1:18 config/empty-value cache.caches[0]: cache without a role: Tempo would not start; "
             "name what it caches, for example roles: [bloom, frontend-search]\n");
 }
 
 TEST(StartCaches, NeedExactlyOneClient) {
   EXPECT_EQ(warned("cache: {caches: [{roles: [bloom], redis: {}, memcached: {}}]}\n"),
             "1:42 config/contradiction cache.caches[0]: cache with both 'memcached' and 'redis': "
-            "Tempo does not start; keep one of them, or write a cache for each with roles of its "
+            "Tempo would not start; keep one of them, or write a cache for each with roles of its "
             "own\n");
   EXPECT_EQ(warned("cache: {caches: [{roles: [bloom], redis: ~}]}\n"),
             "1:18 config/empty-value cache.caches[0]: cache without 'memcached' or 'redis': Tempo "
-            "does not start; add one of them, for example memcached: {host: memcached}\n");
+            "would not start; add one of them, for example memcached: {host: memcached}\n");
 }
 
 TEST(StartCaches, CountWhereBlocksAreRead) {
@@ -49,7 +51,7 @@ TEST(StartCaches, AreJudgedWithWhatTheyMerge) {
   for (const auto* text : {"cache: {caches: [&a {roles: [bloom], redis: {}}, {<<: *a}]}",
                            "cache: {caches: [{<<: {redis: {}}}]}",
                            "cache: {caches: [{<<: {redis: {}}, memcached: {}, roles: [bloom]}]}"})
-    EXPECT_NE(warned(text).find("does not start"), std::string::npos) << text;
+    EXPECT_NE(warned(text).find("would not start"), std::string::npos) << text;
   EXPECT_EQ(
       warned("cache: {caches: [&a {roles: [bloom], redis: {}}, {<<: *a, roles: [parquet-page]}]}"),
       "");

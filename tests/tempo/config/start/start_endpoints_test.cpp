@@ -14,7 +14,7 @@ std::string with_endpoint(const std::string& endpoint, const std::string& backen
 TEST(StartEndpoints, AreHosts) {
   EXPECT_EQ(warned(with_endpoint("http://minio:9000")),
             "1:47 config/endpoint storage.trace.s3.endpoint: the S3 endpoint must be a host, not a "
-            "URL: the store does not start; write the host only, for example "
+            "URL: the store would not start; write the host only, for example "
             "s3.eu-central-1.amazonaws.com, and insecure: true\n");
   EXPECT_NE(warned(with_endpoint("s3.example.com/tempo")), "");
   EXPECT_EQ(warned(with_endpoint("s3.example.com")), "");

@@ -9,7 +9,7 @@ TEST(StartLists, NameReceiversByTheirType) {
   EXPECT_EQ(warned("distributor: {receivers: {kafka: ~, kafka/2: {}}}\n"), "");
   EXPECT_EQ(warned("distributor: {receivers: {otpl: {}}}\n"),
             "1:27 config/unknown-value distributor.receivers.otpl: unknown receiver 'otpl': the "
-            "distributor does not start; did you mean 'otlp'?\n");
+            "distributor would not start; did you mean 'otlp'?\n");
 }
 
 TEST(StartLists, CountWhereTheDistributorRuns) {
@@ -22,10 +22,10 @@ TEST(StartLists, WantNameAndBackendOfAForwarder) {
   EXPECT_EQ(warned("distributor: {forwarders: [{name: a, backend: otlpgrpc}]}\n"), "");
   EXPECT_EQ(warned("distributor: {forwarders: [{backend: otlphttp}]}\n"),
             "1:28 config/empty-value distributor.forwarders[0]: forwarder without a name: the "
-            "distributor does not start; add the name that tenants use in 'forwarders', for "
+            "distributor would not start; add the name that tenants use in 'forwarders', for "
             "example name: collector\n"
             "1:38 config/unknown-value distributor.forwarders[0]: unknown backend 'otlphttp' of a "
-            "forwarder: the distributor does not start; write backend: otlpgrpc\n");
+            "forwarder: the distributor would not start; write backend: otlpgrpc\n");
 }
 
 TEST(StartLists, FollowMergeKeys) {

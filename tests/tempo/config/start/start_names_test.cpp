@@ -10,13 +10,13 @@ namespace {
 TEST(StartNames, AreCorrectedToTheNearest) {
   EXPECT_EQ(warned("storage: {trace: {backend: locl}}\n"),
             "1:28 config/unknown-value storage.trace.backend: unknown storage backend 'locl': the "
-            "store does not start; did you mean 'local'?\n");
+            "store would not start; did you mean 'local'?\n");
 }
 
 TEST(StartNames, MustNotBeEmptyWhereOneIsNeeded) {
   EXPECT_EQ(
       warned("storage: {trace: {backend: \"\"}}\n"),
-      "1:28 config/unknown-value storage.trace.backend: empty storage backend: the store does "
+      "1:28 config/unknown-value storage.trace.backend: empty storage backend: the store would "
       "not start; supported values: local, s3, gcs, azure\n");
   EXPECT_EQ(warned("server: {tls_min_version: \"\"}\n"), "");
 }
@@ -61,13 +61,13 @@ TEST(StartNames, OfTargetsAreModules) {
                    Version::v2_10),
             "");
   EXPECT_EQ(warned("target: distributer\n"),
-            "1:9 config/unknown-value target: unknown target 'distributer': Tempo does not start; "
+            "1:9 config/unknown-value target: unknown target 'distributer': Tempo would not start; "
             "did you mean 'distributor'?\n");
 }
 
 TEST(StartNames, OfTargetsThatAreGoneNameTheirSuccessors) {
   EXPECT_EQ(warned("target: compactor\n"),
-            "1:9 config/unknown-value target: unknown target 'compactor': Tempo does not start; "
+            "1:9 config/unknown-value target: unknown target 'compactor': Tempo would not start; "
             "removed in 3.0; run backend-scheduler and backend-worker instead\n");
 }
 
@@ -85,7 +85,7 @@ std::string warned_of(std::vector<std::string> targets, Version version) {
 TEST(StartNames, OfTheTargetsOfWorkloadsAreModulesToo) {
   EXPECT_EQ(warned_of({"compactor", "ingester"}, Version::v2_10), "");
   EXPECT_EQ(warned_of({"compactor", "backend-worker", "ingestr"}, Version::v3_0),
-            "a workload does not start because its -target is unknown: 'compactor', 'ingestr'; "
+            "a workload would not start because its -target is unknown: 'compactor', 'ingestr'; "
             "'compactor': removed in 3.0; run backend-scheduler and backend-worker instead; "
             "'ingestr': supported values: all, distributor, querier, live-store, "
             "metrics-generator, backend-scheduler, backend-worker, query-frontend, "

@@ -11,14 +11,14 @@ TEST(StartNumbers, SayTheBoundTheModuleAndTheDefault) {
   EXPECT_EQ(warned("query_frontend: {max_batch_size: -1}\n"),
             "1:34 config/out-of-range query_frontend.max_batch_size: 'max_batch_size' must be "
             "above 0, found -1: the "
-            "query-frontend does not start; write 7, the default, or remove the line\n");
+            "query-frontend would not start; write 7, the default, or remove the line\n");
 }
 
 TEST(StartNumbers, OfTickersPanic) {
   EXPECT_EQ(warned("backend_scheduler: {backend_flush_interval: -1s}\n"),
             "1:45 config/interval backend_scheduler.backend_flush_interval: "
             "'backend_flush_interval' must be above 0s, found "
-            "-1s: the backend-scheduler panics at startup; write 1m, the default, or remove "
+            "-1s: the backend-scheduler would panic at startup; write 1m, the default, or remove "
             "the line\n");
 }
 

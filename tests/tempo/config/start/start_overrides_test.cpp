@@ -13,7 +13,7 @@ const std::string flat =
 TEST(StartOverrides, InTheFlatFormatEndTempo3) {
   EXPECT_EQ(warned(flat),
             "2:3 config/legacy-overrides-disabled overrides: limits in the legacy format: Tempo "
-            "3.0 does not start with them; write them in the scoped format:\ndefaults:\n  "
+            "3.0 would not start with them; write them in the scoped format:\ndefaults:\n  "
             "ingestion:\n    rate_limit_bytes: 5\n\n");
   const auto judgement = judge_config(flat, {});
   EXPECT_EQ(judgement.tempo_accepts, true);

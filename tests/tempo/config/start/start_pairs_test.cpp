@@ -10,12 +10,12 @@ TEST(StartPairs, CompareTheWindowsOfQueries) {
   EXPECT_EQ(
       warned("query_frontend: {search: {query_backend_after: 29s}}\n"),
       "1:48 config/contradiction query_frontend.search.query_backend_after: "
-      "'query_end_cutoff' (30s) is above 'query_backend_after' (29s): the query-frontend does "
+      "'query_end_cutoff' (30s) is above 'query_backend_after' (29s): the query-frontend would "
       "not start; write 30s or more\n");
   EXPECT_EQ(
       warned("query_frontend: {query_end_cutoff: 16m}\n"),
       "1:36 config/contradiction query_frontend.query_end_cutoff: 'query_end_cutoff' (16m) is "
-      "above 'query_backend_after' (15m): the query-frontend does not start; write 15m or "
+      "above 'query_backend_after' (15m): the query-frontend would not start; write 15m or "
       "less\n");
 }
 
@@ -25,7 +25,7 @@ TEST(StartPairs, CompareWhatIngestersHoldBefore30) {
       warned("query_frontend: {search: {query_ingesters_until: 10m}}\n", Version::v2_9),
       "1:50 config/contradiction query_frontend.search.query_ingesters_until: "
       "'query_backend_after' (15m) is above 'query_ingesters_until' (10m): the query-frontend "
-      "does not start; write 15m or more\n");
+      "would not start; write 15m or more\n");
 }
 
 TEST(StartPairs, WantAHeaderWithARegexOfSourceAddresses) {
@@ -40,14 +40,14 @@ TEST(StartPairs, WantAHeaderWithARegexOfSourceAddresses) {
 TEST(StartPairs, WantTwoPorts) {
   EXPECT_EQ(warned("server: {http_listen_port: 9095}\n"),
             "1:28 config/contradiction server.http_listen_port: HTTP and gRPC share port 9095: the "
-            "server does not start; write another port, such as 3200\n");
+            "server would not start; write another port, such as 3200\n");
   EXPECT_EQ(warned("server: {http_listen_port: 0, grpc_listen_port: 0}\n"), "");
   EXPECT_EQ(warned("server: {http_listen_port: 9095, http_listen_address: 127.0.0.1}\n"), "");
 }
 
 TEST(StartPairs, WantDirectories) {
   EXPECT_EQ(warned("storage: {trace: {wal: {path: \"\"}}}\n"),
-            "1:31 config/empty-value storage.trace.wal.path: empty directory: the store does not "
+            "1:31 config/empty-value storage.trace.wal.path: empty directory: the store would not "
             "start; write /var/tempo/wal, the default, or remove the line\n");
   EXPECT_EQ(warned("storage: {trace: {backend: s3, local: {path: \"\"}}}\n"), "");
   EXPECT_NE(warned("storage: {trace: {backend: local, local: {path: \"\"}}}\n"), "");
@@ -68,7 +68,7 @@ std::string missing_for(const std::string& target, std::string_view text,
 
 TEST(StartPairs, WantTheAddressOfTheFrontendInAQuerierOfItsOwn) {
   constexpr std::string_view message =
-      "'querier.frontend_worker.frontend_address' is not set: the querier does not start\n";
+      "'querier.frontend_worker.frontend_address' is not set: the querier would not start\n";
   EXPECT_EQ(missing_for("querier", "querier:\n  frontend_worker: {parallelism: 2}\n"),
             "2:20 " + std::string(message));
   EXPECT_EQ(missing_for("scalable-single-binary", "server: {}\n", Version::v2_10),
@@ -80,7 +80,7 @@ TEST(StartPairs, WantTheAddressOfTheFrontendInAQuerierOfItsOwn) {
 
 TEST(StartPairs, WantADirectoryInAGeneratorOfItsOwn) {
   EXPECT_EQ(missing_for("metrics-generator", "metrics_generator: {}\n"),
-            "1:20 'metrics_generator.storage.path' is not set: the metrics-generator does not "
+            "1:20 'metrics_generator.storage.path' is not set: the metrics-generator would not "
             "start\n");
   EXPECT_EQ(missing_for("metrics-generator",
                         "metrics_generator: {storage: {path: /wal}}\noverrides: "
@@ -91,7 +91,7 @@ TEST(StartPairs, WantADirectoryInAGeneratorOfItsOwn) {
 
 TEST(StartPairs, WantATopicInADistributorOfItsOwnSince3) {
   EXPECT_EQ(missing_for("distributor", "ingest: {kafka: {address: kafka:9092}}\n"),
-            "1:17 'ingest.kafka.topic' is not set: the distributor does not start\n");
+            "1:17 'ingest.kafka.topic' is not set: the distributor would not start\n");
   EXPECT_EQ(missing_for("distributor", "ingest: {kafka: {topic: traces}}\n"), "");
   EXPECT_EQ(missing_for("distributor", "server: {}\n", Version::v2_10), "");
 }
@@ -102,13 +102,13 @@ TEST(StartPairs, WantTheWholeLoginOfKafkaInADistributorOfItsOwnSince3) {
   };
   EXPECT_EQ(
       missing_for("distributor", kafka("sasl_username: tempo")),
-      "1:48 'sasl_username' and 'sasl_password' must be set together: the distributor does not "
+      "1:48 'sasl_username' and 'sasl_password' must be set together: the distributor would not "
       "start\n");
   EXPECT_EQ(missing_for("distributor", kafka("sasl_username: tempo, sasl_password: a")), "");
   EXPECT_EQ(missing_for("live-store", kafka("sasl_username: tempo")), "");
   EXPECT_EQ(missing_for("distributor", kafka("max_consumer_lag_at_startup: 1s")),
             "1:62 'max_consumer_lag_at_startup' (1s) does not fit 'target_consumer_lag_at_startup' "
-            "(2s): the distributor does not start\n");
+            "(2s): the distributor would not start\n");
   EXPECT_NE(missing_for("distributor", kafka("max_consumer_lag_at_startup: 0s")), "");
   EXPECT_EQ(missing_for("distributor", kafka("max_consumer_lag_at_startup: 0s, "
                                              "target_consumer_lag_at_startup: 0s")),

@@ -1,0 +1,88 @@
+#include "policy/answer/sentences.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/base/ascii.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// An index beyond the text, such as 0 - 1, is outside every word.
+bool is_inside_word(std::string_view text, std::size_t index) {
+  if (index >= text.size()) return false;
+  const char character = text[index];
+  return is_letter_or_digit(character) || character == '_' || character == '-';
+}
+
+// Returns where the quote or bracket that opens at `start` closes, or else `start`. A mark that
+// follows a letter opens nothing, because it may be an apostrophe.
+std::size_t end_of_enclosure(std::string_view text, std::size_t start) {
+  constexpr std::string_view opening = "'\"`([{";
+  constexpr std::string_view closing = "'\"`)]}";
+  if (is_inside_word(text, start - 1)) return start;
+  const std::size_t kind = opening.find(text[start]);
+  if (kind == std::string_view::npos) return start;
+  const std::size_t end = text.find(closing[kind], start + 1);
+  return end == std::string_view::npos ? start : end;
+}
+
+bool starts_with_plain_word(std::string_view clause, std::string_view path) {
+  const std::string_view word = clause.substr(0, clause.find_first_of(" ,:"));
+  return !word.empty() && std::ranges::all_of(word, is_lower) && !mentions(path, word);
+}
+
+// Commands, addresses and YAML have one of these marks.
+bool may_end_in_text_to_paste(std::string_view clause) {
+  return !clause.ends_with(')') && (clause.find_first_of(":=/|") != std::string_view::npos ||
+                                    clause.find(" -") != std::string_view::npos);
+}
+
+}  // namespace
+
+std::vector<std::string> clauses_of(std::string_view text) {
+  constexpr std::string_view separator = "; ";
+  std::vector<std::string> clauses;
+  std::size_t start = 0;
+  const std::size_t last = text.find(separator) == std::string_view::npos ? 0 : text.size();
+  for (std::size_t index = 0; index < last; index = end_of_enclosure(text, index) + 1) {
+    if (!text.substr(index).starts_with(separator)) continue;
+    if (index > start) clauses.emplace_back(text.substr(start, index - start));
+    start = index + separator.size();
+  }
+  if (start < text.size()) clauses.emplace_back(text.substr(start));
+  return clauses;
+}
+
+bool mentions(std::string_view text, std::string_view name) {
+  if (name.empty()) return false;
+  for (auto at = text.find(name); at != std::string_view::npos;
+       at = text.find(name, at + name.size()))
+    if (!is_inside_word(text, at - 1) && !is_inside_word(text, at + name.size())) return true;
+  return false;
+}
+
+std::string as_sentences(std::span<const std::string> clauses, std::string_view path) {
+  std::string text;
+  const auto end_sentence = [&text] {
+    if (!text.ends_with('.') && !text.ends_with('?')) text += '.';
+  };
+  for (const std::string& clause : clauses) {
+    if (!text.empty()) {
+      end_sentence();
+      text += ' ';
+    }
+    const std::size_t start = text.size();
+    text += clause;
+    if (starts_with_plain_word(clause, path))
+      text[start] = static_cast<char>(text[start] - 'a' + 'A');
+  }
+  if (!clauses.empty() && !may_end_in_text_to_paste(clauses.back())) end_sentence();
+  return text;
+}
+
+}  // namespace tempo_admission::policy

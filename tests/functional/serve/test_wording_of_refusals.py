@@ -1,0 +1,83 @@
+"""A refusal says whose setting is wrong, what would happen and what to do, each once."""
+
+import random
+import re
+
+import pytest
+import yaml
+from guarded_cluster import GuardedCluster
+from support.objects import config_map, with_labels
+from support.sequences.releases import Values, config_of, runtime_of
+
+CONTACT = "ask; see https://example.com/spans"
+RULE = {"name": "overrides", "reason": CONTACT,
+        "limits": [{"path": "ingestion.rate_limit_bytes", "min": "1MB", "max": "8MB"},
+                   {"path": "ingestion.tenant_shard_size", "forbidden": True},
+                   {"path": "ingestion.max_attribute_bytes", "allowed": [4096]}]}
+GOOD = {"rate_limit_bytes": 2_000_000, "burst_size_bytes": 2_000_000}
+# The field, its bad value, and who objects.
+FAULTS = [("rate_limit_bytes", 9_000_000, "the policy"), ("rate_limit_bytes", 5, "the policy"), ("tenant_shard_size", 5, "the policy"),
+          ("max_attribute_bytes", 5, "the policy"), ("burst_size_bytes", "2MB", "Tempo would"), ("max_trace_per_user", 5, "Tempo would")]
+
+
+def tenants(entries):
+    text = yaml.safe_dump({"overrides": {name: {"ingestion": dict(fields)} for name, fields in entries.items()}})
+    return config_map({"overrides.yaml": text}, with_labels({"app.kubernetes.io/version": "2.10.8"}))
+
+
+@pytest.fixture
+def cluster(certs, tmp_path):
+    with GuardedCluster(certs, tmp_path, yaml.safe_dump({"extends": "recommended", "tenants": [RULE]})) as started:
+        yield started
+
+
+def test_each_error_starts_with_its_tenant_and_names_its_field_once(cluster):
+    draw = random.Random(7)
+    cluster.store(tenants(dict.fromkeys(["ferry", "mill.eu", "quay"], GOOD)))
+    for _ in range(30):
+        faults = {name: draw.choice(FAULTS) for name in draw.sample(["ferry", "mill.eu", "quay"], draw.randint(1, 3))}
+        written = cluster.write(tenants({name: GOOD | {field: value} for name, (field, value, _) in faults.items()}))
+        _, *errors, last_line = written.refusal.splitlines()
+        assert last_line == f"  The policy says: {CONTACT}" and written.refusal.count("example.com") == 1
+        assert "refused" not in str(written.warnings) and "; " not in "".join(errors)
+        for name, (field, _, objector) in faults.items():
+            line, = (error for error in errors if error.startswith(f"  Tenant '{name}': "))
+            assert (line.count(name), line.count(field)) == (1, 1) and objector in written.refusal
+            assert re.search(r"\(overrides.yaml:\d+:\d+.* \[\w+/[\w-]+\]$", line)
+
+
+def test_the_number_in_the_hint_passes(cluster):
+    for rate in (5, 9_000_000):
+        refusal = cluster.write(tenants({"quay": GOOD | {"rate_limit_bytes": rate}})).refusal
+        assert cluster.write(tenants({"quay": GOOD | {"rate_limit_bytes": int(re.search(r"Write (\d+)", refusal)[1])}})).is_allowed
+
+
+def test_a_lost_rate_names_the_contact(cluster):
+    cluster.store(tenants({"quay": GOOD}))
+    refusal = cluster.write(tenants({"quay": GOOD, "mill": {"max_traces_per_user": 5}})).refusal
+    assert "Tempo would refuse every span" in refusal and refusal.endswith(CONTACT)
+
+
+@pytest.mark.parametrize(("days", "start"), [
+    ({}, "Removing tenant 'mill' would cut its retention from 90d to the default."),
+    ({"mill": 90, "quay": 7}, "The new entry for tenant 'quay' would cut its retention from the default to 7d (")])
+def test_an_added_and_a_removed_tenant_have_their_own_words_and_quote_no_neighbour(cluster, days, start):
+    cluster.store(config_of(Values(retention=33)), runtime_of(Values(tenants={"mill": 90})))
+    refusal = cluster.write(runtime_of(Values(tenants=days))).refusal
+    assert refusal.splitlines()[1].startswith(f"  {start}") and refusal.endswith(CONTACT)
+    assert not re.search(r"\b(33d|792h)|roll out", refusal)
+
+
+@pytest.mark.parametrize(("count", "words"), [(1, "1 tenant already violates the policy (t0)"),
+                                              (8, "8 tenants already violate the policy (t0, t1, t2 and 5 more)"), (250, "At least ")])
+def test_old_violations_of_others_are_one_line(cluster, count, words):
+    others = {f"t{number}": GOOD | {"rate_limit_bytes": 9_000_000} for number in range(count)}
+    cluster.store(tenants(others | {"quay": GOOD}))
+    warning, = cluster.write(tenants(others | {"quay": GOOD | {"rate_limit_bytes": 3_000_000}})).warnings
+    assert words in warning and "does not block this change" in warning and "ask" not in warning
+
+
+def test_no_warning_beside_a_refusal_says_that_the_write_passes(cluster):
+    cluster.store(tenants({"mill": GOOD | {"rate_limit_bytes": 20_000_000}, "quay": GOOD}))
+    written = cluster.write(tenants(dict.fromkeys(["mill", "quay"], GOOD | {"rate_limit_bytes": 9_000_000})))
+    assert not written.is_allowed and "improves the tenant" in str(written.warnings) and "passes" not in str(written.warnings)
