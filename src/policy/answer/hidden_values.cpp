@@ -80,6 +80,7 @@ void forget_values(Diagnostic& what) {
   what.path = tempo::without_unknown_names(what.path);
   what.message = meaning_of(what);
   what.hint.clear();
+  what.reasons.clear();  // A limit's reason tells which tenants or values it is about.
   if (!what.edits.empty() || !what.no_edits_because.empty())
     what.no_edits_because = "a Secret is never edited";
   what.edits.clear();

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from guarded_cluster import RECOMMENDED, GuardedCluster, edited
+from guarded_cluster import RECOMMENDED, GuardedCluster, edited, preflight_copy_of
 from support.sequences.releases import Values, config_maps_of, config_of, runtime_of
 
 LIMITS = """retention:
@@ -75,3 +75,13 @@ def test_an_old_breach_blocks_no_other_edit_but_a_restore_names_the_tenant(clust
 def test_without_the_other_file_the_loss_names_the_minimum(cluster, unread, written):
     del cluster.stored[unread]
     assert "at least 200d for audit" in cluster.write(written).refusal
+
+
+def test_the_reason_of_a_limit_does_not_tell_what_the_original_of_a_copy_has(certs, tmp_path):
+    rules = RECOMMENDED + "retention: [{min: 200d, tenants: ['vault-*'], reason: for vaults}, {max: 100d, except: [audit, 'vault-*']}]\n"
+    with GuardedCluster(certs, tmp_path, rules) as cluster:
+        cluster.store(*config_maps_of(STORED))
+        written = runtime_of(without("vault-7"))
+        assert "for vaults" in cluster.write(written).refusal
+        refusal = cluster.write(preflight_copy_of(written)).refusal
+        assert "[tenants/below-minimum]" in refusal and "vault" not in refusal
