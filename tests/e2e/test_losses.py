@@ -59,7 +59,7 @@ def test_a_shorter_retention_is_a_warning_by_default(installation, store):
     installation.use_policy((MANIFESTS / "base" / "policy.yaml").read_text())
     answer = store()("120h")
     assert answer.ok, answer.message
-    assert any("retention 25d" in warning and CODE in warning for warning in answer.warnings), answer.warnings
+    assert any("from 25d to 5d" in warning and CODE in warning for warning in answer.warnings), answer.warnings
 
 
 def test_the_printed_suppression_lets_this_loss_pass_and_no_other(installation, refusing, store):

@@ -39,7 +39,7 @@ def test_an_expiry_is_announced_once_before_and_once_after(cluster, folder, inst
     helm, (run,) = release.upgrade(tenantsByName=teams(soon))
     scanned = scan(f"--namespace={release.namespace}", *access_flags(cluster, release.folder / "scan-token"))
     for printed in (helm.stderr, run.output, scanned.stdout):
-        assert f"token 'write-maps' expires soon, at '{soon}' (tenant 'maps')" in printed
+        assert f"'write-maps' expires soon, at '{soon}' (tenant 'maps')" in printed
         assert not GENERATED_PLACE.search(printed) and "-gone" not in printed, printed
     assert ending(release.run_cron_job()) == (0, "tokens expire soon")
     (reason, message), = events(release)

@@ -172,7 +172,7 @@ def test_an_entry_gives_limits_and_tokens_and_only_its_removal_is_a_loss(teams):
     assert tenants.upgrade()[0].returncode == 0
     assert (stored_blocks(tenants)["shop"], has_login(tenants, "write-shop")) == (block, False)
     helm, _ = tenants.upgrade(tenantsByName={"other": {}})
-    assert helm.returncode == 1 and "'shop' would fall from 30d to 2d" in helm.stderr
+    assert helm.returncode == 1 and "Removing tenant 'shop' would cut its retention from 30d to 2d" in helm.stderr
     tenants.helm("uninstall")
     assert stored_blocks(tenants)["shop"] == block
 

@@ -50,9 +50,9 @@ def test_kubectl_names_the_object_and_every_fault_with_line_and_column(cluster, 
     printed = done.stderr.splitlines()
     headline = printed.index(f'The ConfigMap "{bad["metadata"]["name"]}" is invalid: ')
     first, second = printed[headline + 1:]
-    assert first.startswith("* data[overrides.yaml].team-a.ingestion.rate_limit_byte: overrides.yaml:4:7: "), first
+    assert first.startswith("* data[overrides.yaml].team-a.ingestion.rate_limit_byte: ") and "(overrides.yaml:4:7)" in first, first
     assert "Did you mean 'rate_limit_bytes'?" in first
-    assert second.startswith("* data[overrides.yaml].team-b: overrides.yaml:5:3: "), second
+    assert second.startswith("* data[overrides.yaml].team-b: ") and "(overrides.yaml:5:3)" in second, second
 
 
 def test_bad_overrides_are_refused_at_once(cluster, namespace):
