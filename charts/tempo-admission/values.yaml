@@ -28,7 +28,7 @@ policy:
   # -- [Refuse an update that loses stored traces](#refusing-updates-that-lose-traces), also in `tempo.yaml`; needs `mode: enforce`
   refuseLosses: false
   # -- [Let the owners of a namespace confirm a loss there](../../docs/keeping-traces.md#in-tempos-namespace); needs `readConfigMaps.enabled`.
-  # A policy file that has the key `ownersConfirm` wins, and one in `existingConfigMap` needs that key
+  # A policy file that has the `ownersConfirm` key wins, and one in `existingConfigMap` needs that key
   ownersConfirm: false
   # -- [A lower mode for some namespaces](../../docs/audit-mode.md#enforce-in-some-namespaces-only), such as
   # `[{namespaces: [staging], mode: enforce}, {namespaces: ["*"], mode: audit}]`. The first match decides
@@ -68,7 +68,7 @@ policy:
   commonAnnotations: {}
   # -- A whole policy file, to which the values above add the keys that it lacks (`--set-file policy.inline=policy.yaml`)
   inline: ""
-  # -- Name of a ConfigMap with a whole policy file in the key `policy.yaml`; needs `webhooks`
+  # -- Name of a ConfigMap with a whole policy file in the `policy.yaml` key; needs `webhooks`
   existingConfigMap: ""
   # -- Name of a Secret with the values that a policy of your own takes by `fromFile`
   valuesSecret: ""
@@ -239,7 +239,7 @@ scan:
   # -- More flags for `tempo-admission scan`, such as `[--timeout=10m]`
   extraArgs: []
 
-# -- Give the Service the annotations `prometheus.io/scrape`, `port` and `path`; left out with a ServiceMonitor
+# -- Give the Service the `prometheus.io/scrape`, `port` and `path` annotations; left out with a ServiceMonitor
 scrapeAnnotations: true
 serviceMonitor:
   # -- Create a ServiceMonitor for the Prometheus operator

@@ -6,7 +6,7 @@ tenantsByName: {}
 tenants: []
 # -- More access policies
 access_policies: []
-# -- More tokens. Every token ends in the Secret `tempo-token-NAME`
+# -- More tokens. Every token ends in the `tempo-token-NAME` Secret
 tokens: []
 
 limits:
@@ -49,10 +49,10 @@ adminApi:
   tokenSecret: admin-token
   # -- Key of the admin token in that Secret
   tokenKey: token
-  # -- Name of a ConfigMap with the admin API's CA certificates in the key `ca.crt`. The image trusts no CA by itself
+  # -- Name of a ConfigMap with the admin API's CA certificates in the `ca.crt` key. The image trusts no CA by itself
   caConfigMap: ""
 
-# -- Name of a ConfigMap with a policy in the key `policy.yaml`, by which the Job checks the declaration; default: the built-in policy
+# -- Name of a ConfigMap with a policy in the `policy.yaml` key, by which the Job checks the declaration; default: the built-in policy
 policyConfigMap: ""
 # -- The deadline of one run, in seconds. Keep it below Helm's `--timeout`
 timeoutSeconds: 240
