@@ -75,6 +75,7 @@ Diagnostic describe_raised_default(const MountedBreach& breach) {
       code::configmap_defaults_above_limit, Position(),
       "in the new pods, the default breaks a limit of the policy: " + breach.limit.demand,
       "first set " + breach.limit.field + " in " + breach.finding.place());
+  add_reason(problem, breach.limit.reason);
   problem.from_policy = true;
   return problem;
 }

@@ -124,6 +124,13 @@ def test_the_writer_hears_it_once(cluster_with):
         assert not heard(cluster, *release("3.0.3", server={"log_level": "warn"}))
 
 
+def test_an_image_that_raises_a_default_is_refused_with_the_reason(cluster_with):
+    with cluster_with(limited(CAP | {"reason": "ask the tracing team"}) | REFUSING) as cluster:
+        cluster.store(config(), runtime({}), component("distributor", "2.10.8"))
+        refusal = cluster.write(component("distributor", "3.0.3")).refusal
+        assert CODE in refusal and refusal.endswith("The policy says: ask the tracing team")
+
+
 @pytest.mark.parametrize("ratchet", [True, False])
 def test_an_old_default_is_under_the_ratchet(tmp_path, ratchet):
     policy = Policy(tmp_path, limited(CAP, ratchet=ratchet) | REFUSING)
