@@ -43,8 +43,7 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
   all.what.message = "missing annotations: " + all.missing;
   ShellCommand patch =
       kubectl.with({"-n", service.namespace_name, "patch", "service", service.name, "--type=json"});
-  all.what.hint =
-      "an empty patch makes it add them:\n" + patch.add_assignment("--patch", "[]").text();
+  all.what.hint = "an empty patch adds them:\n" + patch.add_assignment("--patch", "[]").text();
   all.step = {.start = 0, .needs_webhook = true};
   return all;
 }
