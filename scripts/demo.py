@@ -147,7 +147,7 @@ def show_answer(response):
         print("   " + ink.cyan(f"allowed in {recorded['mode']} mode; enforcing would {action}"))
     else:
         print("   " + ink.green("allowed, nothing to change"))
-    for warning in response.get("warnings", []) if response["allowed"] else []:  # Those of a refusal repeat it.
+    for warning in response.get("warnings", []) if response["allowed"] else []:  # A refusal may be repeated as a warning.
         print("   " + ink.cyan(f"Warning: {warning}"))
 
 

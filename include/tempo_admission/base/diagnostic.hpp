@@ -110,10 +110,14 @@ struct Diagnostic {
 
 using Diagnostics = std::vector<Diagnostic>;
 
+inline void end_hint_with(Diagnostic& diagnostic, std::string_view clause) {
+  diagnostic.hint.append(diagnostic.hint.empty() ? "" : "; ").append(clause);
+}
+
 // Adds a reason of the policy's author, which is also the hint's next clause. It may be empty.
 inline void add_reason(Diagnostic& diagnostic, const std::string& reason) {
   if (reason.empty()) return;
-  diagnostic.hint += (diagnostic.hint.empty() ? "" : "; ") + reason;
+  end_hint_with(diagnostic, reason);
   diagnostic.reasons.push_back(reason);
 }
 

@@ -101,8 +101,7 @@ Statement after_field(Statement statement, std::string_view field, const Diagnos
 }
 
 std::string line_of(const Statement& statement, const Finding& finding) {
-  const std::string code = " [" + finding.what.code + "]";
-  return one_line(in_sentences(statement, finding), max_line_bytes - code.size()) + code;
+  return line_with_code(in_sentences(statement, finding), finding.what, max_line_bytes);
 }
 
 // The confirmation of a loss gets a line of its own, to be pasted.

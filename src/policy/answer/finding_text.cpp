@@ -43,6 +43,11 @@ std::string one_line(std::string_view text, std::size_t max_bytes) {
   return line;
 }
 
+std::string line_with_code(std::string_view text, const Diagnostic& what, std::size_t max_bytes) {
+  const std::string code = " [" + what.code + "]";
+  return one_line(text, max_bytes > code.size() ? max_bytes - code.size() : 0) + code;
+}
+
 std::string shortened(std::string_view text, std::size_t max_characters) {
   constexpr std::string_view ellipsis = "...";
   std::size_t characters = 0;
@@ -64,8 +69,7 @@ std::string describe(const Finding& finding, std::size_t max_bytes) {
   text += (text.empty() ? "" : ": ") + what.message;
   if (!what.hint.empty()) text += "; " + hint_in_one_line(what.hint);
   if (!finding.confirmation.empty()) text += or_confirm;
-  const std::string code = " [" + what.code + "]";
-  return one_line(text, max_bytes > code.size() ? max_bytes - code.size() : 0) + code;
+  return line_with_code(text, what, max_bytes);
 }
 
 std::string_view unsaid_path(const Diagnostic& what) {

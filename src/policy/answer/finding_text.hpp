@@ -39,4 +39,8 @@ inline constexpr const char* before_reason = "The policy says: ";
 // Replaces line breaks with spaces, so that tenant input cannot imitate a line of our output.
 [[nodiscard]] std::string one_line(std::string_view text, std::size_t max_bytes);
 
+// Like one_line(), but the finding's code follows in brackets, and only the text is cut.
+[[nodiscard]] std::string line_with_code(std::string_view text, const Diagnostic& what,
+                                         std::size_t max_bytes);
+
 }  // namespace tempo_admission::policy

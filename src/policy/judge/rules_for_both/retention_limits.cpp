@@ -125,10 +125,6 @@ std::optional<Diagnostic> retention_violation(const Limit& limit, const Setting&
   return std::nullopt;
 }
 
-void add_advice(Diagnostic& violation, const std::string& advice) {
-  violation.hint += (violation.hint.empty() ? "" : "; ") + advice;
-}
-
 bool is_pattern(const std::string& glob) {
   return glob.find_first_of("*?") != std::string::npos;
 }
@@ -287,8 +283,8 @@ class RetentionCheck {
     auto violation = retention_violation(limit_, default_retention_, who_keeps_default());
     if (!violation) return;
     if (!retentions_.has_all_entries())
-      add_advice(*violation,
-                 "change it here, even if the overrides give every tenant another retention");
+      end_hint_with(*violation,
+                    "change it here, even if the overrides give every tenant another retention");
     report_({.diagnostic = *std::move(violation),
              .tenant = all_without_entry,
              .is_old = was_violated_before(limit_, all_without_entry, default_retention_, stored_),
@@ -354,7 +350,7 @@ class RetentionCheck {
     violation->path = std::string(entry.tenant);
     if (is_inherited) {
       violation->position = entry.position;
-      add_advice(*violation, how_to_set(entry.tenant, retentions_));
+      end_hint_with(*violation, how_to_set(entry.tenant, retentions_));
     }
     return report_(
         {.diagnostic = *std::move(violation),
@@ -451,8 +447,8 @@ class InheritanceCheck {
     const bool had_entry = before_ != nullptr && has_entry_for(tenant, *before_);
     violation->path = tenant;
     violation->position = entry != nullptr ? entry->position : Position();
-    add_advice(*violation, entry == nullptr && had_entry ? "keep the entry with its retention"
-                                                         : how_to_set(tenant, after_));
+    end_hint_with(*violation, entry == nullptr && had_entry ? "keep the entry with its retention"
+                                                            : how_to_set(tenant, after_));
     return violation;
   }
 
@@ -466,10 +462,10 @@ class InheritanceCheck {
                             is_named ? "tenant " + in_quotes(tenant) + " keeps"
                                      : "tenants without a retention of their own keep");
     if (!violation) return violation;
-    add_advice(*violation, "change it here, or first set " + std::string(retention_field) +
-                               " in the overrides");
+    end_hint_with(*violation, "change it here, or first set " + std::string(retention_field) +
+                                  " in the overrides");
     if (is_named)
-      add_advice(*violation, "give the limit 'namespaces' if this Tempo has no such tenant");
+      end_hint_with(*violation, "give the limit 'namespaces' if this Tempo has no such tenant");
     return violation;
   }
 
