@@ -107,7 +107,8 @@ def uploaded(folder):
 def test_bad_overrides_fail_the_job_and_are_reported(folder):
     done = act(folder, BAD)
     assert done.returncode == 1, done.stdout
-    assert "Summary - | where |" in done.stdout
+    summary = done.stdout.partition("Summary - ")[2]
+    assert summary.startswith("**Tempo cannot restart") and "| overrides/unknown-field |" in summary
     assert ("overrides/unknown-field", "clusters/tempo.yaml") in uploaded(folder)
 
 
