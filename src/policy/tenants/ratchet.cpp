@@ -5,7 +5,6 @@
 #include "policy/tenants/tenant_names.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/policy/finding_identity.hpp"
 
 namespace tempo_admission::policy {
 
@@ -13,6 +12,9 @@ Ratchet::Ratchet(const RatchetView& view) : view_(view) {
   if (!view_.is_on) return;
   if (!view_.is_same_text) {
     before_ = by_name(view_.before.tenants);
+    for (const Diagnostic& old : view_.before.diagnostics)
+      stored_findings_.emplace(view_.before.tenant_of(old.tenant), old.code, old.path,
+                               old.offending_value);
   }
   if (!view_.is_same_version)
     for (const auto& fault : view_.before.diagnostics) old_faults_.emplace(fault.code, fault.path);
@@ -59,10 +61,8 @@ bool Ratchet::was_warned_of(const Diagnostic& warning, const tempo::Tenant* tena
     const tempo::Field* now = tenant->field(path);
     if (old != nullptr && now != nullptr && old->value.value == now->value.value) return true;
   }
-  return std::ranges::any_of(view_.before.diagnostics, [&](const Diagnostic& old) {
-    return old.path == warning.path &&
-           identity_across_states(old) == identity_across_states(warning);
-  });
+  return stored_findings_.contains(
+      {before->second, warning.code, warning.path, warning.offending_value});
 }
 
 bool Ratchet::tolerates_again(const Diagnostic& fault) const {

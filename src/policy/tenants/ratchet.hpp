@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -46,6 +47,9 @@ class Ratchet {
   [[nodiscard]] bool was_warned_of(const Diagnostic& warning, const tempo::Tenant* tenant) const;
 
  private:
+  // Holds the stored tenant, and the finding's code, path and offending value.
+  using FindingInTenant =
+      std::tuple<const tempo::Tenant*, std::string_view, std::string_view, std::string_view>;
   enum Sameness : unsigned char { different, same_fields, same_text };
   [[nodiscard]] bool is_caused_by_version(const Diagnostic& fault,
                                           const tempo::Tenant* tenant) const;
@@ -55,6 +59,7 @@ class Ratchet {
   RatchetView view_;
   TenantsByName before_;
   std::set<std::pair<std::string_view, std::string_view>> old_faults_;  // code and path
+  std::set<FindingInTenant> stored_findings_;
   mutable std::unordered_map<const tempo::Tenant*, Sameness> compared_;
 };
 
