@@ -60,14 +60,15 @@ def apply_patch(response, one):
 
 
 class GuardedCluster:
-    def __init__(self, certs, folder, rules=RECOMMENDED, flags=(), suppressions=()):
+    def __init__(self, certs, folder, rules=RECOMMENDED, flags=(), suppressions=(), timeout_seconds=10):
+        self.timeout_seconds = timeout_seconds
         self.rules, self.policy_file = rules, folder / "policy.yaml"
         self.seconds = itertools.count()
         self.write_policy(suppressions)
         self.api = FakeApiServer(certs, folder, handler=Getter).__enter__()
         self.stored = self.api.objects
         self.server = Serve(certs, folder / "serve.log", "--policy", self.policy_file, "--read-configmaps", *self.api.flags, *flags)
-        self.connection = self.server.connect()
+        self.connection = self.server.connect(2 * timeout_seconds)
 
     def __enter__(self):
         return self
@@ -122,7 +123,7 @@ class GuardedCluster:
                                  userInfo={"username": user, "groups": ["system:authenticated"]})
             else:
                 request = review_of(new, old, dryRun=dry_run)
-            response = self.server.post(phase, request, self.connection).review
+            response = self.server.post(phase, request, self.connection, self.timeout_seconds).review
             warnings += [one for one in response.get("warnings", []) if one not in warnings]
             if not response["allowed"]:
                 return Written(False, response["status"]["message"], warnings)

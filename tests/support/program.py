@@ -92,6 +92,7 @@ class Answer:
 
     @property
     def review(self):
+        assert self.status == 200, self.bytes
         return self.json["response"]
 
 

@@ -38,7 +38,8 @@ def store(cluster, *objects):
 
 @pytest.fixture
 def cluster(certs, tmp_path, request):
-    with GuardedCluster(certs, tmp_path, RECOMMENDED + getattr(request, "param", "")) as guarded:
+    # Under a sanitizer, the largest reviews can outlast the usual timeout of a call.
+    with GuardedCluster(certs, tmp_path, RECOMMENDED + getattr(request, "param", ""), timeout_seconds=120) as guarded:
         store(guarded, CONFIG, COMPACTOR)
         yield guarded
 
