@@ -178,7 +178,7 @@ def intended_differences():
 COVERED = State(tenants={"*": rate(4, **kept(30))})
 EXAMPLES = {
     "A tenant's retention moves to `tempo.yaml` in one step.": ({}, State(), State(days=30).with_entry("web", rate(4))),
-    'The default retention breaks a limit, and the entry `"*"` replaces it.': (
+    'The default retention breaks a limit, and the `"*"` entry replaces it.': (
         {"retention": TIERS[:1]}, COVERED, replace(COVERED, days=50)),
 }
 
