@@ -3,7 +3,7 @@
 import itertools
 
 import pytest
-from guarded_cluster import GuardedCluster
+from guarded_cluster import RECOMMENDED, GuardedCluster
 from support.writes import Policy, rate, tenants
 
 # For each code, a field of the metrics-generator and two values that cause the finding.
@@ -39,3 +39,15 @@ def test_as_an_error_it_lets_only_a_throttle_pass(tmp_path, code):
     assert refusals("mail", {field: value, "max_active_series": 500}) == {code}
     assert refusals("mail", {field: other_value}) == {code}
     assert refusals("chat", {field: value}) == {code}
+
+
+def test_such_a_throttle_needs_an_allowed_changer_and_leaves_a_record(certs, tmp_path):
+    def mail(megabytes):
+        return tenants({"mail": rate(megabytes, metrics_generator={"collection_interval": "2s"})})
+
+    rules = "severity: {overrides/collection-interval: error}\ntenants: [{name: overrides, allowedChangers: [alice]}]\n"
+    with GuardedCluster(certs, tmp_path, RECOMMENDED + rules) as cluster:
+        cluster.store(mail(9))
+        assert "tenants/changer-not-allowed" in cluster.write(mail(2), user="stranger").refusal
+        assert "improvement: overrides/collection-interval for mail" in cluster.write(mail(2)).annotations["excused"]
+        assert cluster.write(mail(9)).is_allowed
