@@ -69,11 +69,11 @@ cost: ## Count the instructions of a review of every costly shape: none above th
 
 bench: ## Measure the pure path, and load over TLS next to the limit server and OPA (BENCH_RUNS=1 BENCH_SECONDS=1: minutes)
 	@scripts/setup.sh build bench e2e
+	@tests/e2e/tools.sh
+	@scripts/conda-tools.sh $(abspath build/opa) opa=1.17
 	@$(MAKE) --no-print-directory build PRESET=bench
 	@bench/run.py build/bench
-	@scripts/conda-tools.sh $(abspath build/opa) opa=1.17
 	@bench/beside_opa.py build/bench build/opa/bin/opa
-	@tests/e2e/tools.sh
 	@bench/unrelated.py build/bench/tempo-admission
 	@bench/scan.py build/bench/tempo-admission
 	@bench/provision.py build/bench/tempo-admission
