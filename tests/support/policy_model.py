@@ -253,8 +253,10 @@ def refuses_retention(policy, kind, stored, written):
 
 
 def refuses_rate(policy, kind, stored, written):
-    """The two rates are those of one tenant's entry."""
+    """The two rates are those of one tenant's entry. Every limit is a cap, so the ratchet admits any lower rate."""
     rule = policy["tenants"][0]
+    if rule["ratchet"] and stored is not None and written < stored:
+        return False
     return any(written > limit["max"]
                and refuses_breach(policy, kind, min(limit["mode"], rule["mode"], key=MODES.index), rule, stored, written)
                for limit in rule["limits"])
