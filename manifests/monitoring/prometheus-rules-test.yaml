@@ -52,7 +52,7 @@ tests:
 - name: a first failure within one scrape
   interval: 1m
   input_series:
-  - series: up{instance="a"}
+  - series: apiserver_current_inflight_requests{instance="a"}
     values: 1x40
   - series: apiserver_admission_webhook_fail_open_count{name="services.tempo-admission.io", type="admit", instance="a"}
     values: _x14 3x25
@@ -68,7 +68,7 @@ tests:
 - name: an old failure, and a Prometheus that has just started
   interval: 1m
   input_series:
-  - series: up{instance="a"}
+  - series: apiserver_current_inflight_requests{instance="a"}
     values: 1x40
   - series: apiserver_admission_webhook_fail_open_count{name="services.tempo-admission.io", type="admit", instance="a"}
     values: 3x40
@@ -77,7 +77,7 @@ tests:
 - name: calls that failed closed
   interval: 1m
   input_series:
-  - series: up{instance="a"}
+  - series: apiserver_current_inflight_requests{instance="a"}
     values: 1x40
   - series: >-
       apiserver_admission_webhook_rejection_count{name="overrides.tempo-admission.io", instance="a", type="validating",

@@ -53,6 +53,12 @@ class Dashboard(unittest.TestCase):
         metrics = documented()
         self.assertEqual([], [name for expression in expressions() for name in unknown(expression, metrics)])
 
+    def test_asks_the_api_server_only_for_what_is_documented(self):
+        page = (ROOT / "docs/metrics.md").read_text()
+        names = {name.removeprefix("apiserver_admission_webhook_").removesuffix("_bucket")
+                 for expression in expressions() for name in re.findall(r"apiserver_\w+", expression)}
+        self.assertEqual([], [name for name in names if f"`{name}`" not in page])
+
     def test_every_panel_has_a_place_of_its_own(self):
         taken = [(x, y) for place in (panel["gridPos"] for panel in panels())
                  for x in range(place["x"], place["x"] + place["w"]) for y in range(place["y"], place["y"] + place["h"])]

@@ -1,43 +1,13 @@
 """One event raises its alert, also across a restart, and each alert has the namespace by which Alertmanager routes it."""
 
 import pytest
-import yaml
+from harness.alert_causes import ALERTS, CALLS, EVENTS, STATES, by_name
 from harness.chart_output import GIVEN, NAME, rendered
-from harness.histories import FAILED_CLOSED, FAILED_OPEN, HISTORIES, WEBHOOK, all_histories, scraped
-from harness.monitoring import RULES
+from harness.histories import ANSWERED_CALLS, HISTORIES, IN_FLIGHT, History, all_histories, scraped
 from harness.promtool import expect, scenario, verify
 
-
-def by_name(spec):
-    return {rule["alert"].removeprefix("TempoAdmission"): rule for group in spec["groups"] for rule in group["rules"]}
-
-
-ALERTS = by_name(yaml.safe_load(RULES.read_text()))
-# Each alternative is a list of the series that one event raises.
-EVENTS = {
-    "FailedOpen": FAILED_OPEN,
-    "FailedClosed": FAILED_CLOSED,
-    "Overloaded": [['tempo_admission_http_errors_total{status="413"}']],
-    "InternalErrors": [["tempo_admission_internal_errors_total{}"]],
-    "TracesLost": [['tempo_admission_losses_total{code="change/loses-traces",allowed="true"}']],
-    "ReadsFail": [['tempo_admission_configmap_reads_total{result="late"}']],
-    "WritesFail": [['tempo_admission_api_writes_total{kind="report",result="throttled"}']],
-}
-CALLS = "apiserver_admission_webhook_admission_duration_seconds_bucket{" + WEBHOOK + ',le="%s"}'
-STATES = {
-    "CertificateExpiresSoon": {"tempo_admission_certificate_chain_not_after_timestamp_seconds{}": "90000"},
-    "CertificateExpired": {"tempo_admission_certificate_chain_not_after_timestamp_seconds{}": "1"},
-    "Down": {},
-    "ReloadFailed": {'tempo_admission_last_reload_successful{what="certificate"}': "0"},
-    "ReplicasDiffer": {f'tempo_admission_config_info{{what="policy",hash="{digest}"}}': "1" for digest in "ab"},
-    "SuppressionsExpired": {"tempo_admission_suppressions_expired{}": "1"},
-    "RulesNotSent": {"tempo_admission_rules_beyond_webhooks{}": "1"},
-    "NotRegistered": {'tempo_admission_scan_webhook_registered{configuration="mutating"}': "0"},
-    "Slow": {CALLS % "1": "0", CALLS % "2.5": "0+1", CALLS % "+Inf": "0+1"},
-    "StoredErrors": {'tempo_admission_scan_finding_codes{object="a",severity="error",code="tenants/unlimited"}': "1"},
-    "TokenExpiry": {'tempo_admission_scan_finding_codes{object="a",code="declared/expired"}': "1"},
-    "ScanIncomplete": {"tempo_admission_scan_complete{}": "0"},
-}
+OF_OUR_PODS = {alert: rule for alert, rule in ALERTS.items() if alert != "Down" and "apiserver_" not in rule["expr"]}
+ANOTHER_JOB_OF_OURS = {scraped("tempo_admission_build_info{}", "replica", "elsewhere"): "1x160"}
 FIRING = 'ALERTS{alertstate="firing"}'
 
 
@@ -46,7 +16,7 @@ def causes(alerts, namespace):
     counters = [name for alert in alerts if alert in EVENTS for name in EVENTS[alert][0]]
     states = {scraped(name, alert, namespace): f"{value}x50 stale _ {value}x50"
               for alert in alerts if alert not in EVENTS for name, value in STATES[alert].items()}
-    return HISTORIES["an event after a restart"].series(counters, namespace) | states
+    return HISTORIES["an event after a restart"].series(counters, namespace, IN_FLIGHT) | states
 
 
 def routed(alerts, *namespaces):
@@ -54,8 +24,9 @@ def routed(alerts, *namespaces):
             for alert in alerts for namespace in namespaces]
 
 
-@pytest.mark.parametrize("alert", EVENTS)
-def test_one_event_raises_the_alert_and_nothing_else_does(tmp_path, alert):
+@pytest.mark.parametrize(("alert", "constant"), [*((alert, "") for alert in EVENTS),
+                                                 ("FailedOpen", ANSWERED_CALLS), ("FailedClosed", ANSWERED_CALLS)])
+def test_one_event_raises_the_alert_and_nothing_else_does(tmp_path, alert, constant):
     expected = []
     for name, history in HISTORIES.items():
         firing = FIRING.replace("{", f'{{name=~"{name}[.].+",' if "apiserver_" in ALERTS[alert]["expr"] else f'{{namespace="{name}",')
@@ -63,7 +34,20 @@ def test_one_event_raises_the_alert_and_nothing_else_does(tmp_path, alert):
             expected += [expect(firing, 79, None), expect(firing, 98, 1), expect(firing, 160, None)]
         else:
             expected.append(expect(f"count_over_time({firing}[3h])", 160, None))
-    verify(tmp_path, [scenario(str(counters), all_histories(counters), *expected) for counters in EVENTS[alert]], [ALERTS[alert]])
+    verify(tmp_path, [scenario(str(counters), all_histories(counters, constant), *expected) for counters in EVENTS[alert]],
+           [ALERTS[alert]])
+
+
+@pytest.mark.parametrize("alert", EVENTS)
+def test_old_events_raise_no_alert_when_prometheus_begins_to_scrape_their_job(tmp_path, alert):
+    series = History(0, [{90: 4}]).series(EVENTS[alert][0]) | ANOTHER_JOB_OF_OURS
+    verify(tmp_path, [scenario("new job", series, expect(f"count_over_time({FIRING}[3h])", 160, None))], [ALERTS[alert]])
+
+
+@pytest.mark.parametrize("alert", ["FailedOpen", "FailedClosed"])
+def test_a_first_call_that_fails_raises_the_alert_although_no_other_metric_of_the_api_server_is_kept(tmp_path, alert):
+    series = {scraped(EVENTS[alert][0][0], "api"): "_x90 1x20"} | ANOTHER_JOB_OF_OURS
+    verify(tmp_path, [scenario("filtered", series, expect(FIRING, 98, 1))], [ALERTS[alert]])
 
 
 @pytest.mark.parametrize("installer", ["kustomize", "helm"])
@@ -76,8 +60,18 @@ def test_every_alert_has_the_namespace_of_the_installation_although_no_series_ha
 
 
 def test_each_of_two_installations_gets_its_own_alerts(tmp_path):
-    own = {alert: rule for alert, rule in ALERTS.items() if alert != "Down" and "apiserver_" not in rule["expr"]}
-    verify(tmp_path, [scenario("two", causes(own, "east") | causes(own, "west"), *routed(own, "east", "west"))], own.values())
+    verify(tmp_path, [scenario("two", causes(OF_OUR_PODS, "east") | causes(OF_OUR_PODS, "west"), *routed(OF_OUR_PODS, "east", "west"))],
+           OF_OUR_PODS.values())
+
+
+def test_a_pod_that_is_scraped_with_and_without_its_namespace_raises_each_alert_once(tmp_path):
+    verify(tmp_path, [scenario("twice", causes(OF_OUR_PODS, NAME) | causes(OF_OUR_PODS, ""), *routed(OF_OUR_PODS, NAME))],
+           OF_OUR_PODS.values())
+
+
+def test_no_label_has_a_template():
+    """test_alert_restore.py shows what one would cost."""
+    assert [alert for alert, rule in ALERTS.items() if "{{" in str(rule["labels"])] == []
 
 
 def test_a_restart_and_one_slow_call_raise_no_alert(tmp_path):

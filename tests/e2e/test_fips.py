@@ -4,15 +4,16 @@ import shlex
 import subprocess
 
 import pytest
+from harness import debian_13
 from harness.gateway import Gateway
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, tenants
 from harness.processes import wait_until
 from harness.provisioning import Tenants, declaration
 from harness.release import GUARDED, Release
 from harness.scanner import access_flags, scan
-from harness.tools import CACHE, binary, make_certs
+from harness.tools import binary, make_certs
 
-ROOT = CACHE / "debian-13-openssl"
+OPENSSL = debian_13.ROOT / "usr/bin/openssl"
 CONFIG = """config_diagnostics = 1
 openssl_conf = start
 .include {module}
@@ -29,19 +30,9 @@ default_properties = fips=yes
 """
 
 
-@pytest.fixture(scope="module")
-def libraries():
-    if not (ROOT / "complete").exists():
-        subprocess.run(["rm", "-rf", ROOT], check=True)
-        subprocess.run(["mmdebstrap", "--quiet", "--variant=extract", "--include=openssl,openssl-provider-fips", "trixie", ROOT],
-                       check=True)
-        (ROOT / "complete").touch()
-    return next(ROOT.glob("usr/lib/*/ossl-modules")).parent
-
-
 @pytest.fixture
-def wrapped(libraries, tmp_path):
-    """wrapped(program) is a script that runs it with those libraries. The provider `base` only reads and writes keys."""
+def wrapped(tmp_path):
+    """wrapped(program) is a script that runs it with Debian 13's libraries. The provider `base` only reads and writes keys."""
     def script_for(program, fips="fips = fips_sect"):
         config, script = tmp_path / "openssl.cnf", tmp_path / "program"
         config.write_text(CONFIG.format(module=module, fips=fips))
@@ -50,16 +41,17 @@ def wrapped(libraries, tmp_path):
         script.chmod(0o755)
         return script
 
+    libraries = debian_13.libraries()
     module = tmp_path / "fipsmodule.cnf"
-    loader = [f"OPENSSL_MODULES={libraries}/ossl-modules", str(next(libraries.glob("ld-linux*"))), "--library-path", str(libraries)]
-    subprocess.run(["env", *loader, ROOT / "usr/bin/openssl", "fipsinstall", "-pedantic", "-module", libraries / "ossl-modules/fips.so",
+    loader = [f"OPENSSL_MODULES={libraries}/ossl-modules", *debian_13.loader()]
+    subprocess.run(["env", *loader, OPENSSL, "fipsinstall", "-pedantic", "-module", libraries / "ossl-modules/fips.so",
                     "-out", module], check=True, capture_output=True)
     return script_for
 
 
 @pytest.fixture
 def _only_fips(wrapped, monkeypatch):
-    openssl = wrapped(ROOT / "usr/bin/openssl")
+    openssl = wrapped(OPENSSL)
     assert [subprocess.run([openssl, digest, "/dev/null"], capture_output=True, check=False).returncode
             for digest in ("sha256", "md5")] == [0, 1]
     monkeypatch.setenv("TEMPO_ADMISSION_BINARY", str(wrapped(binary())))

@@ -5,7 +5,7 @@ import re
 import pytest
 from harness import dashboard
 from harness.documented import sections
-from harness.histories import FAILED_CLOSED, FAILED_OPEN, HISTORIES, WEBHOOK, History, all_histories, scraped
+from harness.histories import ANSWERED_CALLS, FAILED_CLOSED, FAILED_OPEN, HISTORIES, WEBHOOK, History, all_histories, scraped
 from harness.promtool import expect, scenario, verify
 
 PANELS = {panel["title"]: panel for panel in dashboard.PANELS}
@@ -60,24 +60,25 @@ def queries(title):
     return [dashboard.expression(target, VARIABLES) for target in PANELS[title]["targets"]]
 
 
-def counting(query, counters):
+def counting(query, counters, constant=""):
     """A week is shortened to half an hour, so that the histories begin before it."""
     expected = []
     for name, history in HISTORIES.items():
         own = re.sub(r"((?:tempo_admission|apiserver)_\w+)(?:{([^}]*)})?", rf'\1{{job="{name}",\2}}', query.replace("7d", "30m"))
         total = f"sum({own}) or vector(0)"
         expected += [expect(total, 105, history.events), expect(total, 130, 0)]
-    return scenario(str(counters), all_histories(counters), *expected)
+    return scenario(str(counters), all_histories(counters, constant), *expected)
 
 
 def test_every_panel_is_tested():
     assert sorted([*COUNTS, *TIMES, *GAUGES]) == sorted(PANELS)
 
 
-@pytest.mark.parametrize("title", COUNTS)
-def test_a_panel_counts_each_event_once(tmp_path, title):
+@pytest.mark.parametrize(("title", "constant"), [*((title, "") for title in COUNTS),
+                                                 *((title, ANSWERED_CALLS) for title in COUNTS if "apiserver_" in queries(title)[0])])
+def test_a_panel_counts_each_event_once(tmp_path, title, constant):
     total = "sum_over_time(({})[30m:1m])" if PANELS[title]["type"] == "timeseries" else "{}"
-    verify(tmp_path, [counting(total.format(query), counters)
+    verify(tmp_path, [counting(total.format(query), counters, constant)
                       for query, alternatives in zip(queries(title), COUNTS[title], strict=True) for counters in alternatives])
 
 

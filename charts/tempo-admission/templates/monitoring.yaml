@@ -31,7 +31,7 @@ metadata:
     {{- merge (include "tempo-admission.labels" . | fromYaml) .Values.prometheusRule.labels | toYaml | nindent 4 }}
 spec:
   {{- $rules := .Files.Get "files/prometheus-rules.yaml" }}
-  {{- $rules = replace `$labels.namespace "tempo-admission"` (include "tempo-admission.namespace" . | printf "$labels.namespace %q") $rules }}
+  {{- $rules = replace `"tempo-admission"` (include "tempo-admission.namespace" . | quote) $rules }}
   {{- if eq .Values.certificates.source "cert-manager" }}
   {{- /* A short certificate always expires soon. The alert is for a renewal that is overdue. */}}
   {{- $overdue := div (include "tempo-admission.seconds" (include "tempo-admission.certificateTimes" . | fromYaml).renewBefore) 2 }}
