@@ -165,8 +165,8 @@ std::string as_warning(const ProbeAnswer& answer) {
 std::optional<ProbeAnswer> probe_answer_in(std::string_view text) {
   const std::string word = "([a-z0-9]+)";
   ProbeAnswer answer;
-  if (!RE2::PartialMatch(text, as_warning({word, word, word}), &answer.phase, &answer.mode,
-                         &answer.digest))
+  if (!RE2::PartialMatch({text.data(), text.size()}, as_warning({word, word, word}), &answer.phase,
+                         &answer.mode, &answer.digest))
     return std::nullopt;
   return answer;
 }
