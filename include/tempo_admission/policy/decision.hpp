@@ -117,7 +117,7 @@ enum class Action : std::uint8_t { refuse, warn, record };
 // Returns the finding that ends a capped list, with its words for these counts.
 [[nodiscard]] Finding with_omitted(Finding end_of_list, Omitted omitted);
 
-// A change to one tenant, for the audit record. Values of secret fields are "<redacted>".
+// A change to one tenant, for the audit record. Secrets and free text are "<redacted>".
 struct TenantChange {
   // A change of `access` is about a declaration, and has only `after`: a line of
   // tempo::access_changes().
@@ -128,9 +128,13 @@ struct TenantChange {
   std::string after;
   bool sets_number = false;                         // `after` is a number, a size or a duration
   std::shared_ptr<const tempo::Tenant> entry = {};  // of a tenant that is added to the overrides
+  std::size_t omitted = 0;  // changes of fields that follow this one, and are only counted
 };
 
-// The fields that an added tenant sets, as changes without a tenant. Free text is "<redacted>".
+// The number of changes, with the omitted ones.
+[[nodiscard]] std::size_t full_count(const std::vector<TenantChange>& changes);
+
+// The fields that an added tenant sets, as changes without a tenant.
 [[nodiscard]] std::vector<TenantChange> first_values_of(const TenantChange& added);
 
 // A violation that a write brings in. An exempt user's write is not judged, so it has a field and

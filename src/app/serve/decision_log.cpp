@@ -15,6 +15,9 @@ constexpr std::size_t max_items = 20;
 // The lists for an auditor go on until the line has this size. The lines of both phases of a write
 // then fit into the log's queue together.
 constexpr std::size_t max_record_bytes = (LogChannel::limit_bytes / 2) - (std::size_t{64} << 10);
+// Loki drops a line above 256 kB by default (max_line_size), and a collector adds fields of its
+// own.
+constexpr std::size_t max_collected_line_bytes = 200'000;
 
 bool has_room(const TextBuffer& written, std::size_t items) {
   return items < max_items || written.text().size() < max_record_bytes;
@@ -119,6 +122,14 @@ bool is_of_access(const policy::TenantChange& change) {
   return change.what == policy::TenantChange::What::access;
 }
 
+std::size_t access_change_count(const policy::Decision& decision) {
+  return static_cast<std::size_t>(std::ranges::count_if(decision.changes, is_of_access));
+}
+
+void add_tenant_change_count(JsonWriter& line, const policy::Decision& decision) {
+  line.number("tenantChangeCount", full_count(decision.changes) - access_change_count(decision));
+}
+
 void add_excused(JsonWriter& line, const TextBuffer& written, const policy::Excused& excused) {
   if (excused.empty()) return;
   line.begin_object("excused");
@@ -174,7 +185,7 @@ void add_tenant_changes(JsonWriter& line, const TextBuffer& written,
     line.end_object();
   }
   line.end_list();
-  line.number("tenantChangeCount", items);
+  add_tenant_change_count(line, decision);
 }
 
 void add_access_changes(JsonWriter& line, const policy::Decision& decision) {
@@ -213,6 +224,20 @@ void add_verdict(JsonWriter& line, const policy::Policy& policy, kube::Phase pha
   add_access_changes(line, decision);
 }
 
+// Stands in for a line that a collector may drop. Queries select decisions by their message,
+// `phase` or `outcome`, so it shares none of those with that line.
+std::string summary_line(const admission::Admission& admission) {
+  TextBuffer text;
+  JsonWriter line = begin_line(text, LogLevel::info, "summary of a long line");
+  add_who_and_what(line, admission.request);
+  line.text("result", to_string(outcome_of(admission.decision)));
+  add_tenant_change_count(line, admission.decision);
+  if (const auto count = access_change_count(admission.decision))
+    line.number("accessChangeCount", count);
+  line.end_line();
+  return text.take();
+}
+
 }  // namespace
 
 void DecisionLog::write_fault(kube::Phase phase) {
@@ -244,6 +269,7 @@ void DecisionLog::write(const policy::Policy& policy, kube::Phase phase,
   line.number("encode", microseconds(times.encode));
   line.end_object();
   line.end_line();
+  if (line_.text().size() > max_collected_line_bytes) channel_->append(summary_line(admission));
   channel_->append(line_.text());
 }
 

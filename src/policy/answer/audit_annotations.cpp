@@ -18,12 +18,12 @@ constexpr std::size_t max_item_bytes = 300;
 constexpr std::size_t usual_annotations = 4;
 
 // The texts of the items; ends in "... and N more" if it would become too long. Those that are only
-// counted are not formatted.
+// counted are not formatted. N includes the `omitted` ones, which are not among the items.
 template <class Items, class TextOf>
 std::string bounded_list(const Items& items, std::string_view separator, const TextOf& text_of,
-                         std::size_t max_bytes = max_value_bytes) {
+                         std::size_t max_bytes = max_value_bytes, std::size_t omitted = 0) {
   std::string list;
-  std::size_t more = items.size();
+  std::size_t more = items.size() + omitted;
   for (const auto& item : items) {
     const auto& text = text_of(item);
     if (list.size() + separator.size() + text.size() > max_bytes - 32) break;
@@ -95,13 +95,19 @@ std::string confirmed_in(const Decision& decision) {
 }
 
 std::string change_text(const TenantChange& change) {
-  const auto& [what, tenant, field, before, after, sets_number, entry] = change;
+  const auto& [what, tenant, field, before, after, sets_number, entry, omitted] = change;
   if (what == TenantChange::What::access) return one_line(after, max_item_bytes);
   if (what == TenantChange::What::changed)
     return one_line("changed " + tenant + " " + field + ": " + before + " -> " + after,
                     max_item_bytes);
   return one_line((what == TenantChange::What::added ? "added " : "removed ") + tenant,
                   max_item_bytes);
+}
+
+std::string changes_text(const std::vector<TenantChange>& changes) {
+  if (changes.empty()) return {};
+  return bounded_list(changes, "; ", change_text, max_value_bytes,
+                      full_count(changes) - changes.size());
 }
 
 // Each violation has a line, because no tenant's name can forge a line break.
@@ -153,7 +159,7 @@ std::vector<std::pair<std::string, std::string>> audit_annotations(
   if (decision.tempo_version)
     add("tempo-version", std::string(tempo::to_string(*decision.tempo_version)) + " (" +
                              std::string(to_string(decision.tempo_version_from)) + ")");
-  add("tenant-changes", bounded_list(decision.changes, "; ", change_text));
+  add("tenant-changes", changes_text(decision.changes));
   add(is_before_patch ? "mutate-would-deny" : "would-deny", errors_of(decision, false));
   add("would-patch", held_back_patch(decision));
   if (!decision.findings.empty()) std::ranges::sort(annotations);

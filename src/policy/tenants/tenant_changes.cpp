@@ -17,6 +17,8 @@ constexpr std::string_view unset = "(unset)";
 
 // A name is repeated for every changed field; Tempo rejects longer ones.
 constexpr std::size_t max_name_bytes = 256;
+// No record has room for more, and a file can have ten times as many.
+constexpr std::size_t max_listed_changes = 30'000;
 
 std::string recorded_name(std::string_view name) {
   std::string shown(name);
@@ -53,34 +55,52 @@ std::string_view without_comments_below(std::string_view block) {
   }
 }
 
+// SECURITY.md lists what a record may show. The text of a map has only its keys.
+bool is_free_text(const tempo::Field& field) {
+  const tempo::FieldValue& value = field.value;
+  if (number_in(value) || std::holds_alternative<bool>(value.value) || value.is_map) return false;
+  const bool takes_only_names_of_tempo =
+      is_one_of(field.path, {"ingestion.rate_strategy", "metrics_generator.processors"});
+  return !takes_only_names_of_tempo && !value.text.empty() && !tempo::is_tempo_word(value.text);
+}
+
 // A credential may be written where no field is for one.
-std::string shown(const tempo::Field* field) {
+std::string shown(const tempo::Field* field, FreeText free_text) {
   if (!field) return std::string(unset);
   const auto& text = field->value.text;
-  return tempo::looks_like_secret(text) ? "<redacted>" : tempo::without_credentials(text);
+  const bool is_hidden =
+      (free_text == FreeText::as_written && is_free_text(*field)) || tempo::looks_like_secret(text);
+  return is_hidden ? "<redacted>" : tempo::without_credentials(text);
 }
 
 TenantChange change_of(const std::string& field, const tempo::Field* before,
-                       const tempo::Field* after) {
+                       const tempo::Field* after, FreeText free_text) {
   return {.what = TenantChange::What::changed,
           .tenant = {},
           .field = tempo::without_credentials(field),
-          .before = shown(before),
-          .after = shown(after),
+          .before = shown(before, free_text),
+          .after = shown(after, free_text),
           .sets_number = after != nullptr && number_in(after->value).has_value()};
 }
 
 void append_field_changes(const tempo::Tenant& before, const tempo::Tenant& after,
-                          std::vector<TenantChange>& changes) {
+                          FreeText free_text, std::vector<TenantChange>& changes) {
   const TenantFields old_fields(before);
   const TenantFields new_fields(after);
   const auto first = changes.size();
+  const auto append = [&](const std::string& path, const tempo::Field* old,
+                          const tempo::Field* now) {
+    if (changes.size() < max_listed_changes)
+      changes.push_back(change_of(path, old, now, free_text));
+    else
+      ++changes.back().omitted;
+  };
   for (const auto& field : after.fields) {
     const auto* old = old_fields.find(field.path);
-    if (!old || !same(*old, field)) changes.push_back(change_of(field.path, old, &field));
+    if (!old || !same(*old, field)) append(field.path, old, &field);
   }
   for (const auto& field : before.fields)
-    if (!new_fields.find(field.path)) changes.push_back(change_of(field.path, &field, nullptr));
+    if (!new_fields.find(field.path)) append(field.path, &field, nullptr);
   if (changes.size() == first) return;
   const auto name = recorded_name(after.name);
   for (auto i = first; i < changes.size(); ++i) changes[i].tenant = name;
@@ -92,17 +112,18 @@ TenantChange whole_change(TenantChange::What what, const std::string& tenant) {
   return {.what = what, .tenant = recorded_name(tenant), .field = {}, .before = {}, .after = {}};
 }
 
+std::size_t full_count(const std::vector<TenantChange>& changes) {
+  std::size_t count = changes.size();
+  for (const TenantChange& change : changes) count += change.omitted;
+  return count;
+}
+
 std::vector<TenantChange> first_values_of(const TenantChange& added) {
   std::vector<TenantChange> values;
   if (!added.entry) return values;
   for (const tempo::Field& field : added.entry->fields) {
     if (field.value.is_map) continue;  // Its entries are fields of their own.
-    TenantChange& value = values.emplace_back(change_of(field.path, nullptr, &field));
-    const bool has_names_of_tempo =
-        is_one_of(field.path, {"ingestion.rate_strategy", "metrics_generator.processors"});
-    if (!value.sets_number && !has_names_of_tempo &&
-        !std::holds_alternative<bool>(field.value.value))
-      value.after = "<redacted>";
+    values.push_back(change_of(field.path, nullptr, &field, FreeText::as_written));
   }
   return values;
 }
@@ -132,7 +153,8 @@ std::vector<TenantPair> pair_tenants(const std::vector<tempo::Tenant>& before,
 }
 
 std::vector<TenantChange> changes_between(const std::vector<TenantPair>& pairs,
-                                          const tempo::SharedJudgement& new_file) {
+                                          const tempo::SharedJudgement& new_file,
+                                          FreeText free_text) {
   std::vector<TenantChange> changes;
   for (const auto& [before, after] : pairs) {
     if (!before)
@@ -141,7 +163,7 @@ std::vector<TenantChange> changes_between(const std::vector<TenantPair>& pairs,
     else if (!after)
       changes.push_back(whole_change(TenantChange::What::removed, before->name));
     else
-      append_field_changes(*before, *after, changes);
+      append_field_changes(*before, *after, free_text, changes);
   }
   return changes;
 }

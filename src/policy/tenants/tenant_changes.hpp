@@ -47,10 +47,15 @@ using TenantsByName = std::map<std::string_view, const tempo::Tenant*>;
 [[nodiscard]] std::vector<TenantPair> pair_tenants(const std::vector<tempo::Tenant>& before,
                                                    const std::vector<tempo::Tenant>& after);
 
-// Credentials appear as "<redacted>", wherever they are written. An added tenant shares its entry
-// with `new_file`, so that only a reader of its values pays for them.
-[[nodiscard]] std::vector<TenantChange> changes_between(
-    const std::vector<TenantPair>& pairs, const tempo::SharedJudgement& new_file = {});
+// How the compared fields hold strings that a user has chosen. The reader of a tempo.yaml redacts
+// them, and the reader of the overrides does not.
+enum class FreeText : std::uint8_t { as_written, already_redacted };
+
+// Free text and credentials appear as "<redacted>". An added tenant shares its entry with
+// `new_file`, so that only a reader of its values pays for them.
+[[nodiscard]] std::vector<TenantChange> changes_between(const std::vector<TenantPair>& pairs,
+                                                        const tempo::SharedJudgement& new_file = {},
+                                                        FreeText free_text = FreeText::as_written);
 
 // A tenant that was added or removed.
 [[nodiscard]] TenantChange whole_change(TenantChange::What what, const std::string& tenant);

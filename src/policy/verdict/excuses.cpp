@@ -50,7 +50,8 @@ Excused numbers_of_exempt_user(const Decision& decision) {
     if (excused.is_cut) break;
   }
   if (excused.empty()) excused.violations.insert({.excuse = Excuse::exempt_user});
-  excused.is_cut |= decision.lacks_changes;
+  excused.is_cut |=
+      decision.lacks_changes || full_count(decision.changes) > decision.changes.size();
   return excused;
 }
 

@@ -61,7 +61,9 @@ def test_a_flood_of_changes_cannot_make_the_log_drop_its_line(serve):
     old, new = (declaration(BEFORE, TEAMS[:count], TEAMS[:2]) for count in (1, 2))
     flood = "".join(f"- name: idle{number}\n" for number in range(16_000))
     new["data"]["tenants.yaml"] = new["data"]["tenants.yaml"].replace("tenants:\n", "tenants:\n" + flood)
-    _, logged = recorded(serve(), old, new)
+    server = serve()
+    _, logged = recorded(server, old, new)
+    assert [line["accessChangeCount"] for line in server.lines("summary of a long line")] == [len(logged)]
     assert (granted(logged[:1]), logged[-1]) == ([TEAMS[1]], "and 1001 more changes of access")
 
 

@@ -161,7 +161,7 @@ class ConfigJudge {
     if (fields == 0 || !before_.effort().spend(steps_of(fields * for_field), "comparing the files"))
       return;
     if (!config_map_.readings.recorded.emplace(before, after).second) return;
-    for (auto& change : changes_between({{before, after}}))
+    for (auto& change : changes_between({{before, after}}, {}, FreeText::already_redacted))
       config_map_.decision.changes.push_back(std::move(change));
   }
 
