@@ -161,7 +161,7 @@ service:
 
 # -- Number of worker threads; one for each processor that the pod may use is enough
 workers: 2
-# -- Resources of the container. The memory limit is above the worst case; [performance.md](../../docs/performance.md) has the usual figure
+# -- Resources of the container. The memory limit is above [the stated ceiling](../../docs/limits.md#memory); [performance.md](../../docs/performance.md) has the usual figure
 resources:
   requests: {cpu: 100m, memory: 32Mi}
   limits: {cpu: "1", memory: 640Mi}

@@ -109,6 +109,7 @@ add_room(app
   HOT
     serve/admission_endpoint.cpp
     serve/decision_log.cpp
+    serve/heap.cpp
     serve/log.cpp
     serve/worker_metrics.cpp
   PUBLIC admission check crypto server client provision

@@ -124,6 +124,7 @@ struct JsonReader::Memory {
 
   JsonLimits limits;
   dom::parser parser;
+  dom::document document;
   std::string copy;  // if there is too little slack
 };
 
@@ -134,12 +135,18 @@ simdjson::error_code JsonReader::Memory::parse(JsonText text, dom::element& root
     copy.reserve(text.bytes.size() + slack_bytes);
     text.bytes = copy.assign(text.bytes);
   }
-  return parser.parse(text.bytes.data(), text.bytes.size(), /*realloc_if_needed=*/false).get(root);
+  const auto error = parser
+                         .parse_into_document(document, text.bytes.data(), text.bytes.size(),
+                                              /*realloc_if_needed=*/false)
+                         .get(root);
+  // The document needs neither of these. An assignment would keep the string's memory.
+  if (parser.capacity() > kept_capacity_bytes) parser = dom::parser();
+  if (copy.capacity() > kept_capacity_bytes) std::string().swap(copy);
+  return error;
 }
 
 void JsonReader::Memory::shrink() {
-  if (parser.capacity() > kept_capacity_bytes) parser = dom::parser();
-  if (copy.capacity() > kept_capacity_bytes) copy = std::string();
+  if (document.capacity() > kept_capacity_bytes) document = dom::document();
 }
 
 JsonReader::JsonReader(JsonLimits limits) : memory_(std::make_unique<Memory>(limits)) {}

@@ -1,5 +1,6 @@
 #include "app/serve/admission_endpoint.hpp"
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <string>
@@ -7,6 +8,7 @@
 
 #include "app/input_file.hpp"
 #include "app/serve/config_map_reader.hpp"
+#include "app/serve/heap.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/server/application.hpp"
 
@@ -15,6 +17,10 @@ namespace {
 
 constexpr std::string_view mutate_path = "/mutate";
 constexpr std::string_view validate_path = "/validate";
+
+// A review must take this long to fill much of the heap. The size of its body would not tell,
+// because of gzip, aliases and fetched ConfigMaps.
+constexpr std::chrono::milliseconds costly_review_time{20};
 
 std::string status_body(std::uint16_t status, std::string_view message) {
   return kube::encode_status(
@@ -56,6 +62,7 @@ AdmissionEndpoint::AdmissionEndpoint(std::size_t worker, policy::Policy policy, 
                                      ConfigMapReader* reader, RefusalEvents* events)
     : worker_(worker),
       policy_(std::move(policy)),
+      json_limits_(json_limits),
       admitter_(json_limits),
       metrics_(metrics),
       rule_cells_(metrics.use_policy(worker, policy_)),
@@ -75,8 +82,17 @@ server::Response AdmissionEndpoint::answer(const server::Request& request) {
 server::Response AdmissionEndpoint::answer_with(const server::Request& request,
                                                 const policy::Fetched& fetched) {
   const auto phase = request.path == mutate_path ? kube::Phase::mutate : kube::Phase::validate;
-  return answer_or_fault([&] { return decide(phase, request, fetched); },
-                         [&] { note_fault(phase); });
+  const auto start = server::Clock::now();
+  server::Response response =
+      answer_or_fault([&] { return decide(phase, request, fetched); }, [&] { note_fault(phase); });
+  if (server::Clock::now() - start >= costly_review_time) release_memory();
+  return response;
+}
+
+// A review of another shape cannot reuse what this one has freed, and would come on top of it.
+void AdmissionEndpoint::release_memory() {
+  admitter_ = admission::Admitter(json_limits_);  // The old one holds the parsed body.
+  release_free_pages();
 }
 
 void AdmissionEndpoint::note_fault(kube::Phase phase) {

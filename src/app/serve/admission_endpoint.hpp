@@ -37,11 +37,13 @@ class AdmissionEndpoint final : public server::Application {
                                              const policy::Fetched& fetched);
   [[nodiscard]] server::Response decide(kube::Phase phase, const server::Request& request,
                                         const policy::Fetched& fetched);
+  void release_memory();
   void note_fault(kube::Phase phase);
   void note_decision(kube::Phase phase, const admission::Admission& admission);
 
   std::size_t worker_;
   policy::Policy policy_;
+  kube::JsonLimits json_limits_;
   admission::Admitter admitter_;
   Metrics& metrics_;
   std::shared_ptr<RuleTable> rule_cells_;

@@ -1,6 +1,5 @@
 #include "app/commands.hpp"
 
-#include <malloc.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -19,6 +18,7 @@
 #include "app/serve/config_map_reader.hpp"
 #include "app/serve/configuration.hpp"
 #include "app/serve/control_loop.hpp"
+#include "app/serve/heap.hpp"
 #include "app/serve/read_counters.hpp"
 #include "tempo_admission/client/api_server.hpp"
 
@@ -93,14 +93,6 @@ constexpr std::chrono::seconds log_close_timeout{5};
 void forbid_core_dumps() {
   const rlimit none{0, 0};
   ::setrlimit(RLIMIT_CORE, &none);
-}
-
-// By default glibc keeps freed blocks of up to 32 MiB in its heaps, so a worker would hold what
-// several costly reviews left behind. With fixed thresholds (mallopt(3)), large blocks return to
-// the system, and usual reviews still find warm pages.
-void bound_retained_memory() {
-  ::mallopt(M_MMAP_THRESHOLD, 1 << 20);
-  ::mallopt(M_TRIM_THRESHOLD, 8 << 20);
 }
 
 // A file that extends nothing has only the rules that it lists, and audits unless it says

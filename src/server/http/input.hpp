@@ -49,7 +49,8 @@ class Input {
     end_ = shared_.data() + shared_.size() - body_slack_bytes;
   }
   void move_to_own() {
-    const std::size_t capacity = size_ + std::max(size_, least_room_bytes);
+    // Every connection may wait with a full header, so the spare room is small.
+    const std::size_t capacity = size_ + std::max(size_ / 4, least_room_bytes);
     auto memory = std::make_unique_for_overwrite<char[]>(capacity + body_slack_bytes);
     std::memcpy(memory.get(), begin_, size_);
     own_ = std::move(memory);

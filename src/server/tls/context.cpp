@@ -11,8 +11,6 @@
 namespace tempo_admission::server {
 namespace {
 
-// One read takes several records of a large body from the socket.
-constexpr std::size_t read_buffer_bytes = std::size_t{64} << 10;
 constexpr long client_chain_limit_bytes = 32 << 10;
 constexpr int client_chain_depth = 4;
 
@@ -50,8 +48,8 @@ bool set_protocol_and_ciphers(SSL_CTX* context) {
                                 SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_security_level(context, 2);
+  // The buffer keeps its default size of one record, because any connection can hold on to it.
   SSL_CTX_set_read_ahead(context, 1);
-  SSL_CTX_set_default_read_buffer_len(context, read_buffer_bytes);
   SSL_CTX_set_alpn_select_cb(context, &select_http11, nullptr);
   return SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION) == 1 &&
          SSL_CTX_set_num_tickets(context, 0) == 1 &&

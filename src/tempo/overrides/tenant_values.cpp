@@ -49,7 +49,10 @@ class TenantValues {
     const FieldSpec& map = *written.spec;
     std::vector<std::string> keys;
     std::vector<Field> fields;
-    for (const auto& entry : entries_of(written.node, written.before)) {
+    const auto entries = entries_of(written.node, written.before);
+    keys.reserve(entries.size());
+    fields.reserve(entries.size());
+    for (const auto& entry : entries) {
       const auto name = entry.key.as_string();
       keys.emplace_back(map.type == FieldType::secrets ? redacted_header_name(name) : name);
       if (has_env_reference(entry.key))
@@ -65,6 +68,8 @@ class TenantValues {
     auto whole = list_value(std::move(keys), position_of(written.node));
     whole.is_map = true;
     add_checked(written, std::move(whole));
+    // Large maps make the costliest reviews, and growth would leave freed blocks in the heap.
+    tenant_.fields.reserve(tenant_.fields.capacity() + fields.size());
     std::ranges::move(fields, std::back_inserter(tenant_.fields));
   }
 
