@@ -14,11 +14,17 @@ namespace {
 
 using std::chrono::milliseconds;
 
+constexpr std::chrono::hours longer_than_any_test{1};
+
 void with_delay(Options& options) {
-  options.limits.drain_delay = milliseconds(300);
+  options.limits.drain_delay = longer_than_any_test;
 }
 
-TEST(Drain, Case123GoesOnServingWithCloseOnEveryAnswerThenStops) {
+void without_timeout(Options& options) {
+  options.limits.drain_timeout = longer_than_any_test;
+}
+
+TEST(Drain, Case123GoesOnServingWithCloseOnEveryAnswer) {
   RunningServer running(with_delay);
   HttpClient old = connect(running.port());
   running.server->begin_drain();
@@ -32,12 +38,19 @@ TEST(Drain, Case123GoesOnServingWithCloseOnEveryAnswerThenStops) {
   const auto on_new = late.read_response();
   ASSERT_TRUE(on_new);
   EXPECT_TRUE(on_new->has("\r\nConnection: close\r\n"));
+}
+
+TEST(Drain, Case123StopsAfterItsDelay) {
+  RunningServer running([](Options& options) { options.limits.drain_delay = milliseconds(100); });
+  const auto start = Clock::now();
+  running.server->begin_drain();
   running.server->join();
+  EXPECT_GE(Clock::now() - start, milliseconds(100));
   EXPECT_TRUE(running.events.has_stopped());
 }
 
 TEST(Drain, Case123ARequestThatRunsIsAnswered) {
-  RunningServer running;
+  RunningServer running(without_timeout);
   HttpClient client = connect(running.port());
   const std::string request = post("/mutate", "{}");
   client.send(request.substr(0, request.size() - 1));
@@ -63,16 +76,14 @@ TEST(Drain, Case124IdleConnectionsLiveUntilTheLastRequestIsAnswered) {
     client.send(post("/mutate", "{}"));
     EXPECT_TRUE(client.read_response());
   }
-  running.server->join();
 }
 
 TEST(Drain, IdleConnectionsDoNotHoldItUp) {
-  RunningServer running;
+  RunningServer running(without_timeout);
   HttpClient idle = connect(running.port());
-  const auto start = Clock::now();
   running.server->begin_drain();
+  ASSERT_TRUE(eventually([&] { return running.events.has_stopped(); }));
   running.server->join();
-  EXPECT_LT(Clock::now() - start, RunningServer::quick_options().limits.drain_timeout);
   EXPECT_TRUE(idle.is_closed_by_server());
 }
 
@@ -103,7 +114,6 @@ TEST(Drain, Case127HealthAnswersWhileItLasts) {
   HttpClient health(running.server->health_port());
   health.send_plain("GET /readyz HTTP/1.1\r\nHost: a\r\n\r\n");
   EXPECT_TRUE(health.read_some_plain().starts_with("HTTP/1.1 503 "));
-  running.server->join();
 }
 
 // As the API server, the client keeps connections and never retries a POST.
@@ -123,9 +133,11 @@ TEST(Drain, Case124RollingOverToAnotherServerLosesNoRequest) {
       std::this_thread::sleep_for(milliseconds(1));
     }
   });
-  std::this_thread::sleep_for(milliseconds(30));
+  EXPECT_TRUE(eventually([&] { return leaving.counters().requests > 0; }));
   leaving.server->begin_drain();
   endpoint = staying.port();  // what failing readiness does
+  EXPECT_TRUE(eventually([&] { return staying.counters().requests > 0; }));
+  leaving.server->stop();
   leaving.server->join();
   is_over = true;
   client_thread.join();

@@ -42,9 +42,9 @@ class EchoApplication final : public Application {
  private:
   static constexpr std::chrono::milliseconds step{5};
 
-  // Five seconds of work that checks its deadline.
+  // Work that checks its deadline, and would otherwise last longer than HttpClient waits.
   static void give_up_in_time(const Request& request, Response& response) {
-    const auto done = Clock::now() + std::chrono::seconds(5);
+    const auto done = Clock::now() + std::chrono::seconds(30);
     const auto reserve = std::chrono::milliseconds(50);
     while (Clock::now() < done && Clock::now() + reserve < request.deadline)
       std::this_thread::sleep_for(step);

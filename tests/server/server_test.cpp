@@ -116,10 +116,13 @@ TEST(Server, Case128AcceptsAgainWhenDescriptorsComeBack) {
   hoarded.pop_back();
   HttpClient waiting(running.port());
   EXPECT_TRUE(eventually([&] { return running.counters().accept_failures > 0; }));
+  const auto start = Clock::now();
   const std::uint64_t failures = running.counters().accept_failures;
   EXPECT_TRUE(answers(before));
   std::this_thread::sleep_for(std::chrono::milliseconds(100));
-  EXPECT_LE(running.counters().accept_failures, failures + 4) << "a busy loop";
+  const std::uint64_t retries = running.counters().accept_failures - failures;
+  const auto pauses = (Clock::now() - start) / std::chrono::milliseconds(50);
+  EXPECT_LE(retries, static_cast<std::uint64_t>(pauses) + 1) << "a busy loop";
   hoarded.clear();
   ::setrlimit(RLIMIT_NOFILE, &limits);
   EXPECT_TRUE(waiting.handshake());

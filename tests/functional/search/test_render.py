@@ -203,7 +203,11 @@ def test_a_program_in_the_repository_is_not_found(machine):
 def test_a_tool_that_misbehaves_leaves_only_its_installation_not_judged(machine, body, reason):
     machine.install("helm", f"if 'bad' in call['input']:\n    {body}\nelse:\n    {printing(manifests(WRONG))}")
     files = {"a.yaml": argo(version=NEXT, valuesObject={"bad": 1}), "b.yaml": argo(version=NEXT)}
-    report = machine.report(files, "--render-timeout", "2s" if "sleep" in body else "50s")
+    # The healthy tool has the same timeout, and a slow machine may need a longer one.
+    for timeout in ("1s", "6s", "40s") if "sleep" in body else ("50s",):
+        report = machine.report(files, "--render-timeout", timeout)
+        if any(report["complete"]):
+            break
     assert report["complete"] == [False, True] and reason in report["reasons"]
     assert [found["file"] for found in report["findings"] if found["severity"] == "error"] == ["b.yaml"]
 

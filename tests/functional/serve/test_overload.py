@@ -83,18 +83,21 @@ def test_case_065_the_admitted_go_on_while_others_are_refused(serve):
 
 def test_case_065_a_client_that_tries_again_as_told_succeeds_within_its_time(serve):
     """As the API server does: Retry-After is waited for, as long as the webhook's timeout allows."""
-    server = serve("--max-in-flight-bytes", "1MiB", "--body-timeout", "700ms")
-    hoarder = server.dial()
-    hoarder.sendall(HEAD % MIB + padded(MIB)[:-1])
-    wait_until(lambda: server.metric("tempo_admission_in_flight_bytes") == MIB, "the budget is spent")
-    large, end = padded(512 * KIB), time.monotonic() + 10
-    answer = server.post("mutate", large)
-    assert answer.status == 503
-    while answer.status == 503 and time.monotonic() < end:
-        time.sleep(int(answer.headers["retry-after"]))
-        answer = server.post("mutate", large)
-    assert answer.status == 200
-    hoarder.close()
+    server = serve("--max-in-flight-bytes", "1MiB", "--body-timeout", "2m")
+    large, timeout_seconds = padded(512 * KIB), 10
+    with spend_the_budget(server):
+        answer = server.post("mutate", large, seconds=timeout_seconds)
+    assert answer.status == 503 and int(answer.headers["retry-after"]) < timeout_seconds
+    wait_until(lambda: server.metric("tempo_admission_in_flight_bytes") == 0, "the budget is given back")
+    assert server.post("mutate", large).status == 200
+
+
+def test_case_065_a_body_that_times_out_gives_its_budget_back(serve):
+    server = serve("--body-timeout", "300ms")
+    with server.dial() as hoarder:
+        hoarder.sendall(HEAD % MIB + padded(20 * KIB))
+        assert hoarder.recv(12) == b"HTTP/1.1 408"
+        assert server.metric("tempo_admission_in_flight_bytes") == 0
 
 
 def open_files(server):
