@@ -10,7 +10,7 @@ SANITIZED := $(filter asan fuzz tsan,$(PRESET))
 configure = out=$$(cmake --preset $(1) 2>&1) || { echo "$$out"; exit 1; }
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test install cost e2e chart gitops node suites bench docs lint tidy format asan tsan fuzz soak image package release arm64 reproducible sbom clean
+.PHONY: help run build test install cost e2e chart gitops node suites bench docs lint tidy syntax format asan tsan fuzz soak image package release arm64 reproducible sbom clean
 
 help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -88,13 +88,20 @@ docs: ## Write what is generated from the sources: pages about findings, the man
 lint: ## clang-format, shellcheck, actionlint; clang-tidy, ruff and mypy on new files (clang-tidy skips what has passed; FULL=1: nothing; CHANGED=1: all but your edits)
 	@scripts/setup.sh build test lint
 	@$(call configure,lint)
-	@.venv/bin/python tests/architecture/ci_test.py --quiet Stamps
+	@.venv/bin/python tests/architecture/tidy_test.py --quiet
 	@JOBS=$(JOBS) scripts/lint.sh build/lint $(if $(FULL),--full,$(if $(CHANGED),--changed))
 
 tidy: ## clang-tidy on all of src/ (ALL=1: the tests too)
 	@scripts/setup.sh build test lint
 	@$(call configure,lint)
 	@JOBS=$(JOBS) scripts/lint.sh build/lint $(if $(ALL),--all,--shipped)
+
+syntax: ## Whether this system's compiler and libraries accept the sources and tests, without building them
+	@scripts/setup.sh build run
+	@$(MAKE) --no-print-directory build PRESET=ci TARGETS=write_commit
+	@jq -r '.[] | "cd \(.directory | @sh) && \(.command) -fsyntax-only"' build/ci/compile_commands.json > build/ci/syntax-commands
+	@xargs --arg-file=build/ci/syntax-commands --delimiter='\n' -n 1 -P $(JOBS) sh -c
+	@echo "syntax: $$(wc -l < build/ci/syntax-commands) translation units pass"
 
 format: ## Format the sources with clang-format
 	@scripts/setup.sh lint

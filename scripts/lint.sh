@@ -27,10 +27,12 @@ main() {
     fi
     case $scope in
         # A new header is checked as a file of its own, so that the old headers it includes need not be.
-        --new | --full) step clang-tidy "$(grep -E '\.[ch]pp$' <<<"$new")" tidy '^$' misc-include-cleaner ;;
-        --changed) step clang-tidy "$(changed_sources | compiled)" tidy '/(src|include)/' '' ;;
-        --shipped) step clang-tidy "$(files 'src/*.cpp')" tidy '/(src|include)/' '' ;;
-        --all) step clang-tidy "$(files '*.cpp' | compiled)" tidy '/(src|include|tests|bench)/' '' ;;
+        --new) tidy "$(grep -E '\.[ch]pp$' <<<"$new")" --more-checks=misc-include-cleaner --stamps="$stamp_folder" ;;
+        --full) tidy "$(grep -E '\.[ch]pp$' <<<"$new")" --more-checks=misc-include-cleaner ;;
+        # These report findings in included headers, which no stamp covers.
+        --changed) tidy "$(changed_sources | compiled)" --header-filter='/(src|include)/' ;;
+        --shipped) tidy "$(files 'src/*.cpp')" --header-filter='/(src|include)/' ;;
+        --all) tidy "$(files '*.cpp' | compiled)" --header-filter='/(src|include|tests|bench)/' ;;
         *) sed -n '3,9s/^# //p' "$0" >&2; exit 2 ;;
     esac
     return "$status"
@@ -71,12 +73,9 @@ compiled() {
     grep -Fxf <(sed -n "s|^ *\"file\": \"$PWD/\(.*\)\",\{0,1\}\$|\1|p" "$build_dir/compile_commands.json") || true
 }
 
-# tidy HEADER_FILTER MORE_CHECKS FILE...: the other scopes report findings in included headers, which no stamp covers.
+# tidy FILES OPTION...
 tidy() {
-    local stamps=
-    [[ $scope != --new ]] || stamps=$stamp_folder
-    # clang-tidy walks a large heap, which is faster on huge pages.
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 STAMPS=$stamps scripts/tidy.sh "$build_dir" "$@"
+    step clang-tidy "$1" .venv/bin/python scripts/tidy.py "${@:2}" "$build_dir"
 }
 
 main

@@ -19,6 +19,12 @@ jobs:
     with:
       stages: '["test", "lint", "e2e", "chart", "package"]'
 
+  debian-13:
+    uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
+    with:
+      stages: '["syntax-13"]'
+      options: --init --privileged # it makes namespaces and mounts of its own
+
   conda:
     name: test in environment.yml
     runs-on: ubuntu-24.04

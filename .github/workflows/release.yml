@@ -36,10 +36,17 @@ jobs:
     with:
       stages: '["full-test", "full-lint", "e2e", "chart", "package"]'
 
+  debian-13:
+    needs: version
+    uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
+    with:
+      stages: '["syntax-13"]'
+      options: --init --privileged # it makes namespaces and mounts of its own
+
   # Image, tarball and .deb, each built on a machine of its architecture, with SBOM and provenance.
   build:
     name: build ${{ matrix.architecture }}
-    needs: gate
+    needs: [gate, debian-13]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     container:

@@ -5,38 +5,23 @@ import os
 import re
 import shutil
 import subprocess
-import tempfile
 import unittest
-from pathlib import Path
 
 import yaml
+from in_folder import InFolder
 from rooms import ROOT
 
-GATE = ["test", "lint", "e2e", "chart", "package"]
-
-
-class InFolder(unittest.TestCase):
-    def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-
-    def write(self, name, text):
-        file = self.folder / name
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(text)
-        file.chmod(0o755)
-
-    def call(self, *command, path=None):
-        environment = {"PATH": path or f"{self.folder}/bin:{os.environ['PATH']}"}
-        return subprocess.run(command, cwd=self.folder, env=environment, capture_output=True, text=True, timeout=60, check=False)
+GATE = ["test", "lint", "syntax-13", "e2e", "chart", "package"]
 
 
 class Run(InFolder):
-    def ci(self, *arguments, make="true", minutes=None):
+    def ci(self, *arguments, make="true", fresh_debian="true", minutes=None):
         """Returns the exit code and the result of each stage that ran."""
         script = (ROOT / ".ci/run").read_text()
         self.write(".ci/run", re.sub(r"(?m)^(e2e +gate +)\d+", rf"\g<1>{minutes}", script) if minutes else script)
         self.write("bin/make", f"#!/bin/sh\n{make}\n")
-        for name in ("setup.sh", "fresh-debian.sh", "conformance.py"):
+        self.write("scripts/fresh-debian.sh", f"#!/bin/sh\n{fresh_debian}\n")
+        for name in ("setup.sh", "conformance.py"):
             self.write(f"scripts/{name}", "#!/bin/sh\n")
         self.write("build/results.xml", "")
         done = self.call("bash", ".ci/run", *arguments)
@@ -51,6 +36,12 @@ class Run(InFolder):
     def test_a_stage_that_does_not_finish_fails_the_run(self):
         code, stages = self.ci(make='[ "$1" != e2e ] || exec sleep 600', minutes=0.002)
         self.assertEqual((1, "FAILED, not finished"), (code, stages["e2e"]))
+
+    def test_a_stage_that_cannot_run_says_so_and_fails_only_if_it_was_asked_for(self):
+        self.write("bin/unshare", "#!/bin/sh\nexit 1\n")
+        real = f'exec "{ROOT}/scripts/fresh-debian.sh" "$@"'
+        self.assertEqual((0, {**dict.fromkeys(GATE, "passed"), "syntax-13": "NOT RUN"}), self.ci(fresh_debian=real))
+        self.assertEqual((1, {"syntax-13": "NOT RUN"}), self.ci("syntax-13", fresh_debian=real))
 
     def test_an_unknown_stage_is_a_usage_error(self):
         self.assertEqual((2, {}), self.ci("tests"))
@@ -114,51 +105,6 @@ class NewFiles(InFolder):
         self.call("git", "mv", "old.py", "moved.py")
         done = self.call(ROOT / "scripts/new-files.sh", "spared")
         self.assertEqual((1, "", "old.py"), (done.returncode, done.stdout, done.stderr.split()[-1]))
-
-
-@unittest.skipUnless(shutil.which("clang-tidy-19"), "`make lint` installs clang-tidy, and then runs this")
-class Stamps(InFolder):
-    """scripts/tidy.sh with the real clang-tidy, behind a script that notes which files it is given."""
-
-    CLEAN, FINDING = "inline int answer() { return 1; }\n", "inline int Answer() { return 1; }\n"
-
-    def setUp(self):
-        super().setUp()
-        self.write(".clang-tidy", (ROOT / ".clang-tidy").read_text())
-        self.write("cmake/build_settings.cmake", "")
-        self.write("compile_flags.txt", "-xc++\n-std=c++20\n")
-        self.install_tool("19.1")
-        for name in ("a.cpp", "a.hpp"):
-            self.write(name, self.CLEAN)
-        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy())
-
-    def install_tool(self, version):
-        self.write("bin/clang-tidy-19", f'#!/bin/bash\n[ "$1" != --version ] || exec echo {version}\n'
-                   f'echo "${{@: -1}}" >>linted\nexec {shutil.which("clang-tidy-19")} "$@"\n')
-
-    def tidy(self, stamps="stamps"):
-        """Returns whether the run passed, and the files that clang-tidy saw."""
-        self.write("linted", "")
-        done = self.call("env", f"STAMPS={stamps}", ROOT / "scripts/tidy.sh", ".", "^$", "", "a.cpp", "a.hpp")
-        return done.returncode == 0, sorted((self.folder / "linted").read_text().split())
-
-    def test_a_file_that_has_passed_is_skipped_only_with_stamps(self):
-        self.assertEqual((True, []), self.tidy())
-        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy(stamps=""))
-
-    def test_a_planted_finding_fails_every_warm_run(self):
-        for name in ("a.cpp", "a.hpp"):
-            self.write(name, self.FINDING)
-            self.assertEqual([(False, [name])] * 2, [self.tidy(), self.tidy()])
-            self.write(name, self.CLEAN)
-
-    def test_another_configuration_or_tool_lints_everything_again(self):
-        self.write(".clang-tidy", (ROOT / ".clang-tidy").read_text() + "# changed\n")
-        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy())
-        self.write("cmake/build_settings.cmake", "# changed\n")
-        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy())
-        self.install_tool("19.2")
-        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy())
 
 
 class Commit(InFolder):

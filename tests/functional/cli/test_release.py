@@ -70,14 +70,16 @@ def test_only_a_tag_publishes_and_only_after_the_gate():
     jobs = jobs_of("release.yml")
     of_pull_request = jobs_of("ci.yml")["gate"]["with"]["stages"]
     assert jobs["gate"]["with"]["stages"] == of_pull_request.replace('"test"', '"full-test"').replace('"lint"', '"full-lint"')
+    assert jobs["debian-13"]["with"] == jobs_of("ci.yml")["debian-13"]["with"]
 
-    def waits_for_the_gate(job):
+    def waits_for(job, earlier):
         needs = job.get("needs", [])
-        return any(name == "gate" or waits_for_the_gate(jobs[name]) for name in ([needs] if isinstance(needs, str) else needs))
+        return any(name == earlier or waits_for(jobs[name], earlier) for name in ([needs] if isinstance(needs, str) else needs))
 
     publishing = [(job, step) for job in jobs.values() for step in job.get("steps", [])
                   if re.search(r"push|attest|gh release", step.get("run", "") + step.get("uses", ""))]
     assert publishing
     for job, step in publishing:
-        assert waits_for_the_gate(job) and ONLY_FOR_A_TAG in (job.get("if"), step.get("if", "").partition(" && ")[0]), step
+        assert waits_for(job, "gate") and waits_for(job, "debian-13"), step
+        assert ONLY_FOR_A_TAG in (job.get("if"), step.get("if", "").partition(" && ")[0]), step
         assert ("attest" in step.get("uses", "")) == step.get("if", "").endswith("&& !github.event.repository.private"), step
