@@ -75,6 +75,7 @@ add_room(app
     serve/config_map_reader.cpp
     serve/configuration.cpp
     serve/control_loop.cpp
+    serve/heap.cpp
     serve/metric_family.cpp
     serve/metrics.cpp
     serve/read_counters.cpp
@@ -109,7 +110,6 @@ add_room(app
   HOT
     serve/admission_endpoint.cpp
     serve/decision_log.cpp
-    serve/heap.cpp
     serve/log.cpp
     serve/worker_metrics.cpp
   PUBLIC admission check crypto server client provision

@@ -15,8 +15,7 @@ constexpr std::size_t max_items = 20;
 // The lists for an auditor go on until the line has this size. The lines of both phases of a write
 // then fit into the log's queue together.
 constexpr std::size_t max_record_bytes = (LogChannel::limit_bytes / 2) - (std::size_t{64} << 10);
-// Loki drops a line above 256 kB by default (max_line_size), and a collector adds fields of its
-// own.
+// Loki drops a line above 256 kB by default (max_line_size), and a collector may add to it.
 constexpr std::size_t max_collected_line_bytes = 200'000;
 
 bool has_room(const TextBuffer& written, std::size_t items) {
