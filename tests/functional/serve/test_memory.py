@@ -36,8 +36,13 @@ def ceiling_mib():
     return stated_mib(r"two workers stay below \*\*(\d+) MiB")
 
 
-def connection_kib():
-    return int(re.search(r"(\d+) KiB for each connection", (ROOT / "docs" / "limits.md").read_text(encoding="utf-8"))[1])
+def stated_kib(words):
+    return int(re.search(rf"(\d+) KiB {words}", (ROOT / "docs" / "limits.md").read_text(encoding="utf-8"))[1])
+
+
+def has_openssl_of_the_image(server):
+    library = re.search(r"/\S+/libcrypto\.so\S*", Path(f"/proc/{server.process.pid}/maps").read_text())[0]
+    return b"OpenSSL 3.0." in Path(library).read_bytes()
 
 
 def status_of(server):
@@ -157,7 +162,8 @@ def test_a_held_connection_stays_within_its_share(serve):
     for connection in hoard.held:
         connection.close()
     print(f"each connection: {each} KiB")
-    assert hoard.refused == 0 and each < connection_kib()
+    share = stated_kib("for each connection") + (0 if has_openssl_of_the_image(server) else stated_kib("more for a connection"))
+    assert hoard.refused == 0 and each < share
 
 
 def test_the_server_takes_no_huge_pages(serve):
@@ -165,7 +171,7 @@ def test_the_server_takes_no_huge_pages(serve):
 
 
 def test_the_ceiling_is_the_sum_of_its_shares_and_below_the_limit_of_the_pods():
-    shares = (stated_mib(r"(\d+) MiB for the program") + 2048 * connection_kib() // 1024
+    shares = (stated_mib(r"(\d+) MiB for the program") + 2048 * stated_kib("for each connection") // 1024
               + stated_mib(r"(\d+) MiB for the request bodies") + 2 * stated_mib(r"(\d+) MiB for each worker"))
     limit = re.search(r"limits: .*memory: (\d+)Mi", (ROOT / "manifests/base/deployment.yaml").read_text())[1]
     assert shares == ceiling_mib() < int(limit)
