@@ -105,6 +105,7 @@ add_room(policy
     model/modes.cpp
     model/object_filter.cpp
     model/policy.cpp
+    model/port_list.cpp
     model/service_rule.cpp
     model/suppression.cpp
     model/value_template.cpp

@@ -160,7 +160,8 @@ class Linter {
   [[nodiscard]] std::string wanted(const AnnotationEntry& entry, std::string_view key,
                                    std::string_view value) const {
     if (key == prometheus_port)
-      if (const auto number = port_number(value, service_.service_ports()))
+      if (const auto number =
+              port_number({.names = {std::string(value)}}, service_.service_ports()))
         return '"' + *number + "\", the number of that port";
     return grammar_of(*entry.annotation).description();
   }

@@ -75,7 +75,7 @@ void warn_if_unmatchable(const Location& glob, NameOf name_kind) {
   if (name_kind == NameOf::port && !text.empty() && std::ranges::all_of(text, is_digit))
     return glob.warning(code::policy_no_effect,
                         in_quotes(text) + " is read as the name of a port, not as its number",
-                        "write the port's name, such as http-metrics");
+                        "write the number without quotes");
   // The grammars are in the order of the enum NameOf. Its first value, `any`, has no grammar.
   const NameGrammar& grammar = name_grammars.at(static_cast<std::size_t>(name_kind) - 1);
   if (!can_match(text, grammar))
@@ -88,8 +88,7 @@ void warn_if_unmatchable(const Location& glob, NameOf name_kind) {
 Globs read_name_globs(const Location& location, NameOf name_kind) {
   if (location.is(yaml::NodeKind::sequence))
     for (const Location& item : read_list(location)) warn_if_unmatchable(item, name_kind);
-  // Ports are listed by their whole names, without wildcards.
-  return name_kind == NameOf::port ? read_strings(location) : read_globs(location);
+  return read_globs(location);
 }
 
 }  // namespace tempo_admission::policy

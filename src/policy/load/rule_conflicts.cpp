@@ -10,9 +10,7 @@ namespace {
 
 // Returns true if `outer` excludes every port that `inner` requires.
 bool ports_exclude(const ServiceRule& outer, const ServiceRule& inner) {
-  return !inner.ports.empty() && std::ranges::all_of(inner.ports, [&](const std::string& port) {
-    return std::ranges::count(outer.without_ports, port) > 0;
-  });
+  return !inner.ports.empty() && inner.ports.is_subset_of(outer.without_ports);
 }
 
 // Returns true if `outer` skips every Service with a label that `inner` requires.

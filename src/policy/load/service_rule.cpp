@@ -2,6 +2,7 @@
 
 #include "policy/load/name_globs.hpp"
 #include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -52,6 +53,24 @@ std::vector<std::string> read_service_types(const Location& location) {
   return types;
 }
 
+// A quoted number is a name, because a Service's port can have such a name.
+PortList read_ports(const Location& location) {
+  PortList ports;
+  for (const Location& item : read_list(location)) {
+    const bool is_number =
+        item.is(yaml::NodeKind::scalar) &&
+        std::holds_alternative<std::int64_t>(yaml::resolve(item.node).value_or(yaml::Null()));
+    if (is_number) {
+      ports.numbers.push_back(read_integer(item, 1, max_port_number).value_or(0));
+    } else if (auto name = read_string(item)) {
+      if (name->empty()) item.bad_value("must not be empty");
+      warn_if_unmatchable(item, NameOf::port);
+      ports.names.push_back(*std::move(name));
+    }
+  }
+  return ports;
+}
+
 }  // namespace
 
 std::vector<AnnotationRule> read_annotations(const Location& location, const LoadOptions& options) {
@@ -78,9 +97,8 @@ ServiceRule read_service_rule(const Location& location, const InheritedMode& inh
   if (covers(rule.filter, kube::Operation::remove))
     section.find("operations")
         ->bad_value("must be CREATE or UPDATE: annotations cannot be added to a deleted Service");
-  section.read_restriction("ports", "selects a Service with any ports", rule.ports, read_name_globs,
-                           NameOf::port);
-  section.read("withoutPorts", rule.without_ports, read_name_globs, NameOf::port);
+  section.read_restriction("ports", "selects a Service with any ports", rule.ports, read_ports);
+  section.read("withoutPorts", rule.without_ports, read_ports);
   section.read("types", rule.types, read_service_types);
   section.read("headless", rule.is_headless, read_bool);
   section.read("required", rule.required, read_bool);

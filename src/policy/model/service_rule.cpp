@@ -1,7 +1,6 @@
 // Decides whether a rule for Services selects a Service by its type and its ports.
 #include "policy/model/service_rule.hpp"
 
-#include <string>
 #include <string_view>
 #include <vector>
 
@@ -27,17 +26,8 @@ bool takes_type(const ServiceRule& rule, const kube::Object& service) {
 // Returns whether the Service has one of the rule's `ports`, if the rule lists any, and none of its
 // `without_ports`.
 bool takes_ports(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {
-  return (rule.ports.empty() || has_port(ports, rule.ports)) &&
-         !has_port(ports, rule.without_ports);
-}
-
-// Returns whether some port has one of the names. Only a TCP port with a valid number counts,
-// because metrics cannot be scraped from any other port.
-bool has_port(const std::vector<kube::ServicePort>& ports, const std::vector<std::string>& names) {
-  for (const std::string& name : names)
-    for (const kube::ServicePort& port : ports)
-      if (port.name == name && port.can_serve_http()) return true;
-  return false;
+  return (rule.ports.empty() || rule.ports.first_in(ports) != nullptr) &&
+         rule.without_ports.first_in(ports) == nullptr;
 }
 
 }  // namespace tempo_admission::policy

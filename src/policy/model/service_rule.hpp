@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "policy/model/object_filter.hpp"
+#include "policy/model/port_list.hpp"
 #include "policy/model/value_template.hpp"
 #include "tempo_admission/kube/object.hpp"
 
@@ -25,10 +26,10 @@ struct AnnotationRule {
 };
 
 struct ServiceRule : Rule {
-  std::vector<std::string> ports;  // the Service has a port of one of these names; empty: any
-  std::vector<std::string> without_ports;  // and none of these
-  std::vector<std::string> types;          // of spec.type; empty: any
-  std::optional<bool> is_headless;         // nullopt: either
+  PortList ports;                   // the Service has one of these; empty: any
+  PortList without_ports;           // and none of these
+  std::vector<std::string> types;   // of spec.type; empty: any
+  std::optional<bool> is_headless;  // nullopt: either
   // A Service with one of these annotations gets none of the rule's own.
   std::vector<LabelGlobs> skip_when_annotation;
   bool required = false;  // a missing annotation is an error on the final object
@@ -46,9 +47,5 @@ struct ServiceRule : Rule {
 // Whether a Service with these ports meets `ports` and `withoutPorts`.
 [[nodiscard]] bool takes_ports(const ServiceRule& rule,
                                const std::vector<kube::ServicePort>& ports);
-
-// Whether one of the ports has one of the names, and can serve HTTP.
-[[nodiscard]] bool has_port(const std::vector<kube::ServicePort>& ports,
-                            const std::vector<std::string>& names);
 
 }  // namespace tempo_admission::policy

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
@@ -46,6 +47,20 @@ std::string unknown_function(std::string_view name) {
   return message + "; supported functions: " + joined(functions);
 }
 
+// Returns an empty list unless the text is one quoted name, or valid numbers of ports.
+PortList parse_ports(std::string_view text) {
+  if (auto name = parse_quoted(text); name && !name->empty()) return {.names = {*std::move(name)}};
+  PortList ports;
+  while (!text.empty()) {
+    std::int64_t number = 0;
+    const auto [rest, error] = std::from_chars(text.begin(), text.end(), number);
+    if (number < 1 || number > max_port_number) return {};
+    ports.numbers.push_back(number);
+    text = trimmed_action({rest, text.end()});
+  }
+  return ports;
+}
+
 Result<ValueTemplate::Piece> parse_action(std::string_view action) {
   if (action.empty()) return failure("empty template: {{ }}");
   if (action.front() == '"' || action.front() == '`') {
@@ -63,6 +78,11 @@ Result<ValueTemplate::Piece> parse_action(std::string_view action) {
     if (!rest.empty()) return failure(takes + "no argument");
     return ValueTemplate::Piece{kind, {}};
   }
+  if (kind == Kind::port) {
+    PortList ports = parse_ports(rest);
+    if (!ports.empty()) return ValueTemplate::Piece{kind, {}, std::move(ports)};
+    return failure(takes + "one quoted name, as in {{ port \"x\" }}, or numbers up to 65535");
+  }
   auto argument = parse_quoted(rest).value_or("");
   if (argument.empty()) return failure(takes + "one quoted name, as in {{ " + name + " \"x\" }}");
   return ValueTemplate::Piece{kind, std::move(argument)};
@@ -79,14 +99,15 @@ void append(ValueTemplate& value, ValueTemplate::Piece piece) {
 // What Tempo's containers listen on, in older charts 3100; their Services may name it in
 // targetPort. With any other Service port the number of the container may differ.
 bool is_tempo_port(std::int64_t port) {
-  return port == 3200 || port == 3100;
+  return std::ranges::count(http_ports_of_tempo.numbers, port) > 0;
 }
 
-Result<const kube::ServicePort*> find_port(std::string_view name,
+Result<const kube::ServicePort*> find_port(const PortList& wanted,
                                            const std::vector<kube::ServicePort>& ports) {
-  for (const auto& port : ports)
-    if (port.name == name && port.can_serve_http()) return &port;
-  return failure("the Service has no TCP port named \"" + std::string(name) + "\"");
+  if (const kube::ServicePort* port = wanted.first_in(ports)) return port;
+  return failure(
+      "the Service has no TCP port " +
+      (wanted.names.empty() ? wanted.words() : "named " + in_quotes(wanted.names.front(), '"')));
 }
 
 std::string target_or_port(const kube::ServicePort* port) {
@@ -103,8 +124,8 @@ Result<std::string> render_piece(const ValueTemplate::Piece& piece, const Templa
     case Kind::text:
       return piece.argument;
     case Kind::port:
-      if (source.needs_port_of_pods) return port_number(piece.argument, source.ports);
-      return find_port(piece.argument, source.ports).map(target_or_port);
+      if (source.needs_port_of_pods) return port_number(piece.ports, source.ports);
+      return find_port(piece.ports, source.ports).map(target_or_port);
     case Kind::label:
       return non_empty(source.object.labels().find(piece.argument).value_or(""),
                        "label \"" + piece.argument + "\"");
@@ -124,9 +145,9 @@ std::optional<std::string_view> ValueTemplate::literal() const {
   return std::nullopt;
 }
 
-Result<std::string> port_number(std::string_view name,
+Result<std::string> port_number(const PortList& wanted,
                                 const std::vector<kube::ServicePort>& ports) {
-  const auto found = find_port(name, ports);
+  const auto found = find_port(wanted, ports);
   if (!found) return tl::unexpected(found.error());
   const kube::ServicePort& port = **found;
   if (port.target_name.empty() || is_tempo_port(port.port)) return target_or_port(&port);

@@ -1,5 +1,5 @@
 // The value of an annotation, with parts taken from the object:
-//   {{ port "http-metrics" }}  {{ namespace }}  {{ name }}  {{ label "k" }}  {{ "text" }}
+//   {{ port "http" }}  {{ port 3200 }}  {{ namespace }}  {{ name }}  {{ label "k" }}  {{ "text" }}
 // Knows nothing of rules or YAML.
 #pragma once
 
@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "policy/model/port_list.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/object.hpp"
 
@@ -17,7 +18,8 @@ namespace tempo_admission::policy {
 struct ValueTemplate {
   struct Piece {
     enum class Kind : std::uint8_t { text, port, label, namespace_name, name } kind = Kind::text;
-    std::string argument;  // the text, the port's name or the label's key
+    std::string argument;  // the text, or the label's key
+    PortList ports = {};   // of a port: one name, or numbers
     friend bool operator==(const Piece&, const Piece&) = default;
   };
   std::vector<Piece> pieces;  // adjacent text is merged; none: the empty string
@@ -41,9 +43,9 @@ struct TemplateSource {
   bool needs_port_of_pods = false;  // whoever reads the value connects to the pods directly
 };
 
-// The number that pods listen on behind the Service's TCP port of this name: targetPort if it is a
+// The number that pods listen on behind the first of the wanted ports: targetPort if it is a
 // number, else port. Error: why it is not known.
-[[nodiscard]] Result<std::string> port_number(std::string_view name,
+[[nodiscard]] Result<std::string> port_number(const PortList& wanted,
                                               const std::vector<kube::ServicePort>& ports);
 
 // A port renders as targetPort if that is a number, else as port; with `needs_port_of_pods`, as

@@ -75,13 +75,12 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
   }
   if (!takes_type(rule, request.object))
     missed.push_back({.closeness = Closeness::other_type, .words = type_wanted_by(rule)});
-  if (!rule.ports.empty() && !has_port(ports, rule.ports))
-    missed.push_back({.closeness = Closeness::other_ports,
-                      .words = "needs a TCP port named " + joined(rule.ports, " or ")});
-  if (has_port(ports, rule.without_ports))
+  if (!rule.ports.empty() && rule.ports.first_in(ports) == nullptr)
     missed.push_back(
-        {.closeness = Closeness::other_ports,
-         .words = "is not for a Service with a port named " + joined(rule.without_ports, " or ")});
+        {.closeness = Closeness::other_ports, .words = "needs a TCP port " + rule.ports.words()});
+  if (rule.without_ports.first_in(ports) != nullptr)
+    missed.push_back({.closeness = Closeness::other_ports,
+                      .words = "is not for a Service with a port " + rule.without_ports.words()});
   // If every other condition is met, only the rule's `operations` can have left the Service out.
   if (missed.empty())
     missed.push_back({.closeness = Closeness::only_restricted,
