@@ -141,8 +141,16 @@ The chart cannot read policy.existingConfigMap.
 {{- $rules := list }}
 {{- range $section := list "services" "tenants" "configs" }}
 {{- $merged := dict }}
+{{- $named := dict }}
+{{- range get $own $section | default list }}
+{{- $_ := set $named (toString .name) (not (hasKey . "selector")) }}
+{{- end }}
 {{- range get $preset $section | default list }}
+{{- if ne (toString .mode) "off" }}
 {{- $_ := set $merged .name (set . "mode" (include "tempo-admission.lowerMode" (list (.mode | default $mode) $mode))) }}
+{{- else if get $named .name }}{{/* An optional rule is on if the policy names it without a selector. */}}
+{{- $_ := set $merged .name (set . "mode" $mode) }}
+{{- end }}
 {{- end }}
 {{- range get $own $section | default list }}
 {{- $name := toString .name }}

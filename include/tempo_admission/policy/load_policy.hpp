@@ -50,8 +50,8 @@ struct LoadedPolicy {
 [[nodiscard]] Result<LoadedPolicy, Diagnostics> load_policy(std::string_view yaml,
                                                             const LoadOptions& options = {});
 
-// Whether two files that load and stand alone differ at most in their layout, and in who may
-// confirm a loss.
+// Whether two files that load and stand alone differ at most in their layout, in rules that are
+// off, and in who may confirm a loss.
 [[nodiscard]] bool judge_alike(std::string_view one, std::string_view other);
 
 // The YAML of a policy compiled into the program ("default", "scrape-gossip-ring"); nullopt if the

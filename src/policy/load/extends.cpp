@@ -158,6 +158,10 @@ std::optional<Mode> mode_in(const PolicyTree& mapping, std::string_view key = "m
   return std::nullopt;
 }
 
+bool is_off(const PolicyTree& rule) {
+  return mode_in(rule) == Mode::off;
+}
+
 // Lowers the preset's modes to at most the file's `mode`. A rule without a mode needs no change,
 // because it takes the file's `mode` anyway.
 void cap_modes(PolicyTree& preset, const PolicyTree& file) {
@@ -184,13 +188,26 @@ PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report) {
   return preset;
 }
 
-std::size_t remove_rules_that_are_off(PolicyTree& policy) {
-  std::size_t removed = 0;
-  for (const auto name : rule_sections)
-    if (auto* const section = policy.find(name))
-      removed += std::erase_if(
-          section->children, [](const PolicyTree& rule) { return rule.text_of("mode") == "off"; });
-  return removed;
+void choose_optional_rules(PolicyTree& preset, const PolicyTree& file) {
+  std::vector<PolicyTree>& rules = preset.find("services")->children;
+  if (const PolicyTree* written_rules = file.find("services"))
+    for (const PolicyTree& written : written_rules->children)
+      for (PolicyTree& rule : rules)
+        if (is_off(rule) && rule.text_of("name") == written.text_of("name") &&
+            !says_what_it_selects(written))
+          rule.children.erase(std::ranges::find(rule.children, "mode", &PolicyTree::name));
+  std::erase_if(rules, is_off);
+}
+
+std::vector<std::string> remove_rules_that_are_off(PolicyTree& policy) {
+  std::vector<std::string> names;
+  for (PolicyTree& section : policy.children) {
+    if (!is_one_of(section.name(), rule_sections)) continue;
+    for (const PolicyTree& rule : section.children)
+      if (is_off(rule)) names.emplace_back(rule.text_of("name"));
+    std::erase_if(section.children, is_off);
+  }
+  return names;
 }
 
 }  // namespace tempo_admission::policy

@@ -3,7 +3,8 @@
 // the editable YAML of a policy.
 #pragma once
 
-#include <cstddef>
+#include <string>
+#include <vector>
 
 #include "policy/load/policy_tree.hpp"
 #include "policy/policy_reader.hpp"
@@ -18,8 +19,13 @@ namespace tempo_admission::policy {
 // A rule with a new name must say which objects it selects. Otherwise `report` gets an error.
 [[nodiscard]] PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report);
 
-// Removes the rules that have `mode: off`, and returns their number. That setting is how a file
+// A preset's rule for Services is optional if it has `mode: off`. The file turns such a rule on by
+// naming it, and this function removes the others. A rule with a selector of its own inherits
+// nothing from an optional rule, because the file may be older than that rule.
+void choose_optional_rules(PolicyTree& preset, const PolicyTree& file);
+
+// Removes the rules that have `mode: off`, and returns their names. That setting is how a file
 // drops a preset's rule.
-std::size_t remove_rules_that_are_off(PolicyTree& policy);
+std::vector<std::string> remove_rules_that_are_off(PolicyTree& policy);
 
 }  // namespace tempo_admission::policy

@@ -335,7 +335,6 @@ std::string standalone_preset(std::string_view name) {
   const auto base = yaml::read(base_text).value();
   LoadReport report;
   auto merged = extend(tree_of(base.root(), PolicyTree::From::preset), std::move(own), report);
-  remove_rules_that_are_off(merged);
   return FlatPolicy(merged, /*root_origin=*/{}, file_limits.max_bytes).text();
 }
 
@@ -350,6 +349,7 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
   const auto document = yaml::read(text).value();
   LoadReport report;
   auto inherited = tree_of(document.root(), PolicyTree::From::preset);
+  choose_optional_rules(inherited, file);
   warn_of_weakened_preset(inherited, file, report);
   auto merged = extend(std::move(inherited), std::move(file), report);
   const auto load_merged = [&] {
@@ -359,8 +359,13 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
   auto loaded = load_merged();
   if (!loaded || !report.errors.empty())
     return tl::unexpected(in_file_order(report.errors, loaded ? Diagnostics() : loaded.error()));
-  if (remove_rules_that_are_off(merged) > 0) loaded = load_merged();
+  const std::vector<std::string> removed = remove_rules_that_are_off(merged);
+  if (!removed.empty()) loaded = load_merged();
   if (!loaded) return loaded;
+  loaded->policy = edited(loaded->policy, [&](Model& model) {
+    model.extends_preset = true;
+    model.removed_rules = removed;
+  });
   loaded->warnings = in_file_order(report.warnings, loaded->warnings);
   loaded->extends = name.text();
   return loaded;
@@ -404,6 +409,7 @@ bool judge_alike(std::string_view one, std::string_view other) {
     PolicyTree tree = tree_of(document.root(), PolicyTree::From::file);
     std::erase_if(tree.children,
                   [](const PolicyTree& entry) { return entry.name() == "ownersConfirm"; });
+    remove_rules_that_are_off(tree);
     return sorted_text(tree);
   };
   return text_of(one) == text_of(other);

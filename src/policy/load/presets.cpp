@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <array>
 
+#include "policy/model/model.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/policy_tests.hpp"
 
@@ -24,6 +25,11 @@ std::optional<std::string_view> preset(std::string_view name) {
 
 std::vector<std::string_view> preset_names() {
   return {built_in.begin(), built_in.end()};
+}
+
+const Model& built_in_model() {
+  static const Policy policy = load_policy(preset("default").value_or("")).value().policy;
+  return policy.model();
 }
 
 std::string_view policy_schema() {

@@ -72,6 +72,8 @@ struct IgnoredConfirmations {
 struct Model {
   // Of the file as it is written, without its layout. No value of `fromFile` goes into it.
   std::string digest;
+  bool extends_preset = false;
+  std::vector<std::string> removed_rules;  // the names of those to which it then gives `mode: off`
   TempoSettings tempo;
   Exemptions exempt;
   bool recognizes_unlabelled = false;  // ConfigMaps that are evidently Tempo's get warnings
@@ -94,6 +96,9 @@ struct Model {
   std::vector<NamespaceMode> namespace_modes;
   std::vector<Policy> by_ceiling;  // indexed by Mode; empty without such entries
 };
+
+// The preset `default`, which has all built-in rules.
+[[nodiscard]] const Model& built_in_model();
 
 // Copies the model for each ceiling, so the rest of it must be complete.
 void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model);

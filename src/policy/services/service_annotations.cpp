@@ -104,6 +104,8 @@ bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& work
     if (std::ranges::none_of(rule.annotations, asks_for_scrapes)) continue;
     const Mismatch cause = mismatch(rule.filter, workload.object, workload);
     const bool is_selected = cause == Mismatch::none;
+    // A rule for numbered ports only adds to the others, so it can leave out what they scrape.
+    if (!rule.ports.numbers.empty() && (!is_selected || rule.mode == Mode::off)) continue;
     // The rule would select the workload, but the user has excluded it with `skipWhenLabel`.
     const bool is_excluded = cause == Mismatch::skipped;
     // The Service's ports decide which rule applies, and they are unknown here. So if the user has
