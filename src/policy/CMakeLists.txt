@@ -120,6 +120,7 @@ add_room(policy
     services/service_annotations.cpp
     services/service_findings.cpp
     services/service_write.cpp
+    services/unscraped_port.cpp
     services/wanted_annotations.cpp
     shared_storage.cpp
     stored_declaration.cpp

@@ -347,6 +347,8 @@ FINDING(service_annotations_too_large, "service/annotations-too-large", warning,
         "the annotations would exceed 256 KiB, so none are added")
 FINDING(service_scrapes_memberlist, "service/scrapes-memberlist", warning,
         "Prometheus would scrape port 7946, which does not speak HTTP")
+FINDING(service_not_scraped, "service/not-scraped", warning,
+        "a Service with Tempo's HTTP port that gets no annotations for Prometheus")
 FINDING(service_malformed_metadata, "service/malformed-metadata", warning,
         "labels or annotations that are not a map of strings; the Service is left alone")
 

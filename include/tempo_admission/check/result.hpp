@@ -196,13 +196,14 @@ struct NotJudgedObject {
   bool lacks_rule = false;        // it would be judged if a rule selected it
 };
 
-// A Service with Tempo's labels that no rule selects. That is no finding, and no gap.
+// A Service of Tempo that no rule selects. That is no finding, and no gap.
 struct UnselectedService {
   std::string file;
   std::uint32_t line = 1;  // where the object starts
   std::string namespace_name;
   std::string name;  // or generateName
   std::string reason;
+  std::string hint = {};  // as of a finding
 };
 
 // What a search in directories left out.

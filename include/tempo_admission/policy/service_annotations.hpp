@@ -26,10 +26,19 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
   return service.json()["spec"]["type"].string_or_empty() == "LoadBalancer";
 }
 
+[[nodiscard]] inline bool is_headless(const kube::Object& service) {
+  return service.json()["spec"]["clusterIP"].string_or_empty() == "None";
+}
+
 // The webhook never removes an annotation. Returns the keys that it once added to the Service, and
 // that no rule wants any more.
 [[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
                                                             const Question& question);
+
+struct WhyUnselected {
+  std::string reason;
+  std::string hint = {};  // It may be empty, or have a second line to paste.
+};
 
 // Explains why a Service of Tempo's gets no annotations, for example "rule 'component-metrics'
 // needs a TCP port named http-metrics". The sentence names the rule with the fewest unmet
@@ -37,8 +46,8 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
 //
 // Returns nullopt if there is nothing to explain: the rules apply, the Service is not Tempo's, or
 // it is not meant to be annotated, like memcached's.
-[[nodiscard]] std::optional<std::string> why_no_rule_selects(const Policy& policy,
-                                                             const Question& question);
+[[nodiscard]] std::optional<WhyUnselected> why_no_rule_selects(const Policy& policy,
+                                                               const Question& question);
 
 // A rule can read an annotation's value from a file, usually of a mounted Secret. With the option
 // `exact`, the rule refuses any other value, so a Service cannot be checked without that file.

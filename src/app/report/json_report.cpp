@@ -135,12 +135,13 @@ class JsonReportWriter : public ReportWriter {
   std::string add(CheckReport part) override {
     summary_ += part;
     for (const NotJudgedObject& object : part.not_judged) not_judged_.push_back(to_json(object));
-    for (const auto& [file, line, namespace_name, name, reason] : part.unselected)
+    for (const auto& [file, line, namespace_name, name, reason, hint] : part.unselected)
       unselected_.push_back(OrderedJson{{"file", file},
                                         {"line", line},
                                         {"namespace", namespace_name},
                                         {"name", name},
-                                        {"reason", reason}});
+                                        {"reason", reason},
+                                        {"hint", or_null(hint)}});
     for (const auto& installation : part.installations)
       installations_.push_back(to_json(installation));
     std::string text;

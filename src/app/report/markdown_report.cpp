@@ -29,13 +29,16 @@ std::string hint_cell(std::string_view hint) {
   return first + (hint.empty() ? "<br>" + markdown_text(second) : " (see the text report)");
 }
 
+std::string with_hint_below(const std::string& message, std::string_view hint) {
+  return markdown_text(message) + (hint.empty() ? "" : "<br>" + hint_cell(hint));
+}
+
 std::string line_of(const CheckResult& result, const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
-  const std::string hint = hint_cell(hint_of(reported.finding));
   return "| " + markdown_text(file_and_line_of(result, reported)) +
          (what.severity == Severity::error ? " | **error** | " : " | warning | ") +
-         markdown_text(policy::message_with_tenant(what)) + (hint.empty() ? "" : "<br>" + hint) +
-         " | " + markdown_text(what.code) + " |\n";
+         with_hint_below(policy::message_with_tenant(what), hint_of(reported.finding)) + " | " +
+         markdown_text(what.code) + " |\n";
 }
 
 class MarkdownWriter : public ReportWriter {
@@ -48,6 +51,10 @@ class MarkdownWriter : public ReportWriter {
       if (++listed <= max_findings)
         not_judged_ += "| " + markdown_text(place_of(object)) + " | " +
                        markdown_text(why_not_judged(object)) + " |\n";
+    for (const check::UnselectedService& service : part.unselected)
+      if (!service.hint.empty() && unselected_.size() < max_findings)
+        unselected_.push_back("| " + markdown_text(service.namespace_name + '/' + service.name) +
+                              " | " + with_hint_below(service.reason, service.hint) + " |\n");
     summary_ += part;
     std::ranges::move(obstacles_to_restart(part), std::back_inserter(obstacles_));
     if (listed_ == Listed::of_cluster)
@@ -72,6 +79,9 @@ class MarkdownWriter : public ReportWriter {
       text += "**This change may lose stored traces.**\n\n" + head + losses_ + '\n';
     if (!lines_.empty()) text += head + lines_ + '\n';
     if (findings_ > max_findings) text += std::to_string(findings_ - max_findings) + " more.\n\n";
+    if (!unselected_.empty())
+      text += "The rules leave out these Services:\n\n| Service | why |\n| --- | --- |\n" +
+              joined(unselected_, "") + '\n';
     if (summary_.not_judged > 0)
       text += (fail_on_.has(FailCause::not_judged) ? "**error**: " : "") +
               std::to_string(summary_.not_judged) +
@@ -97,8 +107,9 @@ class MarkdownWriter : public ReportWriter {
   std::size_t unannotated_ = 0;  // Services that the scan lists by release
   std::size_t installations_ = 0;
   bool has_objects_ = false;
-  std::string not_judged_;              // the rows of the first max_findings
-  std::vector<std::string> obstacles_;  // to a restart of Tempo
+  std::string not_judged_;               // the rows of the first max_findings
+  std::vector<std::string> unselected_;  // the same
+  std::vector<std::string> obstacles_;   // to a restart of Tempo
   Summary summary_;
   std::size_t findings_ = 0;
   std::string losses_;  // these two have the rows of the first max_findings

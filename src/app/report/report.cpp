@@ -61,7 +61,8 @@ std::string why_not_judged(const NotJudgedObject& object) {
 void redact_urls(CheckReport& report) {
   for (NotJudgedObject& object : report.not_judged)
     for (std::string* text : {&object.name, &object.key, &object.reason}) tempo::redact_urls(*text);
-  for (check::UnselectedService& service : report.unselected) tempo::redact_urls(service.name);
+  for (check::UnselectedService& service : report.unselected)
+    for (std::string* text : {&service.name, &service.hint}) tempo::redact_urls(*text);
   for (auto& installation : report.installations)
     for (std::string* text : {&installation.chart.name, &installation.chart.version})
       tempo::redact_urls(*text);

@@ -148,16 +148,21 @@ void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects
   text.end_line();
 }
 
-void put_unselected(TerminalText& text, std::span<const check::UnselectedService> services) {
+void put_unselected(TerminalText& text, std::span<check::UnselectedService> services) {
   constexpr std::size_t shown = 20;
   if (services.empty()) return;
+  // The cut must not take those that have something to paste.
+  std::ranges::stable_partition(services,
+                                [](const auto& service) { return !service.hint.empty(); });
   text.put("The rules leave out these Services:", Style::bold).end_line();
-  for (const auto& one : services.first(std::min(shown, services.size())))
+  for (const auto& one : services.first(std::min(shown, services.size()))) {
     text.put("  ")
         .put(one.namespace_name + (one.namespace_name.empty() ? "" : "/") + one.name + ": ",
              Style::bold)
         .put(one.reason)
         .end_line();
+    put_hint(text, one.hint);
+  }
   if (services.size() > shown)
     text.put("  and " + std::to_string(services.size() - shown) + " more, in --format json")
         .end_line();

@@ -99,7 +99,8 @@ UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& inp
                         .line = subject.line,
                         .namespace_name = std::string(request->namespace_name),
                         .name = std::string(name_of(*request)),
-                        .reason = *std::move(why)};
+                        .reason = std::move(why->reason),
+                        .hint = std::move(why->hint)};
   return found;
 }
 

@@ -1,14 +1,26 @@
-// Decides whether a rule for Services selects a Service by its type and its ports.
 #include "policy/model/service_rule.hpp"
 
+#include <algorithm>
 #include <string_view>
+#include <variant>
 #include <vector>
 
+#include "policy/model/value_template.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::policy {
+
+bool asks_for_scrapes(const ServiceRule& rule) {
+  return std::ranges::any_of(rule.annotations, [](const AnnotationRule& annotation) {
+    const auto* value = std::get_if<ValueTemplate>(&annotation.value);
+    return annotation.key == kube::scrape_annotation && value != nullptr &&
+           value->literal() == "true";
+  });
+}
 
 // Returns whether the Service has one of the rule's types, and is headless or not as the rule asks.
 // A condition that the rule leaves out is met by every Service.
@@ -16,11 +28,11 @@ bool takes_type(const ServiceRule& rule, const kube::Object& service) {
   if (rule.types.empty() && !rule.is_headless.has_value()) return true;
   const kube::JsonValue spec = service.json()["spec"];
   const std::string_view type = spec["type"].string_or_empty();
-  const bool is_headless = spec["clusterIP"].string_or_empty() == "None";
   // A manifest may leave out the type, which the API server then sets to ClusterIP.
   const bool has_wanted_type =
       rule.types.empty() || is_one_of(type.empty() ? "ClusterIP" : type, rule.types);
-  return has_wanted_type && (!rule.is_headless.has_value() || *rule.is_headless == is_headless);
+  return has_wanted_type &&
+         (!rule.is_headless.has_value() || *rule.is_headless == is_headless(service));
 }
 
 // Returns whether the Service has one of the rule's `ports`, if the rule lists any, and none of its

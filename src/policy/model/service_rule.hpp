@@ -41,6 +41,9 @@ struct ServiceRule : Rule {
   [[nodiscard]] bool looks_at_ports() const { return !ports.empty() || !without_ports.empty(); }
 };
 
+// Whether the rule adds prometheus.io/scrape: "true".
+[[nodiscard]] bool asks_for_scrapes(const ServiceRule& rule);
+
 // Whether the Service meets `types` and `headless`.
 [[nodiscard]] bool takes_type(const ServiceRule& rule, const kube::Object& service);
 

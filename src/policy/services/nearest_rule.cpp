@@ -14,12 +14,14 @@
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
+#include "policy/model/port_list.hpp"
 #include "policy/model/service_rule.hpp"
+#include "policy/services/unscraped_port.hpp"
 #include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/object.hpp"
-#include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -46,8 +48,8 @@ struct MissedCondition {
 bool is_left_out_by_presets(const kube::Object& service) {
   const auto label = [&](std::string_view key) { return service.labels().find(key).value_or(""); };
   const std::string_view component = label("app.kubernetes.io/component");
-  const bool is_headless_of_bitnami = label(helm_chart_label).starts_with("grafana-tempo-") &&
-                                      service.json()["spec"]["clusterIP"].string() == "None";
+  const bool is_headless_of_bitnami =
+      label(helm_chart_label).starts_with("grafana-tempo-") && is_headless(service);
   return component.starts_with("memcached") || component == "vulture" ||
          label("app.kubernetes.io/managed-by") == "tempo-operator" || is_headless_of_bitnami;
 }
@@ -57,6 +59,19 @@ std::string type_wanted_by(const ServiceRule& rule) {
   if (!rule.types.empty()) traits.push_back("of the type " + joined(rule.types, " or "));
   if (rule.is_headless) traits.emplace_back(*rule.is_headless ? "headless" : "not headless");
   return "is only for Services that are " + joined(traits, " and ");
+}
+
+bool decides_scraping(const ServiceRule& rule) {
+  return std::ranges::count(rule.annotations, kube::scrape_annotation, &AnnotationRule::key) > 0;
+}
+
+// Giving any other port the wanted name would only make a target that fails.
+std::string port_wanted_by(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {
+  const bool is_built_in =
+      std::ranges::count(built_in_model().services, rule.ports, &ServiceRule::ports) > 0;
+  if (is_built_in && asks_for_scrapes(rule) && http_ports_of_tempo.first_in(ports) == nullptr)
+    return "needs Tempo's HTTP port, and finds no port " + http_ports_of_tempo.words();
+  return "needs a TCP port " + rule.ports.words();
 }
 
 // Lists why the rule does not apply to the Service. The list is never empty.
@@ -76,8 +91,7 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
   if (!takes_type(rule, request.object))
     missed.push_back({.closeness = Closeness::other_type, .words = type_wanted_by(rule)});
   if (!rule.ports.empty() && rule.ports.first_in(ports) == nullptr)
-    missed.push_back(
-        {.closeness = Closeness::other_ports, .words = "needs a TCP port " + rule.ports.words()});
+    missed.push_back({.closeness = Closeness::other_ports, .words = port_wanted_by(rule, ports)});
   if (rule.without_ports.first_in(ports) != nullptr)
     missed.push_back({.closeness = Closeness::other_ports,
                       .words = "is not for a Service with a port " + rule.without_ports.words()});
@@ -86,12 +100,6 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
     missed.push_back({.closeness = Closeness::only_restricted,
                       .words = "adds nothing in this operation (operations)"});
   return missed;
-}
-
-// Returns whether some rule wants an annotation with this key on the Service.
-bool policy_sets_annotation(const WantedAnnotations& wanted, std::string_view key) {
-  return std::ranges::any_of(wanted.claims(),
-                             [&](const Claim& claim) { return claim.annotation->key == key; });
 }
 
 // A Service can opt out of a rule with an annotation, such as prometheus.io/scrape: "false". Names
@@ -107,7 +115,7 @@ std::optional<std::string> skipped_by_annotation(const WantedAnnotations& wanted
       if (!has_any({opt_out}, service.annotations())) continue;
       if (std::ranges::none_of(rule->annotations, is_missing)) continue;
       // An opt-out that the policy itself sets is intended, and needs no explanation.
-      if (policy_sets_annotation(wanted, opt_out.key)) continue;
+      if (wanted.has_claim_on(opt_out.key)) continue;
       skips.push_back("rule " + in_quotes(rule->name) + " skips it because of its annotation " +
                       opt_out.key + " (skipWhenAnnotation)");
     }
@@ -115,23 +123,13 @@ std::optional<std::string> skipped_by_annotation(const WantedAnnotations& wanted
 }
 
 // When a policy extends a preset and turns a built-in rule off, loading removes that rule. Returns
-// `rules` with the removed rules added in the mode `off`, so that the answer can name them.
-std::vector<ServiceRule> with_removed_rules(std::vector<ServiceRule> rules) {
-  static const Policy built_in = load_policy(*preset("default")).value().policy;
-  const auto is_in_policy = [&](const ServiceRule& built_in_rule) {
-    return std::ranges::count(rules, built_in_rule.name, &ServiceRule::name) > 0;
-  };
-  const bool seems_to_extend_preset = std::ranges::any_of(built_in.model().services, is_in_policy);
-  if (!seems_to_extend_preset) return rules;
-  for (const ServiceRule& built_in_rule : built_in.model().services)
-    if (!is_in_policy(built_in_rule)) rules.emplace_back(built_in_rule).mode = Mode::off;
+// the policy's rules and the removed ones in the mode `off`, so that the answer can name them.
+std::vector<ServiceRule> with_removed_rules(const Model& model) {
+  std::vector<ServiceRule> rules = model.services;
+  for (const ServiceRule& built_in_rule : built_in_model().services)
+    if (is_one_of(built_in_rule.name, model.removed_rules))
+      rules.emplace_back(built_in_rule).mode = Mode::off;
   return rules;
-}
-
-constexpr std::string_view scrape_switch = "prometheus.io/scrape";
-
-bool decides_scraping(const ServiceRule& rule) {
-  return std::ranges::count(rule.annotations, scrape_switch, &AnnotationRule::key) > 0;
 }
 
 struct NearMiss {
@@ -160,37 +158,39 @@ std::optional<NearMiss> nearest_miss(const std::vector<ServiceRule>& rules, cons
 
 // Explains a Service that only rules about other annotations select. It is no surprise that such a
 // Service is not scraped if the rule for that is off, or is meant for other components.
-std::optional<std::string> why_not_scraped(const WantedAnnotations& wanted, const Review& review) {
+std::optional<WhyUnselected> why_not_scraped(const WantedAnnotations& wanted,
+                                             const Review& review) {
   const auto is_about_scraping = [](const ServiceRule* rule) { return decides_scraping(*rule); };
-  if (review.request.object.annotations().contains(scrape_switch) ||
+  if (review.request.object.annotations().contains(kube::scrape_annotation) ||
       std::ranges::any_of(wanted.selecting_rules(), is_about_scraping))
     return std::nullopt;
-  std::vector<ServiceRule> rules = with_removed_rules(review.model.services);
+  std::vector<ServiceRule> rules = with_removed_rules(review.model);
   std::erase_if(rules, std::not_fn(decides_scraping));
   const auto miss = nearest_miss(rules, review);
   if (!miss || miss->is_off || miss->closeness == Closeness::other_component) return std::nullopt;
-  return "it gets no annotations for Prometheus, because " + miss->sentence;
+  return WhyUnselected{"it gets no annotations for Prometheus, because " + miss->sentence};
 }
 
 }  // namespace
 
 // Returns the answer for the Service in the request, or nullopt if there is nothing to explain.
-std::optional<std::string> why_no_rule_selects(const Policy& policy, const Question& question) {
+std::optional<WhyUnselected> why_no_rule_selects(const Policy& policy, const Question& question) {
   const kube::AdmissionRequest& request = question.request;
   if (!request.is_core("Service") || !request.sub_resource.empty() ||
       policy.model().services.empty())
     return std::nullopt;
   const Review review{question, in_namespace(policy, question).model()};
   const bool is_exempted = is_exempt(review.model.exempt, request);
-  const WantedAnnotations wanted(review, request.object);
+  WantedAnnotations wanted(review, request.object);
   if (auto opt_out = skipped_by_annotation(wanted, request.object); opt_out && !is_exempted)
-    return opt_out;
+    return WhyUnselected{*opt_out};
   const bool belongs_to_tempo = is_recognized(policy, request.object);
   if (!belongs_to_tempo || is_left_out_by_presets(request.object)) return std::nullopt;
-  if (is_exempted) return "the policy exempts this namespace or user";
+  if (is_exempted) return WhyUnselected{"the policy exempts this namespace or user"};
+  if (auto unscraped = explain_unscraped_port(review, wanted)) return unscraped;
   if (!wanted.selecting_rules().empty()) return why_not_scraped(wanted, review);
-  const auto miss = nearest_miss(with_removed_rules(review.model.services), review);
-  return miss ? std::optional(miss->sentence) : std::nullopt;
+  const auto miss = nearest_miss(with_removed_rules(review.model), review);
+  return miss ? std::optional(WhyUnselected{miss->sentence}) : std::nullopt;
 }
 
 }  // namespace tempo_admission::policy

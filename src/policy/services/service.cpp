@@ -19,6 +19,7 @@
 #include "policy/services/annotation_plan.hpp"
 #include "policy/services/service_findings.hpp"
 #include "policy/services/service_write.hpp"
+#include "policy/services/unscraped_port.hpp"
 #include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -343,6 +344,7 @@ void judge_service(const Review& review, Decision& decision) {
   if (!is_write || !request.object.present() || report_unreadable_labels(review, decision)) return;
   ServiceWrite write(review);
   const std::vector<const ServiceRule*>& rules = write.wanted().selecting_rules();
+  warn_of_unscraped_port(review, write.wanted(), decision);
   if (rules.empty()) return;
   for (const ServiceRule* rule : rules)
     decision.rules.push_back({.rule = static_cast<std::size_t>(rule - review.model.services.data()),

@@ -10,7 +10,6 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
-#include "policy/model/value_template.hpp"
 #include "policy/services/added_annotations.hpp"
 #include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -23,19 +22,10 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether a rule's annotation is prometheus.io/scrape: "true".
-bool asks_for_scrapes(const AnnotationRule& annotation) {
-  const auto* value = std::get_if<ValueTemplate>(&annotation.value);
-  return annotation.key == kube::scrape_annotation && value != nullptr &&
-         value->literal() == "true";
-}
-
 // Returns whether some webhook has added the annotation, and no rule wants the key now.
 bool is_left_by_some_webhook(const kube::Object& service, std::string_view key,
                              const WantedAnnotations& wanted) {
-  const bool is_wanted = std::ranges::any_of(
-      wanted.claims(), [&](const Claim& claim) { return claim.annotation->key == key; });
-  return !is_wanted && author_of_annotation(service, key) == kube::Author::webhook;
+  return !wanted.has_claim_on(key) && author_of_annotation(service, key) == kube::Author::webhook;
 }
 
 // Leftover prometheus.io/ annotations are worth a report while they cause scrapes. They also matter
@@ -101,7 +91,7 @@ std::vector<std::string> files_of_exact_values(const Policy& policy) {
 bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload) {
   bool is_scraped = false;
   for (const ServiceRule& rule : policy.model().services) {
-    if (std::ranges::none_of(rule.annotations, asks_for_scrapes)) continue;
+    if (!asks_for_scrapes(rule)) continue;
     const Mismatch cause = mismatch(rule.filter, workload.object, workload);
     const bool is_selected = cause == Mismatch::none;
     // A rule for numbered ports only adds to the others, so it can leave out what they scrape.

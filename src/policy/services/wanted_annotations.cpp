@@ -119,6 +119,11 @@ void WantedAnnotations::add_if_key_is_free(const Claim& claim) {
   claims_.push_back(claim);
 }
 
+bool WantedAnnotations::has_claim_on(std::string_view key) const {
+  return std::ranges::any_of(claims_,
+                             [&](const Claim& claim) { return claim.annotation->key == key; });
+}
+
 // Returns the claim's value for this Service, or the reason why its template cannot be filled in.
 Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
   const auto& [key, source] = *claim.annotation;

@@ -57,6 +57,8 @@ class WantedAnnotations {
   // Returns the claims of all rules with `required` or `exact`, for checking that their keys are
   // present. A claim is listed here even if another rule decides the value.
   [[nodiscard]] const std::vector<Claim>& mandatory_claims() const { return mandatory_claims_; }
+  // Returns whether some rule wants an annotation with this key.
+  [[nodiscard]] bool has_claim_on(std::string_view key) const;
   // Returns the claim's value for this Service. The error says what the Service lacks to fill in
   // the template, such as a label.
   [[nodiscard]] Result<std::string> value_of(const Claim& claim);

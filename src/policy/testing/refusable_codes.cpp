@@ -23,7 +23,8 @@ constexpr std::array only_advised = {
     code::config_closed_port.code,      code::config_unexpanded_env.code,
     code::config_unkept_path.code,      code::config_unwritable_path.code,
     code::config_kafka_partitions.code, code::service_malformed_metadata.code,
-    code::service_would_patch.code,     code::tenants_more_findings.code};
+    code::service_would_patch.code,     code::tenants_more_findings.code,
+    code::service_not_scraped.code};
 
 bool is_enforced(const Rule& rule) {
   return rule.mode == Mode::enforce;

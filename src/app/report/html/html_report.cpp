@@ -125,11 +125,31 @@ Html findings_section(const CheckReport& report, const Summary& summary) {
                         content + findings_table(errors + warnings));
 }
 
+Html row_with_reason(const std::string& place, const std::string& reason, std::string_view hint) {
+  return {"tr", Html("td", place) + Html("td", Html(reason) + hint_as_html(hint))};
+}
+
+Html table_of_reasons(const Html& rows) {
+  return rows.empty() ? Html()
+                      : html_table("table class=findings", std::array{"where", "why"}, rows);
+}
+
 Html not_judged_section(const CheckReport& report) {
-  Table rows{{"where", "why"}};
+  Html rows;
   for (const NotJudgedObject& object : report.not_judged)
-    rows.push_back({place_of(object), why_not_judged(object)});
-  return titled_section("section id=unchecked", "Not checked", plain_table(rows));
+    rows += row_with_reason(place_of(object), why_not_judged(object), {});
+  return titled_section("section id=unchecked", "Not checked", table_of_reasons(rows));
+}
+
+// A Service without a hint leaves the reader nothing to do.
+Html unselected_section(const CheckReport& report) {
+  Html rows;
+  for (const check::UnselectedService& service : report.unselected)
+    if (!service.hint.empty())
+      rows += row_with_reason(service.namespace_name + '/' + service.name, service.reason,
+                              service.hint);
+  return titled_section("section id=unselected", "Services that the rules leave out",
+                        table_of_reasons(rows));
 }
 
 // A rule that enforces has a patch. Another rule, and a stored Service, have findings instead.
@@ -182,7 +202,8 @@ Html urgent_sections(const CheckReport& report, const TenantSections& tenants,
 
 Html closing_sections(const CheckReport& report, const Summary& summary,
                       const TenantSections& tenants) {
-  return findings_section(report, summary) + not_judged_section(report) +
+  return unselected_section(report) + findings_section(report, summary) +
+         not_judged_section(report) +
          titled_section(
              "section id=limits",
              tenants.violators.empty() ? "Limits of each tenant" : "Limits of the other tenants",
@@ -197,6 +218,7 @@ class HtmlWriter : public ReportWriter {
     summary_ += part;
     std::ranges::move(part.results, std::back_inserter(whole_.results));
     std::ranges::move(part.not_judged, std::back_inserter(whole_.not_judged));
+    std::ranges::move(part.unselected, std::back_inserter(whole_.unselected));
     whole_.files += part.files;
     return {};
   }
