@@ -15,6 +15,8 @@
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/rule_for_file.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::admission {
 namespace {
@@ -65,6 +67,24 @@ void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedV
   }
 }
 
+void warn_if_under_other_key(Rollout& rollout, MountedFiles& files, std::string_view role,
+                             const MountedKey& file) {
+  const kube::Object stored = files.read(file.config_map).value_or(kube::Object());
+  const auto format =
+      role == "overrides" ? policy::TextFormat::overrides : policy::TextFormat::config;
+  if (!policy::is_under_other_key(
+          rollout.policy.model(),
+          kube::config_map_request(rollout.request.namespace_name, stored, stored), file.key,
+          format))
+    return;
+  rollout.add(pod_field,
+              diagnostic(code::configmap_other_key, Position(),
+                         "no rule checks edits of the " + std::string(role) + " in ConfigMap " +
+                             in_quotes(file.config_map) + ", because it has another key",
+                         policy::advice_for_other_key),
+              {policy::Evidence::advice});
+}
+
 }  // namespace
 
 void check_unguarded_files(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
@@ -73,7 +93,9 @@ void check_unguarded_files(Rollout& rollout, MountedFiles& files, const MountedV
   if (old_verdict.files == new_verdict.files) return;
   for (const auto& [role, file] : new_verdict.files) {
     const policy::NotJudged why = why_unguarded(rollout, files, file);
-    if (why.reason.empty() || !has_guarded(role, rollout, files, old_verdict)) continue;
+    if (why.reason.empty()) continue;
+    if (!rollout.request.old_object.present()) warn_if_under_other_key(rollout, files, role, file);
+    if (!has_guarded(role, rollout, files, old_verdict)) continue;
     report_leaving(rollout, role, "ConfigMap " + in_quotes(file.config_map),
                    why.labels.empty() ? why.reason : "label it " + joined(why.labels));
   }

@@ -324,6 +324,9 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
   check::InstalledWebhook webhook{.namespaces = common_selector(*registration, "namespaceSelector"),
                                   .objects = common_selector(*registration, "objectSelector"),
                                   .mode = mode_of_webhook(container, *ready)};
+  webhook.checks_workloads =
+      container.has_switch("--read-configmaps", "TEMPO_ADMISSION_READ_CONFIGMAPS") &&
+      called_webhooks(*registration).names.contains("workloads.tempo-admission.io");
   drop_exempt_namespaces(ready->exempt_namespaces, webhook.namespaces);
   return InstalledPolicy{
       std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()),

@@ -76,5 +76,6 @@ add_room(check
     stale_pods.cpp
     stored_objects.cpp
     stored_services.cpp
+    unguarded_objects.cpp
   PUBLIC policy discovery nlohmann_json::nlohmann_json
   PRIVATE PkgConfig::re2)

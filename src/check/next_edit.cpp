@@ -6,8 +6,8 @@
 #include <vector>
 #include "check/judge/scrape_findings.hpp"
 #include "check/stored_services.hpp"
+#include "check/unguarded_objects.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -132,19 +132,6 @@ void withhold_patch_command(const std::string& why, CheckResult& result) {
   }
 }
 
-policy::Finding unguarded_file(const policy::NotJudged& why, std::string hint,
-                               const ShellCommand& kubectl, const CheckResult& result) {
-  if (!why.labels.empty()) {
-    ShellCommand command =
-        kubectl.with({"-n", result.namespace_name, "label", "configmap", result.name});
-    for (const std::string& label : why.labels) command.add({label});
-    hint = "fix its errors, if it has any, and label it:\n" + command.add({"--overwrite"}).text();
-  }
-  return {"scan", audit, why.key,
-          diagnostic(code::scan_unguarded, {}, why.key + " is unguarded: " + why.reason,
-                     std::move(hint))};
-}
-
 // Without the webhook, a port that a hint removes would stay removed, and all ports be scraped.
 void reword(policy::Finding& finding, const CheckResult& result, policy::Mode of_webhook) {
   const bool is_enforced = !result.is_unguarded && std::min(finding.mode, of_webhook) == enforce;
@@ -184,6 +171,11 @@ void show_as_at_edit(const policy::Decision& of_edit, policy::Mode of_webhook,
 
 }  // namespace
 
+bool StoredObjects::passes_selectors(const kube::AdmissionRequest& request) const {
+  return !left_out_.contains(request.namespace_name) &&
+         matches(webhook_.objects, request.object.labels());
+}
+
 void StoredObjects::note_unguarded(const kube::AdmissionRequest& update, bool is_sent,
                                    CheckResult& result) const {
   const std::string selector =
@@ -193,9 +185,12 @@ void StoredObjects::note_unguarded(const kube::AdmissionRequest& update, bool is
                          ? unguarded(policy_, update, key)
                          : policy::NotJudged{key, "the webhook's " + selector + " leaves it out"};
     if (why.reason.empty()) continue;
-    const char* hint = is_sent ? "add a policy rule for it" : "widen the selector";
-    policy::FindingCollector(policy_.model(), options_.now)
-        .add({unguarded_file(why, hint, options_.tempo.kubectl, result)}, result);
+    policy::Finding finding = unguarded_file(policy_, update, why, result, options_.tempo.kubectl);
+    if (!is_sent) {
+      finding.what.hint = "widen the selector";
+      finding.rule_to_add.clear();
+    }
+    policy::FindingCollector(policy_.model(), options_.now).add({std::move(finding)}, result);
     result.is_unguarded = true;
   }
 }
@@ -257,8 +252,7 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   const kube::AdmissionRequest creation = update;
   update.operation = kube::Operation::update;
   update.old_object = update.object;
-  const bool is_in_reach = !left_out_.contains(update.namespace_name);
-  const bool is_sent = is_in_reach && matches(webhook_.objects, update.object.labels());
+  const bool is_sent = passes_selectors(update);
   note_unguarded(update, is_sent, result);
   if (is_sent)
     note_effect_of_enforcing(update, result);

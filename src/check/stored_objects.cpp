@@ -19,6 +19,7 @@
 #include "check/judge/shared_stores.hpp"
 #include "check/scrape_targets.hpp"
 #include "check/stored_services.hpp"
+#include "check/unguarded_objects.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
@@ -126,6 +127,12 @@ void add_write_targets(const NamedText& object, discovery::ExternalReferences& a
                        [](const discovery::AddressReference& one) {
                          return one.use >= discovery::AddressUse::service;
                        });
+}
+
+bool mounts_config_map(const discovery::Container& container) {
+  return std::ranges::any_of(container.reader.mounts, [](const discovery::Mount& mount) {
+    return mount.object.starts_with("ConfigMap/");
+  });
 }
 
 // A file that a container reads may be in a Secret, or in no object.
@@ -244,6 +251,9 @@ void StoredObjects::add_workload(const Item& item) {
   kept.pod_labels = labels_as_json(pod);
   kept.rolled = kube::last_write_of(item.request.object, {"spec", "template"});
   kept.has_chart_checksum = pod.annotations().contains(policy::chart_checksum);
+  if (webhook_.checks_workloads && passes_selectors(item.request) &&
+      mounts_config_map(facts->declared.containers.front()))
+    kept.unguarded = unguarded_workload(policy_, question_about(item));
   for (const discovery::Container& container : facts->declared.containers)
     for (const discovery::Mount& mount : container.reader.mounts)
       mounted_.insert(std::string(item.request.namespace_name) + '/' + lower_case(mount.object));
@@ -292,6 +302,8 @@ void StoredObjects::add_service(const Item& item) {
     return;
   Kept& kept = keep(item, request.namespace_name);
   kept.leftovers = std::move(leftovers);
+  if (reaches_tempo && passes_selectors(request))
+    kept.unlabelled = unlabelled_service(policy_, question_about(item), item.json);
   kept.with_managers = item.json;
   kept.service_labels = labels_as_json(request.object);
   kept.missing = missing_annotations(std::move(decision.findings), request, options_.tempo.kubectl);
@@ -430,7 +442,7 @@ void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespa
   }
   policy::FindingCollector(policy_.model(), options_.now)
       .add({{"scan", policy::Mode::audit, {}, std::move(what)}},
-           *std::ranges::find(results, at.file, &CheckResult::file));
+           *std::ranges::find(results.rbegin(), results.rend(), at.file, &CheckResult::file));
 }
 
 // A scan reads no Secret. Tempo's charts label one as they label the workload that mounts it.
@@ -440,8 +452,7 @@ bool StoredObjects::is_guarded_secret(const NotJudgedObject& file, const Kept& w
   kube::AdmissionRequest update = stored_request({"", "Secret", "secrets"}, labelled);
   update.name = file.name;
   update.operation = kube::Operation::update;
-  return !left_out_.contains(file.namespace_name) && matches(webhook_.objects, labelled.labels()) &&
-         guards_secret(policy_, update, file.key);
+  return passes_selectors(update) && guards_secret(policy_, update, file.key);
 }
 
 void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& objects) {
@@ -453,6 +464,14 @@ void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& obj
       not_judged_[unseen.file + '/' + unseen.key] = unseen;
     if (unseen.kind == "Secret" && is_guarded_secret(unseen, objects[file_of_text(gap.place.file)]))
       guarded_secrets_.insert(unseen.file + '/' + unseen.key);
+  }
+}
+
+void StoredObjects::note_kept_findings(Namespace& objects) {
+  for (const auto& [file, kept] : objects) {
+    if (kept.leftovers) note_for_object(place_of_stored(file), *kept.leftovers, objects);
+    if (kept.unguarded) note_for_object(place_of_stored(file), *kept.unguarded, objects);
+    if (kept.unlabelled) stored_.report.unselected.emplace_back(*kept.unlabelled).file = file;
   }
 }
 
@@ -484,8 +503,7 @@ void StoredObjects::judge_namespace(Namespace& objects) {
   CheckRun run = check_all(policy_, options, std::move(texts));
   auto parts = options_.wants_parts ? run.parts : std::exchange(run.parts, {});
   take(std::move(run), objects);
-  for (const auto& [file, kept] : objects)
-    if (kept.leftovers) note_for_object(place_of_stored(file), *kept.leftovers, objects);
+  note_kept_findings(objects);
   for (const discovery::Installation* one : installations) {
     note_frozen_overrides(*one, objects);
     if (one->provisioning.is_used()) parts.push_back({*one});

@@ -43,6 +43,7 @@ add_room(policy
     judge/files/legacy_setting.cpp
     judge/files/neighbour.cpp
     judge/files/not_judged.cpp
+    judge/files/other_keys.cpp
     judge/files/readings.cpp
     judge/files/rules_of_tempo.cpp
     judge/files/selecting_rules.cpp
@@ -113,6 +114,7 @@ add_room(policy
     policy_reader.cpp
     probe.cpp
     rollouts.cpp
+    rule_for_file.cpp
     services/added_annotations.cpp
     services/annotation_plan.cpp
     services/nearest_rule.cpp

@@ -383,6 +383,8 @@ FINDING(configmap_bad_copy, "configmap/bad-copy", error,
         .cause = Cause::caller)
 FINDING(configmap_bad_record, "configmap/bad-record", error,
         "a record of the last change that the webhook has not written", .cause = Cause::caller)
+FINDING(configmap_other_key, "configmap/other-key", warning,
+        "a file of Tempo under a key that no rule checks")
 FINDING(configmap_not_read, "configmap/not-read", warning,
         "a stored ConfigMap that the review needs could not be read")
 
@@ -545,7 +547,7 @@ FINDING(scan_not_annotated, "scan/not-annotated", warning,
 FINDING(scan_not_restorable, "scan/not-restorable", warning,
         "a ConfigMap that passes only by the ratchet: the webhook would refuse to create it again")
 FINDING(scan_unguarded, "scan/unguarded", warning,
-        "a file of Tempo that the webhook never refuses, whatever it holds")
+        "a file or a workload of Tempo that the webhook never refuses, whatever it holds")
 
 FINDING(policy_unknown_key, "policy/unknown-key", error, "an unknown key")
 FINDING(policy_duplicate_key, "policy/duplicate-key", error, "a duplicate key")

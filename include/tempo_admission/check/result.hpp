@@ -23,6 +23,7 @@
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
@@ -119,9 +120,10 @@ struct CheckResult {
   std::string older_release = {};    // "2.3", if `upgraded_from` only stands in for it
   tempo::VersionSet loaded_by = {};  // if the version is unknown: those known to load the files
   std::vector<ReportedFinding> findings;
-  std::vector<std::string> keys = {};             // of a ConfigMap: those that rules judge
-  std::vector<SuppressedReport> suppressed = {};  // at most 100 of each rule
-  std::size_t suppressed_count = 0;               // all of them
+  std::vector<std::string> keys = {};  // of a ConfigMap: those that rules judge
+  std::map<policy::TextFormat, std::string> mounted_keys = {};  // and that a container reads
+  std::vector<SuppressedReport> suppressed = {};                // at most 100 of each rule
+  std::size_t suppressed_count = 0;                             // all of them
   Written written = Written::object;
   bool is_preview = false;    // the result is that of a corrected text which was not saved
   bool is_partial = false;    // there is no verdict, because its installation lacks something
@@ -194,6 +196,7 @@ struct NotJudgedObject {
   Written written = Written::object;
   std::string installation = {};  // the place of the one that it makes partial; may be empty
   bool lacks_rule = false;        // it would be judged if a rule selected it
+  std::string hint = {};          // as of a finding
 };
 
 // A Service of Tempo that no rule selects. That is no finding, and no gap.

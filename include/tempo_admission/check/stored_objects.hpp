@@ -71,6 +71,8 @@ struct InstalledWebhook {
   kube::LabelSelector namespaces, objects;
   std::optional<policy::Mode> mode;  // its --mode, which changes no finding; nullopt: not known
   bool annotates = false;            // the scan has it patch the Services that lack annotations
+  // It is sent workloads and reads their ConfigMaps, or is not known to do less.
+  bool checks_workloads = true;
 };
 
 struct ObjectReference {
@@ -179,6 +181,8 @@ class StoredObjects {
     std::string pod_labels = {};                  // the same of a workload's pods
     std::optional<policy::Finding> missing = {};  // the annotations that a Service lacks
     std::optional<Diagnostic> leftovers = {};
+    std::optional<Diagnostic> unguarded = {};  // of a workload
+    std::optional<UnselectedService> unlabelled = {};
     std::string with_managers = {};  // the JSON of a Service, which shows who wrote its annotations
     // The last update of each key of a ConfigMap, and the last write of a workload's pod template.
     std::map<std::string, std::chrono::sys_seconds> updated = {};
@@ -207,7 +211,9 @@ class StoredObjects {
   void note_unjudged_file(const NotJudgedObject& file);
   void note_gaps(const discovery::Installation& one, Namespace& objects);
   void note_missing(const Gap& gap, Namespace& objects);
-  // `is_sent`: the selectors of the webhook let the update through to it.
+  void note_kept_findings(Namespace& objects);
+  // True if the selectors of the webhook let the request through to it.
+  [[nodiscard]] bool passes_selectors(const kube::AdmissionRequest& request) const;
   void note_unguarded(const kube::AdmissionRequest& update, bool is_sent,
                       CheckResult& result) const;
   [[nodiscard]] policy::Decision decide_edit(const policy::Policy& policy,

@@ -68,6 +68,8 @@ struct Finding {
   // which is empty if it has no such form.
   std::string confirmation = {};
   std::string owners_entry = {};
+  // The rule that the hint introduces. It quotes the policy, so it is never written to a cluster.
+  std::string rule_to_add = {};
   std::size_t expired_confirmations = 0;  // the owners' entries that would have covered it
   // Of a shorter retention: its tenants, without those whose names the writer may not learn.
   std::vector<std::string> losing_tenants = {};
@@ -83,9 +85,10 @@ inline constexpr const char* note_on_improvement =
 // This is the `key` of every finding about a workload.
 inline constexpr std::string_view pod_template_key = "spec.template";
 
-// As a report prints it: a confirmation follows in a line of its own.
+// As a report prints it: a rule or a confirmation follows in a line of its own.
 [[nodiscard]] inline std::string hint_of(const Finding& finding) {
   const std::string& hint = finding.what.hint;
+  if (!finding.rule_to_add.empty()) return hint + ":\n" + finding.rule_to_add;
   if (hint.empty() || finding.confirmation.empty()) return hint;
   return hint + or_confirm + ":\n" + finding.confirmation;
 }

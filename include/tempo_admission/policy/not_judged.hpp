@@ -2,6 +2,7 @@
 // nothing of files.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 
@@ -17,6 +19,8 @@ struct NotJudged {
   std::string reason;  // "rule 'overrides' needs the label app.kubernetes.io/name: tempo"
   std::vector<std::string> labels = {};  // of unguarded(): those that it lacks, as "KEY=VALUE" each
   bool lacks_rule = false;  // of not_judged(): it would be judged if a rule selected it
+  std::optional<TextFormat> under_other_key =
+      {};  // of not_judged(): its kind, if that is the cause
 };
 
 // Whether the object only stands for another ConfigMap, and no container is known to read it. It is

@@ -97,10 +97,10 @@ OrderedJson to_json(const CheckResult& result) {
 }
 
 OrderedJson to_json(const NotJudgedObject& object) {
-  return {{"file", object.file},    {"line", object.line},
-          {"kind", object.kind},    {"namespace", object.namespace_name},
-          {"name", object.name},    {"key", or_null(object.key)},
-          {"reason", object.reason}};
+  return {{"file", object.file},     {"line", object.line},
+          {"kind", object.kind},     {"namespace", object.namespace_name},
+          {"name", object.name},     {"key", or_null(object.key)},
+          {"reason", object.reason}, {"hint", or_null(object.hint)}};
 }
 
 OrderedJson to_json(const check::ListedInstallation& installation) {

@@ -50,7 +50,7 @@ class MarkdownWriter : public ReportWriter {
     for (const NotJudgedObject& object : part.not_judged)
       if (++listed <= max_findings)
         not_judged_ += "| " + markdown_text(place_of(object)) + " | " +
-                       markdown_text(why_not_judged(object)) + " |\n";
+                       with_hint_below(why_not_judged(object), object.hint) + " |\n";
     for (const check::UnselectedService& service : part.unselected)
       if (!service.hint.empty() && unselected_.size() < max_findings)
         unselected_.push_back("| " + markdown_text(service.namespace_name + '/' + service.name) +

@@ -131,6 +131,7 @@ void put_not_judged(TerminalText& text, const NotJudgedObject& object) {
   text.put("  ").put(place_of(object) + ": ", Style::bold).put("not judged: ", Style::yellow);
   const bool is_named = object.written == Written::file || !object.installation.empty();
   text.put(is_named ? object.reason : why_not_judged(object)).end_line();
+  put_hint(text, object.hint);
 }
 
 void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects) {
@@ -141,7 +142,8 @@ void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects
   if (objects.size() > shown)
     text.put("  and " + std::to_string(objects.size() - shown) + " more, in --format json")
         .end_line();
-  if (std::ranges::any_of(objects, &NotJudgedObject::lacks_rule))
+  if (std::ranges::any_of(
+          objects, [](const auto& object) { return object.lacks_rule && object.hint.empty(); }))
     put_hint(text,
              "give the object the labels of a rule, or the policy a rule for its name and key; "
              "--all-configmaps ignores labels");

@@ -36,8 +36,9 @@ class ReportResults {
  public:
   explicit ReportResults(std::string uid) : uid_(std::move(uid)) {}
 
-  void add(const policy::Finding& finding, const char* outcome) {
+  void add(policy::Finding finding, const char* outcome) {
     if (results_.size() == max_report_results) return;
+    finding.rule_to_add.clear();
     const Diagnostic& what = finding.what;
     nlohmann::json& one =
         results_.emplace_back(report_result(outcome, finding.rule, with_hint(finding)));

@@ -36,6 +36,7 @@ Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& na
   fetch_exact_values(api, installed, client::Deadline::clock::now() + command.timeout);
   command.webhook.namespaces = installed.webhook.namespaces;
   command.webhook.objects = installed.webhook.objects;
+  command.webhook.checks_workloads = installed.webhook.checks_workloads;
   if (!command.webhook.mode) command.webhook.mode = installed.webhook.mode;
   command.policy = installed.choice;
   command.policy.source = installed.deployment;

@@ -199,6 +199,7 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
   if (!checked) {
     checked = empty_result(input, question.request);
     if (input.subject->is_object()) checked->result.keys = policy::judged_keys(policy_, asked);
+    checked->result.mounted_keys = input.holder.keys;
     checked->result.upgraded_from = start.version;
     checked->result.older_release = std::move(start.older_release);
   }

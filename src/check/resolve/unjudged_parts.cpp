@@ -18,6 +18,7 @@
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rule_for_file.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::check {
@@ -65,6 +66,13 @@ std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
   return found;
 }
 
+std::string hint_with_rule(const policy::Policy& policy, const kube::AdmissionRequest& request,
+                           const policy::NotJudged& file) {
+  if (!file.under_other_key) return {};
+  const auto rule = policy::rule_for_file(policy.model(), request, file.key, *file.under_other_key);
+  return rule ? rule->advice + ":\n" + rule->item : "";
+}
+
 // Most objects need not be parsed.
 bool may_have_unjudged_parts(const Subject& subject) {
   const auto* creation = std::get_if<Creation>(&subject.asked);
@@ -93,6 +101,7 @@ UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& inp
   for (const policy::NotJudged& part : policy::not_judged(policy, question)) {
     found.parts.push_back(part_of(*request, subject.line, part.key, part.reason));
     found.parts.back().lacks_rule = part.lacks_rule;
+    if (terms.is_stored) found.parts.back().hint = hint_with_rule(policy, *request, part);
   }
   if (auto why = policy::why_no_rule_selects(policy, question))
     found.unselected = {.file = {},

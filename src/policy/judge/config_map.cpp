@@ -13,6 +13,7 @@
 #include "policy/judge/files/copies.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/files/other_keys.hpp"
 #include "policy/judge/files/selecting_rules.hpp"
 #include "policy/judge/files/unlabelled.hpp"
 #include "policy/judge/rules_for_both/default_limits.hpp"
@@ -217,6 +218,7 @@ void check_write(Review review, TextEffort& effort, Decision& decision) {
   std::optional<ChangeHistory> history;
   if (records_changes(review)) review.history = &history.emplace(review);
   check_files(review, effort, decision);
+  note_files_under_other_keys(review, decision);
   if (history) keep_record(review, decision);
   if (review.model.loss_mode != Mode::off) warn_of_half_upgrade(review, decision);
   decision.is_of_copy = review.is_of_copy;

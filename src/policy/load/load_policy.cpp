@@ -174,6 +174,26 @@ bool is_default_reason(const std::string& reason) {
   return reasons.contains(reason);
 }
 
+// A mode that only repeats the file's is left out, so that a copy follows the file's next mode.
+void keep_written_demands(const Location& location, Mode mode_of_file, TextRule& rule) {
+  if (!rule.filter.asks_for_tempo) return;
+  auto written = std::make_shared<WrittenDemands>();
+  const PolicyTree tree = tree_of(location.node, PolicyTree::From::file);
+  for (const PolicyTree& entry : tree.children) {
+    const std::string_view key = entry.name();
+    if (is_one_of(key, {"name", "selector", "namespaces", "names", "chart", "skipWhenLabel", "key",
+                        "keys", "secrets"}) ||
+        (key == "reason" && rule.reason.empty()) ||
+        (key == "mode" && entry.value.text() == to_string(mode_of_file)))
+      continue;
+    if (key == "limits")
+      std::ranges::transform(entry.children, std::back_inserter(written->limits), flow_text);
+    else
+      written->settings.push_back(flow_text(entry));
+  }
+  rule.written = std::move(written);
+}
+
 Diagnostics in_file_order(Diagnostics all, const Diagnostics& more = {}) {
   all.insert(all.end(), more.begin(), more.end());
   std::ranges::stable_sort(all, {}, &Diagnostic::position);
@@ -206,8 +226,10 @@ class Loader {
                model_->exempt.namespaces);
     if (!report_.errors.empty()) return tl::unexpected(in_file_order(report_.errors));
     warn_of_what_cannot_apply();
-    for (std::size_t i = 0; i < model_->texts.size(); ++i)
+    for (std::size_t i = 0; i < model_->texts.size(); ++i) {
+      keep_written_demands(text_locations_[i], inherited_.mode, model_->texts[i]);
       follow_moved_fields(model_->tempo, text_locations_[i], model_->texts[i]);
+    }
     if (options_.judges_all_config_maps)  // whatever their labels, names and namespaces are
       for (auto& rule : model_->texts) rule.filter = {.operations = rule.filter.operations};
     warn_of_unread_retention(file_, *model_);

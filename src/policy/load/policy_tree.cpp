@@ -103,6 +103,22 @@ std::string sorted_text(const PolicyTree& tree) {
   return std::string(tree.value.text()) + '\2' + joined(parts, "") + '\3';
 }
 
+std::string flow_text(const PolicyTree& tree) {
+  const auto scalar_text = [](const yaml::Node& scalar) {
+    const bool is_boolean_for_helm =
+        is_one_of(lower_case(scalar.text()), {"y", "yes", "n", "no", "on", "off"});
+    return stays_plain(scalar) && scalar.tag().empty() && !is_boolean_for_helm
+               ? std::string(scalar.text())
+               : double_quoted_ascii(scalar.text());
+  };
+  const std::string key = tree.key ? scalar_text(tree.key) + ": " : "";
+  if (tree.is(yaml::NodeKind::scalar)) return key + scalar_text(tree.value);
+  std::vector<std::string> children(tree.children.size());
+  std::ranges::transform(tree.children, children.begin(), flow_text);
+  return key + (tree.is(yaml::NodeKind::sequence) ? '[' + joined(children) + ']'
+                                                  : '{' + joined(children) + '}');
+}
+
 // Writes the tree into `text_`. Stops soon after `max_bytes`, because YAML's aliases can make a
 // huge tree of a small file.
 FlatPolicy::FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t max_bytes)

@@ -57,6 +57,9 @@ struct PolicyTree {
 // Returns a canonical text for comparing trees. Layout and the order of keys do not affect it.
 [[nodiscard]] std::string sorted_text(const PolicyTree& tree);
 
+// Returns the tree as one line of YAML, which Helm reads as this program does.
+[[nodiscard]] std::string flow_text(const PolicyTree& tree);
+
 // Writes a tree as YAML in block style, without comments, and maps positions in that text back to
 // the user's file.
 class FlatPolicy {

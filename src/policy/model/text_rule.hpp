@@ -161,6 +161,12 @@ struct ChangeRules {
       removal_annotation;  // on the new object, listing removed tenants; empty: not required
 };
 
+// What a rule demands, as YAML in flow style, so that a hint can repeat it for another file.
+struct WrittenDemands {
+  std::vector<std::string> settings;  // such as "mode: warn"
+  std::vector<std::string> limits;    // for the first items of TextRule::limits
+};
+
 struct TextRule : Rule {
   std::vector<std::string> keys;
   TextFormat format = TextFormat::overrides;
@@ -173,8 +179,9 @@ struct TextRule : Rule {
   ChangeRules changes;
   bool delete_protection = false;
   bool ratchet = true;
-  bool wants_secrets = false;               // a webhook sends Secrets, too
-  tempo::DeclaredTenantsSettings declared;  // for declared tenants
+  bool wants_secrets = false;                     // a webhook sends Secrets, too
+  tempo::DeclaredTenantsSettings declared;        // for declared tenants
+  std::shared_ptr<const WrittenDemands> written;  // null unless the rule asks for Tempo's label
 };
 
 // Whether an old finding in this mode is tolerated. A rule in a lower mode is only being tried, so

@@ -24,7 +24,7 @@ constexpr std::array only_advised = {
     code::config_unkept_path.code,      code::config_unwritable_path.code,
     code::config_kafka_partitions.code, code::service_malformed_metadata.code,
     code::service_would_patch.code,     code::tenants_more_findings.code,
-    code::service_not_scraped.code};
+    code::service_not_scraped.code,     code::configmap_other_key.code};
 
 bool is_enforced(const Rule& rule) {
   return rule.mode == Mode::enforce;

@@ -137,7 +137,7 @@ Html table_of_reasons(const Html& rows) {
 Html not_judged_section(const CheckReport& report) {
   Html rows;
   for (const NotJudgedObject& object : report.not_judged)
-    rows += row_with_reason(place_of(object), why_not_judged(object), {});
+    rows += row_with_reason(place_of(object), why_not_judged(object), object.hint);
   return titled_section("section id=unchecked", "Not checked", table_of_reasons(rows));
 }
 

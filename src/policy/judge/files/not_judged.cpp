@@ -9,6 +9,7 @@
 #include "policy/judge/files/copies.hpp"
 #include "policy/judge/files/held_files.hpp"
 #include "policy/judge/files/not_judged.hpp"
+#include "policy/judge/files/other_keys.hpp"
 #include "policy/judge/files/readings.hpp"
 #include "policy/judge/files/unlabelled.hpp"
 #include "policy/judge/review.hpp"
@@ -106,6 +107,21 @@ std::string obstacle(const Review& review, const TextRule& rule) {
   return missed_condition(filter, request);
 }
 
+// An unlabelled ConfigMap may be a copy that no Tempo reads, so it gets no further entry.
+void add_files_under_other_keys(const Review& review, std::vector<NotJudged>& found) {
+  const bool is_labelled = review.request.object.labels().find(name_label) == tempo_word;
+  for (const auto& [key, format] : files_under_other_keys(review)) {
+    const auto listed = std::ranges::find(found, key, &NotJudged::key);
+    if (listed != found.end())
+      listed->under_other_key = format;
+    else if (is_labelled)
+      found.push_back({.key = std::string(key),
+                       .reason = "no rule covers this key",
+                       .lacks_rule = true,
+                       .under_other_key = format});
+  }
+}
+
 }  // namespace
 
 std::string missed_condition(const ObjectFilter& filter, const kube::AdmissionRequest& request) {
@@ -174,6 +190,7 @@ std::vector<NotJudged> not_judged(const Policy& policy, const Question& question
                          .lacks_rule = !is_exempt(model.exempt, request)});
     }
   }
+  if (is_tempos && !is_exempt(model.exempt, request)) add_files_under_other_keys(review, found);
   return found;
 }
 
@@ -184,6 +201,7 @@ NotJudged unguarded(const Policy& policy, const kube::AdmissionRequest& request,
   for (const TextRule& rule : review.rules) {
     if (!is_one_of(without_gz(key), rule.keys)) continue;
     const auto why = why_not_selected(review, rule);
+    if (why && rule.filter.is_by_name) continue;  // It is about another ConfigMap.
     // A tempo.yaml gets its warnings without labels, too.
     if (!why || (rule.mode == Mode::warn && rule.format == TextFormat::config)) return {};
     if (!found.labels.empty()) continue;

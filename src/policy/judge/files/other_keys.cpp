@@ -1,0 +1,87 @@
+#include "policy/judge/files/other_keys.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "policy/judge/review.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/rule_for_file.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/recognition.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// No budget of work covers this search. docs/limits.md lists these two.
+constexpr std::size_t max_other_keys = 16;
+constexpr std::size_t max_other_file_bytes = 8U << 10;
+
+std::optional<TextFormat> evident_format_of(std::string_view text) {
+  using Kind = tempo::Recognition::Kind;
+  const tempo::Recognition file = tempo::recognize(text.substr(0, max_other_file_bytes));
+  if (file.kind == Kind::overrides) return TextFormat::overrides;
+  if (file.kind == Kind::config && file.is_evident) return TextFormat::config;
+  return std::nullopt;
+}
+
+bool is_spare(const FileUnderOtherKey& file, const kube::AdmissionRequest& request) {
+  const auto config = request.object.data().find("tempo.yaml");
+  if (file.format == TextFormat::config) return config.has_value();
+  // A volume's `items` may give the only file of tenants another name.
+  const bool is_named =
+      config && config->find('/' + std::string(file.key)) != std::string_view::npos;
+  return !is_named && request.object.data().contains("overrides.yaml");
+}
+
+}  // namespace
+
+std::vector<FileUnderOtherKey> files_under_other_keys(const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  std::vector<FileUnderOtherKey> files;
+  if (!request.is_core("ConfigMap") || review.holder.is_known_to_be_read_by_tempo()) return files;
+  std::size_t other_keys = 0;
+  for (const auto& [key, value] : request.object.data().entries()) {
+    if (is_one_of(key, {"tempo.yaml", "overrides.yaml"})) continue;
+    if (++other_keys > max_other_keys) break;
+    if (request.old_object.data().find(key) == value.string()) continue;
+    const auto format = evident_format_of(value.string_or_empty());
+    if (format && !is_spare({key, *format}, request) &&
+        is_under_other_key(review.model, request, key, *format))
+      files.push_back({key, *format});
+  }
+  return files;
+}
+
+void note_files_under_other_keys(const Review& review, Decision& decision) {
+  if (decision.rules.empty() || review.is_of_copy) return;
+  for (const auto& [key, format] : files_under_other_keys(review)) {
+    if (!review.has_writer()) {
+      if (decision.tempo_accepts != false) decision.tempo_accepts.reset();
+      if (decision.tempo_runs != false) decision.tempo_runs.reset();
+      decision.loaded_by = {};
+      return;
+    }
+    const RuleHit& strictest = *std::ranges::max_element(decision.rules, {}, &RuleHit::mode);
+    const std::string content =
+        format == TextFormat::config ? "Tempo's configuration" : "the tenants";
+    review.collector().add(
+        {.rule = review.model.rule_names[strictest.rule].name,
+         .mode = strictest.mode,
+         .key = std::string(key),
+         .what = diagnostic(code::configmap_other_key, Position(),
+                            "no rule checks " + content + " under this key", advice_for_other_key),
+         .evidence = {Evidence::advice}},
+        decision);
+  }
+}
+
+}  // namespace tempo_admission::policy
