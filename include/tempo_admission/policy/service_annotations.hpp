@@ -30,6 +30,13 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
   return service.json()["spec"]["clusterIP"].string_or_empty() == "None";
 }
 
+// Since 2.4.0, the chart `tempo` writes its value service.annotations to both of its Services, so
+// no value can turn off the scrape of only one. Source: its templates/service-headless.yaml.
+[[nodiscard]] bool shares_annotations_with_twin(const kube::Object& service);
+inline constexpr const char* advice_for_shared_annotations =
+    "once the built-in rules enforce, remove prometheus.io/scrape from the chart's value "
+    "service.annotations";
+
 // The webhook never removes an annotation. Returns the keys that it once added to the Service, and
 // that no rule wants any more.
 [[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,

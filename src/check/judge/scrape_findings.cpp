@@ -47,21 +47,49 @@ std::string scraper_of(const ScrapeTarget& target) {
          title_of_object(*target.source);
 }
 
-std::string how_to_drop(const ScrapeTarget& target) {
+// Whether some other pods have no scrape without the source of a target.
+enum class NeededElsewhere : bool { no, yes };
+
+// Following the advice must end only the scrape by `target`, and leave that by `other`.
+std::string how_to_drop(const ScrapeTarget& target, const ScrapeTarget& other,
+                        NeededElsewhere needed) {
   const std::string source = title_of_object(*target.source);
   if (target.by == By::pod_annotations)
     return "remove prometheus.io/scrape from the pods of " + source;
-  if (target.is_by_monitor()) return "remove " + source + ", or narrow its selector";
-  return "set the annotation prometheus.io/scrape: \"false\" on " + source +
-         (target.by == By::added_annotations
-              ? ", or give the rule skipWhenLabel: {app.kubernetes.io/instance: RELEASE}; without "
-                "the webhook, do nothing"
-              : "");
+  if (target.is_by_monitor())
+    return needed == NeededElsewhere::yes
+               ? "narrow the selector of " + source + ", so that it leaves out these pods"
+               : "remove " + source + ", or narrow its selector";
+  const auto is_from_shared_value = [](const ScrapeTarget& scrape) {
+    return scrape.by == By::service_annotations &&
+           policy::shares_annotations_with_twin(scrape.source->object);
+  };
+  if (is_from_shared_value(target) && is_from_shared_value(other))
+    return policy::advice_for_shared_annotations;
+  std::string advice = "set the annotation prometheus.io/scrape: \"false\" on " + source;
+  if (target.by != By::added_annotations) return advice;
+  if (other.by != By::added_annotations &&
+      target.source->object.labels().contains("app.kubernetes.io/instance"))
+    advice += ", or give the rule skipWhenLabel: {app.kubernetes.io/instance: RELEASE}";
+  return advice + "; without the webhook, do nothing";
+}
+
+// Removing the monitor would end both scrapes.
+Diagnostic second_scrape_by_one_monitor(const ScrapeTarget& kept, const ScrapeTarget& surplus) {
+  const std::string monitor = title_of_object(*kept.source);
+  const std::string start =
+      "port " + std::to_string(surplus.port) + " is scraped twice: " + monitor;
+  if (kept.service == surplus.service)
+    return diagnostic(code::manifest_scraped_twice, {}, start + " has two targets for it",
+                      "give " + monitor + " only one endpoint for it, which names only one port");
+  const std::string twin = title_of_object(*surplus.service);
+  return diagnostic(code::manifest_scraped_twice, {},
+                    start + " selects both " + title_of_object(*kept.service) + " and " + twin,
+                    "narrow the selector of " + monitor + ", so that it leaves out " + twin);
 }
 
 // No collector obeys both monitors and annotations by default.
-Diagnostic second_scrape(const ScrapeTarget& kept, const ScrapeTarget& surplus,
-                         const ScrapeTarget& to_drop) {
+Diagnostic second_scrape(const ScrapeTarget& kept, const ScrapeTarget& surplus, std::string hint) {
   const bool depends_on_collector = kept.is_by_monitor() != surplus.is_by_monitor();
   std::string how =
       surplus.by == By::added_annotations
@@ -70,7 +98,7 @@ Diagnostic second_scrape(const ScrapeTarget& kept, const ScrapeTarget& surplus,
           : " is scraped twice: by " + scraper_of(surplus) + " and " + scraper_of(kept);
   if (depends_on_collector) how += ", if a collector obeys both monitors and annotations";
   Diagnostic what = diagnostic(code::manifest_scraped_twice, {},
-                               "port " + std::to_string(surplus.port) + how, how_to_drop(to_drop));
+                               "port " + std::to_string(surplus.port) + how, std::move(hint));
   if (depends_on_collector) what.detail = Detail::depends_on_collector;
   return what;
 }
@@ -198,23 +226,33 @@ class ScrapeChecker {
     return pods;
   }
 
-  // The first target is the one to keep. A Service of one workload wins over one of many.
+  // The first target is the one to keep. A Service of one workload wins over one of many, and
+  // then over its headless twin.
   void put_in_order(std::vector<ScrapeTarget>& targets) {
     std::ranges::stable_sort(targets, {}, [this](const ScrapeTarget& one) {
-      return std::pair(one.by, workloads_behind_[one.service]);
+      return std::tuple(one.by, workloads_behind_[one.service],
+                        one.service != nullptr && policy::is_headless(one.service->object));
     });
     if (!targets.empty()) needed_.insert(targets.front().source);
   }
 
   // The hint spares what other pods depend on.
+  [[nodiscard]] Diagnostic second_scrape_beside(const ScrapeTarget& first,
+                                                const ScrapeTarget& second) const {
+    if (first.source == second.source) return second_scrape_by_one_monitor(first, second);
+    if (!needed_.contains(second.source))
+      return second_scrape(first, second, how_to_drop(second, first, NeededElsewhere::no));
+    const auto needed =
+        needed_.count(first.source) > 1 ? NeededElsewhere::yes : NeededElsewhere::no;
+    return second_scrape(first, second, how_to_drop(first, second, needed));
+  }
+
   void note_second_scrapes(const ScrapedPods& pods) {
     for (const ScrapeTarget& target : pods.targets) {
       const ScrapeTarget& first = *std::ranges::find_if(pods.targets, [&](const ScrapeTarget& one) {
         return one.port == target.port && one.path == target.path;
       });
-      if (&first != &target)
-        note(target, *pods.owner,
-             second_scrape(first, target, needed_.contains(target.source) ? first : target));
+      if (&first != &target) note(target, *pods.owner, second_scrape_beside(first, target));
     }
   }
 
@@ -245,7 +283,7 @@ class ScrapeChecker {
   Selectors services_;
   std::map<std::string, Objects> namespaces_;  // with their Services and workloads
   std::map<const ScrapeObject*, std::size_t> workloads_behind_;  // by Service
-  std::set<const ScrapeObject*> needed_;  // sources of a target that is to be kept
+  std::multiset<const ScrapeObject*> needed_;  // the source of each target that is to be kept
   std::set<std::pair<const ScrapeObject*, std::string>> said_;
 };
 

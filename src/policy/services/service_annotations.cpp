@@ -15,6 +15,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -48,6 +49,11 @@ bool is_recognized(const Policy& policy, const kube::Object& object) {
   return std::ranges::any_of(policy.model().services, [&](const ServiceRule& rule) {
     return rule.filter.asks_for_tempo && unmet_requirement(rule.filter, object.labels()) == nullptr;
   });
+}
+
+bool shares_annotations_with_twin(const kube::Object& service) {
+  static const kube::ChartRange charts = kube::parse_chart_range("tempo >=2.4.0").value();
+  return matches(charts, service.labels().find(helm_chart_label).value_or(""));
 }
 
 // The webhook lists the values that it has added to a Service in one more annotation, the record.

@@ -19,6 +19,7 @@
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -139,6 +140,11 @@ Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std
 Finding different_value(ServiceWrite& write, const Deviation& deviation) {
   Finding finding = deviation_finding(write, deviation);
   if (deviation.template_failed()) return finding;
+  if (deviation.claim.annotation->key == kube::scrape_annotation && deviation.wanted == "false" &&
+      is_headless(write.service()) && shares_annotations_with_twin(write.service())) {
+    finding.what.hint = advice_for_shared_annotations;
+    return finding;
+  }
   return with_repair(std::move(finding), write, deviation.claim, *deviation.wanted);
 }
 
