@@ -7,6 +7,12 @@ option(TEMPO_ADMISSION_TESTS "Build the tests" ON)
 option(TEMPO_ADMISSION_BENCH "Build the benchmarks" OFF)
 option(TEMPO_ADMISSION_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
+# Without a build type the server would be neither optimized nor hardened. A packager can ask for None.
+get_property(has_many_configurations GLOBAL PROPERTY GENERATOR_IS_MULTI_CONFIG)
+if(NOT CMAKE_BUILD_TYPE AND NOT has_many_configurations)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, RelWithDebInfo, Debug or None" FORCE)
+endif()
+
 include(cmake/build_settings.cmake)
 include(cmake/dependencies.cmake)
 include(cmake/embed_text.cmake)

@@ -59,7 +59,6 @@ days_within() {  # CA_CERT DAYS
 }
 
 new_leaf() {  # CERT KEY CA_CERT CA_KEY DAYS COMMON_NAME SUBJECT_ALT_NAMES [USAGE]
-  case $5 in '' | *[!0-9]*) fail "--days takes a whole number, not '$5'" ;; esac
   leaf_days=$(days_within "$3" "$5")
   new_key "$2.new"
   openssl req -new -sha256 -key "$2.new" -subj "/CN=$6" -out "$1.csr"
@@ -72,8 +71,7 @@ new_leaf() {  # CERT KEY CA_CERT CA_KEY DAYS COMMON_NAME SUBJECT_ALT_NAMES [USAG
   mv -f "$1.new" "$1"
 }
 
-make_dev() {  # DIR
-  dir=$1
+make_dev() {
   mkdir -p "$dir"
   a_week=604800
   if [ -s "$dir/tls.key" ] && openssl x509 -in "$dir/tls.crt" -noout -checkend $a_week >/dev/null 2>&1 &&
@@ -143,10 +141,12 @@ recall_names() {
       ca_days) ca_days=$value ;;
     esac
   done <"$dir/names"
+  check_days
 }
 
+# A common name has at most 64 bytes. The API server reads only the alternative names.
 leaf_from() {  # CA_CERT CA_KEY
-  new_leaf "$dir/tls.crt" "$dir/tls.key" "$1" "$2" "$days" "$service.$namespace.svc" \
+  new_leaf "$dir/tls.crt" "$dir/tls.key" "$1" "$2" "$days" "$(printf %.64s "$service.$namespace.svc")" \
     "DNS:$service.$namespace.svc,DNS:$service.$namespace.svc.cluster.local"
 }
 
@@ -225,20 +225,50 @@ read_options() {
     esac
     shift 2
   done
+  check_days
+}
+
+check_days() {
+  case $days in '' | *[!0-9]*) fail "--days takes a whole number, not '$days'" ;; esac
+  case $ca_days in '' | *[!0-9]*) fail "--ca-days takes a whole number, not '$ca_days'" ;; esac
+}
+
+# Sets `dir`, and sees to it that a failed run removes the files and folders that are not there now.
+use_folder() {  # DIR
+  dir=$1
+  case $dir in '' | -*) fail "$command needs a folder, before any option" ;; esac
+  new_files=
+  for file in ca.key ca.crt ca-next.key ca-next.crt ca-bundle.crt tls.key tls.key.new tls.crt tls.crt.new tls.crt.csr tls.crt.ext \
+    names secret.yaml kustomization.yaml; do
+    [ -e "$dir/$file" ] || [ -L "$dir/$file" ] || new_files="$new_files $file"
+  done
+  old_folder=$dir
+  until [ -e "$old_folder" ]; do old_folder=$(dirname "$old_folder"); done
+  trap '[ $? -eq 0 ] || remove_what_is_new' EXIT
+  trap 'exit 1' HUP INT TERM
+}
+
+remove_what_is_new() {
+  for file in $new_files; do rm -f "$dir/$file"; done
+  while [ "$dir" != "$old_folder" ] && rmdir "$dir" 2>/dev/null; do dir=$(dirname "$dir"); done
 }
 
 main() {
   umask 077
   service=tempo-admission namespace=tempo-admission secret=tempo-admission-tls name=kube-apiserver days=365 ca_days=3650
   command=${1:-help}
+  for word; do
+    case $word in --help | -h) command=help ;; esac
+  done
   [ $# -eq 0 ] || shift
   case $command in
     dev)
-      make_dev "${1:-$(dirname "$0")/dev}"
+      use_folder "${1:-$(dirname "$0")/dev}"
+      make_dev
       return
       ;;
     issue | client | renew | rotate | status) ;;
-    help | --help | -h)
+    help)
       usage
       return
       ;;
@@ -248,7 +278,7 @@ main() {
       ;;
   esac
   [ $# -ge 1 ] || fail "$command needs a folder"
-  dir=$1
+  use_folder "$1"
   shift
   case $command in
     issue | client) ;;
