@@ -404,7 +404,7 @@ FINDING(tenants_above_maximum, "tenants/above-maximum", error, "`limits`, `reten
 FINDING(tenants_unlimited, "tenants/unlimited", error,
         "`limits`, `retention`: a value that Tempo reads as unlimited, where the policy has a `max`")
 FINDING(tenants_value_not_allowed, "tenants/value-not-allowed", error,
-        "`limits`: a value that is not in `allowed`", .cause = Cause::not_allowed)
+        "`limits`: a value that is not in `allowed`, or is in `forbidden`", .cause = Cause::not_allowed)
 FINDING(tenants_placeholder, "tenants/placeholder", error,
         "a limited value depends on the environment of Tempo, so the limit cannot be checked")
 FINDING(tenants_required_field, "tenants/required-field", error,

@@ -155,6 +155,7 @@ bool may_admit(const Limit& limit, const tempo::FieldValue& value) {
   const auto* text = std::get_if<std::string>(&value.value);
   if (limit.pattern && text != nullptr && !re2::RE2::FullMatch(*text, *limit.pattern)) return false;
   if (!limit.allowed.empty() && std::ranges::none_of(limit.allowed, equals_value)) return false;
+  if (std::ranges::any_of(limit.forbidden_values, equals_value)) return false;
   // The bounds rule out neither a list nor zero, which may have a meaning such as "no limit".
   if (number_in(value) == 0 || is_list(value)) return true;
   if (limit.min && compare(value, *limit.min) < 0) return false;

@@ -99,8 +99,8 @@ void check_bounds(const Limit& limit, const Section& section) {
     section.find("forbidden")->bad_value("a field cannot be both required and forbidden");
 }
 
-std::vector<tempo::FieldValue> read_allowed(const Location& location, const std::string& path,
-                                            const LimitedFields& fields) {
+std::vector<tempo::FieldValue> read_listed_values(const Location& location, const std::string& path,
+                                                  const LimitedFields& fields) {
   std::vector<tempo::FieldValue> values;
   for (const auto& item : read_list(location))
     if (auto value = read_bound(item, path, fields)) values.push_back(std::move(*value));
@@ -114,8 +114,8 @@ void read_bounds(const Section& section, const LimitedFields& fields, Limit& lim
     limit.min = read_bound(*location, limit.path, fields);
   if (const auto location = section.find("max"))
     limit.max = read_bound(*location, limit.path, fields);
-  section.read_restriction("allowed", "allows every value", limit.allowed, read_allowed, limit.path,
-                           fields);
+  section.read_restriction("allowed", "allows every value", limit.allowed, read_listed_values,
+                           limit.path, fields);
   for (const auto& [key, bound] : {std::pair("min", &limit.min), std::pair("max", &limit.max)}) {
     if (!*bound || !std::holds_alternative<std::vector<std::string>>((*bound)->value)) continue;
     section.find(key)->warning(code::policy_no_effect,
@@ -123,6 +123,16 @@ void read_bounds(const Section& section, const LimitedFields& fields, Limit& lim
                                "restrict the items with allowed or pattern");
     bound->reset();
   }
+}
+
+void read_forbidden(const Location& location, const LimitedFields& fields, Limit& limit) {
+  if (!location.is(yaml::NodeKind::sequence))
+    limit.forbidden = read_bool_as(location, "true or false, or a list of values").value_or(false);
+  else if (location.is_empty_list())
+    location.warning(code::policy_bad_value, "an empty list forbids no value",
+                     "list the values, or write true to forbid the field");
+  else if (!limit.path.empty())
+    limit.forbidden_values = read_listed_values(location, limit.path, fields);
 }
 
 void read_exception(const Section& section, Limit& limit) {
@@ -179,7 +189,8 @@ Limit read_limit(const Location& location, const LimitedFields& fields) {
       p->bad_value(std::string(key) + " is only valid in rules for tenants");
   section.read("pattern", limit.pattern, read_pattern);
   section.read("required", limit.required, read_bool);
-  section.read("forbidden", limit.forbidden, read_bool);
+  if (const Location* forbidden = section.find("forbidden"))
+    read_forbidden(*forbidden, fields, limit);
   read_scope(section, limit);
   const auto is_made = [&](std::string_view demand) { return section.find(demand) != nullptr; };
   if (std::ranges::none_of(demands, is_made) && location.is(yaml::NodeKind::mapping))

@@ -11,6 +11,7 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/bound_words.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -65,6 +66,10 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
   if (!limit.allowed.empty())
     refusals.push_back(
         refusal_on_write(code::tenants_value_not_allowed, "with a value that is not allowed"));
+  if (!limit.forbidden_values.empty())
+    refusals.push_back(refusal_on_write(
+        code::tenants_value_not_allowed,
+        "with any of " + first_few(texts_of_values(limit.forbidden_values), shown_names)));
   if (limit.pattern)
     refusals.push_back(
         refusal_on_write(code::tenants_pattern_mismatch,

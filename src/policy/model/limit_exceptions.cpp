@@ -34,10 +34,7 @@ Precedence precedence_of(const Limit& limit) {
 // bound moves out of `general` into a new limit that spares them. Returns the new limit.
 Limit split_off(Bound min_or_max, Limit& general, const Globs& excepted) {
   Limit bound_only = general;
-  bound_only.min = bound_only.max = std::nullopt;
-  bound_only.allowed.clear();
-  bound_only.pattern = nullptr;
-  bound_only.required = bound_only.forbidden = false;
+  for (const Demand& demand : limit_demands) demand.remove_from(bound_only);
   bound_only.*min_or_max = std::exchange(general.*min_or_max, std::nullopt);
   bound_only.except.insert(bound_only.except.end(), excepted.begin(), excepted.end());
   return bound_only;

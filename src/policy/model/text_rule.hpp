@@ -49,8 +49,9 @@ struct Limit {
   bool placeholders_allowed = false;
   std::optional<tempo::FieldValue> min;
   std::optional<tempo::FieldValue> max;
-  std::vector<tempo::FieldValue> allowed;  // empty: anything
-  std::optional<tempo::FieldValue> zero;   // what a tenant's null is decoded to, if to a value
+  std::vector<tempo::FieldValue> allowed;                // empty: anything
+  std::vector<tempo::FieldValue> forbidden_values = {};  // the key `forbidden`, if it is a list
+  std::optional<tempo::FieldValue> zero;  // what a tenant's null is decoded to, if to a value
   Pattern pattern;
   bool required = false;
   bool forbidden = false;
@@ -69,11 +70,15 @@ struct Limit {
   // Tempo's API for overrides is known to be on, and can give any tenant a processor.
   bool may_gain_processors = false;
 
+  [[nodiscard]] std::size_t listed_values() const {
+    return allowed.size() + forbidden_values.size();
+  }
+
   // A pattern alone judges the text as written. A string is set whatever a reference in it
   // becomes, and so is a list that has one as an item.
   [[nodiscard]] bool refuses_placeholder(const tempo::FieldValue& value) const {
     const bool is_set = is_text || std::holds_alternative<std::vector<std::string>>(value.value);
-    return !placeholders_allowed && (min || max || !allowed.empty() || (required && !is_set));
+    return !placeholders_allowed && (min || max || listed_values() > 0 || (required && !is_set));
   }
 };
 
@@ -92,9 +97,10 @@ inline constexpr auto limit_demands = std::to_array<Demand>({
      [](Limit& limit) { limit.min.reset(); }},
     {"max", &code::tenants_above_maximum, [](const Limit& limit) { return limit.max.has_value(); },
      [](Limit& limit) { limit.max.reset(); }},
+    // A list under `forbidden` allows all other values, and so makes the same demand.
     {"allowed", &code::tenants_value_not_allowed,
-     [](const Limit& limit) { return !limit.allowed.empty(); },
-     [](Limit& limit) { limit.allowed.clear(); }},
+     [](const Limit& limit) { return limit.listed_values() > 0; },
+     [](Limit& limit) { limit.allowed = limit.forbidden_values = {}; }},
     {"required", &code::tenants_required_field, [](const Limit& limit) { return limit.required; },
      [](Limit& limit) { limit.required = false; }},
     {"forbidden", &code::tenants_forbidden_field,
@@ -119,9 +125,9 @@ inline constexpr auto limit_demands = std::to_array<Demand>({
 }
 
 // Whether a limit on tenants also holds for the defaults of tempo.yaml. Its other demands say how
-// to write an entry: `forbidden` often means "use the defaults".
+// to write an entry: `forbidden: true` often means "use the defaults".
 [[nodiscard]] inline bool binds_defaults(const Limit& limit) {
-  return (limit.max || !limit.allowed.empty()) && limit.tenants.empty() &&
+  return (limit.max || limit.listed_values() > 0) && limit.tenants.empty() &&
          !matches_any(limit.except, "*");
 }
 

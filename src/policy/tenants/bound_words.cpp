@@ -62,6 +62,12 @@ std::string in_unit_of(const tempo::FieldValue& bound, long double number,
          after_number;
 }
 
+std::vector<std::string> texts_of_values(const std::vector<tempo::FieldValue>& values) {
+  std::vector<std::string> texts(values.size());
+  std::ranges::transform(values, texts.begin(), &tempo::FieldValue::text);
+  return texts;
+}
+
 std::string but_at_most(const tempo::FieldValue& max) {
   return ", but the policy allows at most " + max.text;
 }
@@ -103,9 +109,9 @@ BrokenLimit broken_limit(const Limit& limit, std::string_view subject, std::stri
   std::vector<std::string> demands;
   if (limit.min) demands.push_back("at least " + limit.min->text);
   if (limit.max) demands.push_back("at most " + limit.max->text);
-  std::vector<std::string> allowed(limit.allowed.size());
-  std::ranges::transform(limit.allowed, allowed.begin(), &tempo::FieldValue::text);
-  if (!allowed.empty()) demands.push_back(joined(allowed, " or "));
+  if (!limit.allowed.empty()) demands.push_back(joined(texts_of_values(limit.allowed), " or "));
+  if (!limit.forbidden_values.empty())
+    demands.push_back("none of " + joined(texts_of_values(limit.forbidden_values)));
   if (demands.empty()) demands.emplace_back("within its limit");
   return {.field = std::string(field),
           .demand = std::string(subject) + " must be " + joined(demands, " and "),

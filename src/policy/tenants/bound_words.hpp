@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -42,5 +43,9 @@ void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic&
 // Tempo refuses a size such as "50MB", which a reader would copy from the message. Returns a hint
 // with the plain number for such a bound, and "" for any other fault.
 [[nodiscard]] std::string bound_to_write(const Limit& limit, const Diagnostic& fault);
+
+// Returns the values as the policy spells them.
+[[nodiscard]] std::vector<std::string> texts_of_values(
+    const std::vector<tempo::FieldValue>& values);
 
 }  // namespace tempo_admission::policy

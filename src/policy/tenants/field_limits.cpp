@@ -55,15 +55,24 @@ std::partial_ordering sign_of(const tempo::FieldValue& value) {
   return number ? *number <=> 0.0L : std::partial_ordering::unordered;
 }
 
-std::string supported_values(const Limit& limit) {
-  std::string list;
-  for (const auto& allowed : limit.allowed) list += (list.empty() ? "" : ", ") + allowed.text;
-  return "the policy allows only " + list;
-}
+// `allowed` and `forbidden` are such lists.
+struct ValueList {
+  const std::vector<tempo::FieldValue>& values;
+  bool has_good_values;
 
-bool allows_zero(const Limit& limit) {
-  const auto equals_zero = [](const tempo::FieldValue& value) { return sign_of(value) == 0; };
-  return limit.allowed.empty() || std::ranges::any_of(limit.allowed, equals_zero);
+  // `is_it` tells whether a listed value is the one in question.
+  [[nodiscard]] bool admits(const auto& is_it) const {
+    return values.empty() || std::ranges::any_of(values, is_it) == has_good_values;
+  }
+  [[nodiscard]] std::string demand() const {
+    return (has_good_values ? "the policy allows only " : "the policy forbids ") +
+           joined(texts_of_values(values));
+  }
+};
+
+std::array<ValueList, 2> value_lists_of(const Limit& limit) {
+  return {{{.values = limit.allowed, .has_good_values = true},
+           {.values = limit.forbidden_values, .has_good_values = false}}};
 }
 
 // What is wrong with a value that is set: findings, and the rest of their sentences about it.
@@ -103,22 +112,21 @@ std::string bad_items(const tempo::FieldValue& list, const IsGood& is_good) {
   return bad.empty() || !list.secret ? bad : "is " + list.text;
 }
 
-void check_allowed(const Limit& limit, const tempo::FieldValue& value, Complaints& out) {
-  if (limit.allowed.empty()) return;
-  const auto is_allowed_item = [&](const std::string& item) {
-    return std::ranges::any_of(limit.allowed, [&](const auto& allowed) {
-      const auto* list = list_in(allowed);
-      return list && is_one_of(item, *list);
-    });
-  };
-  const auto is_it = [&](const auto& allowed) { return compare(allowed, value) == 0; };
-  std::string wrong;
-  if (list_in(value))
-    wrong = bad_items(value, is_allowed_item);
-  else if (std::ranges::none_of(limit.allowed, is_it))
-    wrong = "is " + value.text;
-  if (!wrong.empty())
-    out.emplace_back(&code::tenants_value_not_allowed, wrong + ", but " + supported_values(limit));
+void check_listed_values(const Limit& limit, const tempo::FieldValue& value, Complaints& out) {
+  for (const ValueList& list : value_lists_of(limit)) {
+    if (list.values.empty()) continue;
+    const auto is_good_item = [&](const std::string& item) {
+      return list.admits(
+          [&](const auto& listed) { return list_in(listed) && is_one_of(item, *list_in(listed)); });
+    };
+    std::string wrong;
+    if (list_in(value))
+      wrong = bad_items(value, is_good_item);
+    else if (!list.admits([&](const auto& listed) { return compare(listed, value) == 0; }))
+      wrong = "is " + value.text;
+    if (!wrong.empty())
+      out.emplace_back(&code::tenants_value_not_allowed, wrong + ", but " + list.demand());
+  }
 }
 
 void check_pattern(const re2::RE2& pattern, const tempo::FieldValue& value, Complaints& out) {
@@ -145,7 +153,7 @@ Complaints check_value(const Limit& limit, const tempo::FieldValue& value) {
       out.emplace_back(&code::tenants_placeholder, not_checkable);
   } else if (sign_of(value) != 0 || zero_means(limit.path) != ZeroMeans::global) {
     check_range(limit, value, out);
-    check_allowed(limit, value, out);
+    check_listed_values(limit, value, out);
   }
   if (limit.pattern) check_pattern(*limit.pattern, value, out);
   return out;
@@ -246,9 +254,10 @@ class LimitCheck {
     if (meaning != ZeroMeans::unlimited && meaning != ZeroMeans::nothing) return;
     is_idle_ = is_cap_of_generator(limit_.path) && makes_no_metrics(tenant_);
     if (is_idle_ && !limit_.may_gain_processors) return;
-    if (!allows_zero(limit_))
-      return note_absent(code::tenants_value_not_allowed,
-                         "is not set, which means 0, but " + supported_values(limit_));
+    for (const ValueList& list : value_lists_of(limit_))
+      if (!list.admits([](const auto& listed) { return sign_of(listed) == 0; }))
+        return note_absent(code::tenants_value_not_allowed,
+                           "is not set, which means 0, but " + list.demand());
     if (meaning == ZeroMeans::unlimited && limit_.max)
       return note_absent(code::tenants_unlimited,
                          "is not set, which means unlimited" + but_at_most(*limit_.max));

@@ -29,7 +29,7 @@ struct LimitsCost {
     for (const auto& limit : limits) {
       const auto names = cost_of_names(limit);
       for_tenant += for_limit + (limit.pattern ? for_pattern : 0) +
-                    limit.allowed.size() * for_item + names.for_text;
+                    limit.listed_values() * for_item + names.for_text;
       for_byte_of_name += names.for_byte;
       if (limit.is_section || tempo::is_header_path(limit.path))
         for_each_field += for_visited_field;
@@ -50,7 +50,7 @@ std::uint64_t for_long_value(const std::vector<Limit>& limits, const tempo::Fiel
     instructions += for_item;
     if (is_same_path(limit.path, field.path))
       instructions +=
-          size * (limit.allowed.size() * for_item + (limit.pattern ? for_matched_byte : 0));
+          size * (limit.listed_values() * for_item + (limit.pattern ? for_matched_byte : 0));
   }
   return instructions;
 }

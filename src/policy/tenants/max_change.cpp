@@ -51,6 +51,7 @@ bool meets_all(const LimitsOnField& limits, long double amount) {
   return std::ranges::all_of(limits, [amount](const Limit* limit) {
     return (!limit->min || amount >= number_in(*limit->min)) &&
            (!limit->max || amount <= number_in(*limit->max)) &&
+           std::ranges::count(limit->forbidden_values, std::optional(amount), number_in) == 0 &&
            (limit->allowed.empty() ||
             std::ranges::count(limit->allowed, std::optional(amount), number_in) > 0);
   });

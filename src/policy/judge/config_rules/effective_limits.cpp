@@ -42,8 +42,8 @@ std::string in_defaults(std::string_view field) {
 
 // Turns a limit on tenants' entries into a limit on the same field of overrides.defaults.
 Limit moved_to_defaults(Limit limit) {
-  // Only the caps `max` and `allowed` hold for defaults. Other demands are meant for entries alone.
-  // For example, `forbidden` often means "leave this field to the defaults".
+  // Only `max` and lists of values hold for defaults. Other demands are meant for entries alone.
+  // For example, `forbidden: true` often means "leave this field to the defaults".
   for (const Demand& demand : limit_demands)
     if (!is_one_of(demand.key, {"max", "allowed"})) demand.remove_from(limit);
   limit.path = in_defaults(limit.path);
@@ -154,7 +154,7 @@ std::optional<LimitBreach> EffectiveLimits::check_default_in_file(const Limit& l
   if (!breach) return std::nullopt;
   const std::string path = tempo::path_of_default(field, config_.contents);
   const std::string value =
-      limit.allowed.empty() ? as_in_entry(limit.max.value()) : "what is allowed";
+      limit.listed_values() == 0 ? as_in_entry(limit.max.value()) : "what is allowed";
   breach->hint = "set " + in_quotes(path) + " to " + value;
   add_reason(*breach, limit.reason);
   breach->hint_paths = {path};

@@ -74,7 +74,7 @@ class LimitSearchBudget {
     constexpr std::uint64_t cost_per_value_pair = 60;
     constexpr std::uint64_t bounds_per_limit = 2;  // These are `min` and `max`.
     std::uint64_t value_count = 0;
-    for (const Limit* limit : limits) value_count += limit->allowed.size() + bounds_per_limit;
+    for (const Limit* limit : limits) value_count += limit->listed_values() + bounds_per_limit;
     return pay(steps_of(value_count * value_count * cost_per_value_pair));
   }
 
