@@ -71,6 +71,7 @@ add_room(policy
     judge/tenant_rules/owners_and_immutability.cpp
     judge/tenant_rules/removed_entries.cpp
     judge/tenant_rules/tenant_diff.cpp
+    key_examples.cpp
     lint/annotation_lint.cpp
     lint/known_annotations.cpp
     lint/value_grammar.cpp

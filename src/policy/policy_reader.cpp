@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "policy/key_examples.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
@@ -43,6 +44,29 @@ void warn_if_boolean_for_helm(const Location& word) {
                  "quote it: " + in_quotes(text, '"'));
 }
 
+std::string advice_by_example(std::string_view path) {
+  const std::string_view example = example_for(path);
+  return example.empty() ? "" : "write, for example, " + std::string(example);
+}
+
+std::string subject_of(const Location& location) {
+  if (location.path.empty()) return "the policy";
+  const std::string key =
+      in_quotes(location.key.empty() ? last_key_of(location.path) : location.key);
+  return location.path.ends_with(']') ? "an item of " + key : key;
+}
+
+std::string advice_for_unknown_key(std::string_view key, const Words& known) {
+  const std::string_view advice = advice_for_foreign_key(key);
+  return advice.empty() ? "supported keys: " + joined(known) : std::string(advice);
+}
+
+std::string advice_for_list(const Location& location) {
+  const std::string example = advice_by_example(location.path);
+  return example.empty() ? "write " + std::string(last_key_of(location.path)) + ": [ITEM, ITEM]"
+                         : example;
+}
+
 }  // namespace
 
 bool is_left_empty(const yaml::Node& node) {
@@ -51,8 +75,15 @@ bool is_left_empty(const yaml::Node& node) {
   return value && std::holds_alternative<yaml::Null>(*value);
 }
 
+void LoadReport::drop_explained(Diagnostics& all) const {
+  std::erase_if(all, [&](const Diagnostic& error) {
+    return error.code == code::policy_missing_key.code && is_one_of(error.path, explained_paths);
+  });
+}
+
 std::nullopt_t Location::error(const FindingInfo& info, std::string message,
                                std::string hint) const {
+  if (message.starts_with("must ")) message.insert(0, subject_of(*this) + ' ');
   report->errors.push_back(
       diagnostic(info, node.written_at(), std::move(message), std::move(hint), path));
   return std::nullopt;
@@ -73,9 +104,9 @@ Section::Section(Location location, const Words& known)
     : location_(std::move(location)), entries_(read_map(location_, known)) {
   for (const auto& [key, key_location, value] : entries_) {
     if (is_one_of(key, known)) continue;
-    const auto hint = did_you_mean(key, known);
+    const auto hint = advice_for_foreign_key(key).empty() ? did_you_mean(key, known) : "";
     key_location.error(code::policy_unknown_key, "unknown key " + in_quotes(key) + hint,
-                       hint.empty() ? "supported keys: " + joined(known) : "");
+                       hint.empty() ? advice_for_unknown_key(key, known) : "");
   }
 }
 
@@ -87,7 +118,8 @@ const Location* Section::find(std::string_view key) const {
 const Location* Section::require(std::string_view key) const {
   const auto* location = find(key);
   if (!location && location_.is(yaml::NodeKind::mapping))
-    location_.error(code::policy_missing_key, "missing key " + in_quotes(key));
+    location_.error(code::policy_missing_key, "missing key " + in_quotes(key),
+                    advice_by_example(location_.path + '.' + std::string(key)));
   return location;
 }
 
@@ -161,23 +193,29 @@ std::optional<std::size_t> read_choice(const Location& location, const Words& wo
 }
 
 std::vector<Location> read_list(const Location& location) {
-  const auto& [node, path, report] = location;
+  const auto& [node, path, report, key] = location;
   std::vector<Location> items;
-  if (!location.is(yaml::NodeKind::sequence))
-    location.error(code::policy_wrong_type, "must be a list");
-  else
+  if (location.is(yaml::NodeKind::sequence)) {
     for (std::size_t i = 0; i < node.size(); ++i)
-      items.push_back({node.item(i), path + "[" + std::to_string(i) + "]", report});
+      items.push_back({node.item(i), path + "[" + std::to_string(i) + "]", report, key});
+    return items;
+  }
+  location.error(code::policy_wrong_type, "must be a list", advice_for_list(location));
+  // A mapping is read as the only item, so that its unknown keys are reported in the same run.
+  if (location.is(yaml::NodeKind::mapping) && is_list_of_mappings(path)) {
+    items.push_back({node, path + "[0]", report, key});
+    report->explained_paths.push_back(items.back().path);
+  }
   return items;
 }
 
 // A key is its text, quoted or plain, however YAML would resolve it.
 std::vector<MapEntry> read_map(const Location& location, const Words& settings) {
   if (!location.is(yaml::NodeKind::mapping)) {
-    location.error(code::policy_wrong_type, "must be a mapping");
+    location.error(code::policy_wrong_type, "must be a mapping", advice_by_example(location.path));
     return {};
   }
-  const auto& [node, path, report] = location;
+  const auto& [node, path, report, key_of_mapping] = location;
   std::vector<MapEntry> entries;
   std::set<std::string> seen;
   for (std::size_t i = 0; i < node.size(); ++i) {
@@ -189,7 +227,7 @@ std::vector<MapEntry> read_map(const Location& location, const Words& settings) 
     else if (!seen.insert(key).second)
       at.error(code::policy_duplicate_key, "duplicate key " + in_quotes(key));
     else if (!is_left_empty(value))
-      entries.push_back({key, at, {value, at.path, report}});
+      entries.push_back({key, at, {value, at.path, report, key_node.text()}});
     else if (!can_only_mean_none(at.path) || !is_one_of(key, settings))
       at.error(code::policy_missing_value, "key " + in_quotes(key) + " has no value",
                "add a value, or remove the key");

@@ -19,6 +19,10 @@ namespace tempo_admission::policy {
 struct LoadReport {
   Diagnostics errors;
   Diagnostics warnings;
+  // An error already says what these mappings need, so their missing keys are no news.
+  std::vector<std::string> explained_paths;
+
+  void drop_explained(Diagnostics& all) const;
 };
 
 // A node, its path, for example "services[0].annotations", and where its faults are reported.
@@ -26,8 +30,10 @@ struct Location {
   yaml::Node node;
   std::string path;
   LoadReport* report;
+  std::string_view key = {};  // the last one of the path, which may have dots; empty if not known
 
-  // Return nullopt, for the readers that then have no value.
+  // Return nullopt, for the readers that then have no value. A message that starts with "must" gets
+  // the key as its subject.
   std::nullopt_t error(const FindingInfo& info, std::string message, std::string hint = {}) const;
   std::nullopt_t bad_value(std::string message, std::string hint = {}) const {
     return error(code::policy_bad_value, std::move(message), std::move(hint));

@@ -155,7 +155,7 @@ The chart cannot read policy.existingConfigMap.
 {{- range get $own $section | default list }}
 {{- $name := toString .name }}
 {{- if and $own.extends (not (hasKey $merged $name)) (not (hasKey . "selector")) (not (and .names (or .key (get . "keys")))) }}
-{{- fail (printf "the policy inherits no rule '%s' in %s: write one of %s, or give a new rule a selector" $name $section (keys $merged | sortAlpha | join ", ")) }}
+{{- fail (printf "the new rule '%s' in %s needs a selector, such as selector: {matchLabels: {app.kubernetes.io/name: tempo}}; to change a built-in rule, name one of %s" $name $section (keys $merged | sortAlpha | join ", ")) }}
 {{- end }}
 {{- $inherited := get $merged $name | default dict }}
 {{- if or (hasKey . "key") (hasKey . "keys") }}{{/* They are two spellings of one setting. */}}

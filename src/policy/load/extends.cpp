@@ -5,14 +5,15 @@
 
 #include <algorithm>
 #include <array>
-#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "policy/key_examples.hpp"
 #include "policy/load/policy_tree.hpp"
+#include "policy/model/model.hpp"
 #include "policy/policy_reader.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -114,12 +115,13 @@ class PresetMerger {
         section.children, [&](const PolicyTree& other) { return other.text_of("name") == name; });
     const bool is_name_taken = namesake != section.children.end();
     if (!is_name_taken || !is_inherited(*namesake)) {
-      // A named rule that selects nothing was probably meant to change an inherited rule, and has
-      // a misspelt or repeated name. A missing name is left for the loader to report.
-      if (name.empty() || says_what_it_selects(rule))
-        section.children.push_back(std::move(rule));
-      else
-        report_nothing_to_change(section, rule, /*is_duplicate=*/is_name_taken);
+      // The loader reports the other mistakes of the rule, such as a missing or a repeated name.
+      if (!name.empty() && !says_what_it_selects(rule)) {
+        if (!is_name_taken) report_missing_selector(section, rule);
+        report_.explained_paths.push_back(std::string(section.name()) + '[' +
+                                          std::to_string(section.children.size()) + ']');
+      }
+      section.children.push_back(std::move(rule));
       return;
     }
     // A written `key` also replaces an inherited `keys`, and the reverse.
@@ -130,24 +132,24 @@ class PresetMerger {
     merge(*namesake, std::move(rule), section.name(), /*depth=*/2);
   }
 
-  void report_nothing_to_change(const PolicyTree& section, const PolicyTree& rule,
-                                bool is_duplicate) {
+  // The rule may instead be meant to change an inherited rule, as most rules for files are.
+  void report_missing_selector(const PolicyTree& section, const PolicyTree& rule) {
     const Location location{
         .node = rule.find("name")->value, .path = std::string(section.name()), .report = &report_};
     const auto name = location.node.text();
-    Words names;
-    for (const auto& other : section.children)
-      if (names.size() < max_listed_rules) names.push_back(other.text_of("name"));
-    if (is_duplicate)
-      location.error(code::policy_duplicate_rule, "duplicate rule name " + in_quotes(name));
-    else
-      location.error(code::policy_missing_key,
-                     "no rule " + in_quotes(name) + " is inherited in " + location.path +
-                         did_you_mean(name, names),
-                     "write one of " + joined(names) + ", or give a new rule a selector");
+    Words built_in_names;
+    for (const Policy::RuleName& built_in : built_in_model().rule_names)
+      if (built_in.section == section.name()) built_in_names.emplace_back(built_in.name);
+    std::string hint = "write, for example, " + std::string(example_for("selector"));
+    if (section.name() != "services")
+      hint = "to add to the built-in rule, write name: " + std::string(built_in_names.front()) +
+             "; otherwise " + hint;
+    location.error(code::policy_missing_key,
+                   "the new rule " + in_quotes(name) + " needs a selector" +
+                       did_you_mean(name, built_in_names),
+                   hint);
   }
 
-  static constexpr std::size_t max_listed_rules = 10;
   LoadReport& report_;
 };
 

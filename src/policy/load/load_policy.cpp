@@ -224,6 +224,7 @@ class Loader {
     std::vector<NamespaceMode> entries;
     file_.read("namespaceModes", entries, read_namespace_modes, strictest_mode(Policy(model_)),
                model_->exempt.namespaces);
+    report_.drop_explained(report_.errors);
     if (!report_.errors.empty()) return tl::unexpected(in_file_order(report_.errors));
     warn_of_what_cannot_apply();
     for (std::size_t i = 0; i < model_->texts.size(); ++i) {
@@ -299,7 +300,8 @@ class Loader {
       if (is_readable && !has_key(location, "annotations") && model_->common_annotations.empty())
         location.error(code::policy_missing_key,
                        "the rule must have annotations, or the policy commonAnnotations",
-                       "write annotations: {} for a rule that adds none and only checks them");
+                       "write annotations: {example.com/owner: tracing}, or annotations: {} for a "
+                       "rule that adds none and only checks them");
       add_name(model_->services.back(), location, "services");
     }
   }
@@ -379,6 +381,7 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
   };
   // The first pass also finds the mistakes in rules that are off.
   auto loaded = load_merged();
+  if (!loaded) report.drop_explained(loaded.error());
   if (!loaded || !report.errors.empty())
     return tl::unexpected(in_file_order(report.errors, loaded ? Diagnostics() : loaded.error()));
   const std::vector<std::string> removed = remove_rules_that_are_off(merged);

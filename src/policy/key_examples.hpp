@@ -1,0 +1,21 @@
+// Lines that show what belongs under a key of the policy, for the hints of its errors.
+#pragma once
+
+#include <string_view>
+
+namespace tempo_admission::policy {
+
+// Returns a line such as "limits: [{path: ..., max: 50MB}]" for a path such as "tenants[0].limits"
+// or "tenants[0].limits[2]", or "" if there is none.
+[[nodiscard]] std::string_view example_for(std::string_view path);
+
+// Returns whether the items of the list at this path are mappings.
+[[nodiscard]] bool is_list_of_mappings(std::string_view path);
+
+// Returns what to write for a key of Kyverno's or Gatekeeper's policies, or "" for another key.
+[[nodiscard]] std::string_view advice_for_foreign_key(std::string_view key);
+
+// Returns "limits" for "tenants[0].limits[2]".
+[[nodiscard]] std::string_view last_key_of(std::string_view path);
+
+}  // namespace tempo_admission::policy
