@@ -89,6 +89,7 @@ add_room(policy
     load/moved_limits.cpp
     load/name_globs.cpp
     load/namespace_modes.cpp
+    load/narrower_rule.cpp
     load/policy_tree.cpp
     load/presets.cpp
     load/refusals.cpp

@@ -62,6 +62,15 @@ Result<CertificateContent> read_certificate_content(const ServeCommand& command,
   return content;
 }
 
+Lines warnings_for_server(const ReadyPolicy& ready) {
+  Lines warnings = ready.warnings;
+  if (ready.policy.rules().empty())
+    warnings.emplace_back(
+        std::string("the policy has no rules, so every write passes unchanged") +
+        (ready.extends.empty() ? " (add `extends: recommended`, or a rule)" : ""));
+  return warnings;
+}
+
 std::vector<std::string> watched_paths(const ServeCommand& command) {
   std::vector<std::string> paths;
   for (const std::string& path :

@@ -33,4 +33,7 @@ struct CertificateContent {
 // different lists of parts differ.
 [[nodiscard]] std::string fingerprint_of(const std::vector<std::string>& parts);
 
+// Those of loading it, and one if it has no rules.
+[[nodiscard]] Lines warnings_for_server(const ReadyPolicy& ready);
+
 }  // namespace tempo_admission::app

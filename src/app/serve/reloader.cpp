@@ -107,7 +107,7 @@ Result<void> Reloader::try_policy(const Result<PolicyContent>& content) {
   auto compiled = compile_policy(content->text, command_.policy);
   if (!compiled) return failure(joined(compiled.error(), "\n"));
   apply_mode_of_values(command_.policy, *compiled);
-  for (const std::string& warning : compiled->warnings) {
+  for (const std::string& warning : warnings_for_server(*compiled)) {
     parts_.log.say(LogLevel::warn, "policy warning", warning);
   }
   if (parts_.log.wants(LogLevel::info)) {

@@ -100,7 +100,8 @@ void forbid_core_dumps() {
 void warn_of_idle_mode(Log& log, const PolicyChoice& choice, const ReadyPolicy& ready) {
   if (choice.ceiling < policy::Mode::warn || !ready.extends.empty()) return;
   const auto& rules = ready.policy.rules();
-  if (std::ranges::any_of(rules, [](const auto& rule) { return rule.mode >= policy::Mode::warn; }))
+  if (rules.empty() ||
+      std::ranges::any_of(rules, [](const auto& rule) { return rule.mode >= policy::Mode::warn; }))
     return;
   log.say(LogLevel::warn, "no rule warns or refuses",
           "--mode only lowers modes; add `extends: default` or a `mode` to the policy");
@@ -111,7 +112,7 @@ void log_start(Log& log, const ServeCommand& command, const Prepared& prepared,
                const server::Server& server) {
   for (const std::string& warning : command.adjusted_flags)
     log.say(LogLevel::warn, "flag value adjusted", warning);
-  for (const std::string& warning : prepared.policy.warnings)
+  for (const std::string& warning : warnings_for_server(prepared.policy))
     log.say(LogLevel::warn, "policy warning", warning);
   warn_of_idle_mode(log, command.policy, prepared.policy);
   if (!log.wants(LogLevel::info)) return;

@@ -67,6 +67,12 @@ std::string short_form_of(const Limit& limit) {
          (limit.max ? " max " + limit.max->text : "") + for_whom_and_how_long(limit);
 }
 
+// A minimum does not hold for the defaults. Returns words to follow the limit's path.
+std::string breach_by_default(const Limit& limit) {
+  if (!limit.max) return " not as allowed";
+  return limit.listed_values() == 0 ? " above the maximum" : " above the maximum or not as allowed";
+}
+
 // Some checks, such as the check for lost traces, run only where a text rule reads Tempo's files.
 // A coverage says where that is, so that the row of such a check does not promise too much.
 struct FileCoverage {
@@ -301,7 +307,8 @@ class EffectList {
       if (limit.is_exception) continue;
       const auto namespaces = common_globs(rule.filter.namespaces, limit.namespaces);
       const Mode mode = under_ceiling(limit.mode, rule.mode);
-      if (namespaces && mode != Mode::off) fields_by_row[{mode, *namespaces}].push_back(limit.path);
+      if (namespaces && mode != Mode::off)
+        fields_by_row[{mode, *namespaces}].push_back(limit.path + breach_by_default(limit));
     }
     for (const auto& [row, fields] : fields_by_row)
       add_defaults_rows(name, rule, row.first, row.second, fields);
@@ -323,7 +330,7 @@ class EffectList {
                      {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
     add_rows(
         name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
-        "defaults beyond the limit on " + first_few(fields, shown_names) +
+        "defaults with " + first_few(fields, shown_names) +
             (coverage && checked ? coverage->row_suffix() : ", because no rule checks tempo.yaml") +
             weakening.words);
   }

@@ -124,12 +124,35 @@ class PresetMerger {
       section.children.push_back(std::move(rule));
       return;
     }
+    warn_of_inherited_labels(*namesake, rule);
     // A written `key` also replaces an inherited `keys`, and the reverse.
     if (has_key_or_keys(rule))
       std::erase_if(namesake->children, [](const PolicyTree& entry) {
         return entry.name() == "key" || entry.name() == "keys";
       });
     merge(*namesake, std::move(rule), section.name(), /*depth=*/2);
+  }
+
+  // A selector that only repeats some inherited labels changes nothing. Its author means a rule of
+  // their own, and has chosen a built-in name by chance.
+  void warn_of_inherited_labels(const PolicyTree& inherited, const PolicyTree& written) {
+    const PolicyTree* selector = written.find("selector");
+    const PolicyTree* labels = selector == nullptr ? nullptr : selector->find("matchLabels");
+    if (labels == nullptr || labels->children.empty() || selector->children.size() > 1) return;
+    const PolicyTree& inherited_labels = *inherited.find("selector")->find("matchLabels");
+    const auto is_repeated = [&](const PolicyTree& label) {
+      return inherited_labels.text_of(label.name()) == label.value.text();
+    };
+    std::vector<std::string> omitted;
+    for (const PolicyTree& label : inherited_labels.children)
+      if (labels->find(label.name()) == nullptr) omitted.push_back(flow_text(label));
+    if (omitted.empty() || !std::ranges::all_of(labels->children, is_repeated)) return;
+    Location{.node = selector->key, .path = "selector", .report = &report_}.warning(
+        code::policy_no_effect,
+        "rule " + in_quotes(written.text_of("name")) +
+            " is merged into the built-in rule of that name, so it also needs the label " +
+            joined(omitted, " and "),
+        "give your rule another name, or remove its selector");
   }
 
   // The rule may instead be meant to change an inherited rule, as most rules for files are.

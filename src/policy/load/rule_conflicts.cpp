@@ -1,3 +1,4 @@
+#include "policy/load/narrower_rule.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/glob_sets.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -68,7 +69,18 @@ bool loses_to(const GivenValue& own, const GivenValue& earlier) {
   const bool differ = a != nullptr && b != nullptr
                           ? a->pieces != b->pieces
                           : source_of(*own.annotation) != source_of(*earlier.annotation);
-  return differ && (are_literal || own.rule->is_exact) && can_meet(*earlier.rule, *own.rule);
+  if (!differ || !can_meet(*earlier.rule, *own.rule)) return false;
+  // A fallback is meant to lose to the special case before it.
+  return own.rule->is_exact || (are_literal && !is_strictly_narrower(*earlier.rule, *own.rule));
+}
+
+// Inherited rules always come first, so no rule can be moved before one.
+std::string advice_on_conflict(const ServiceRule& loser, const ServiceRule& winner) {
+  const bool wins_by_order =
+      !winner.is_exact && !outranks(winner, loser) &&
+      std::ranges::count(built_in_model().services, winner.name, &Rule::name) == 0;
+  if (!wins_by_order || !is_strictly_narrower(loser, winner)) return "narrow one of the selectors";
+  return "move " + in_quotes(loser.name) + " before " + in_quotes(winner.name);
 }
 
 // Only the first conflict of an annotation is reported, so the warnings grow as the policy does.
@@ -82,7 +94,7 @@ void warn_of_first_conflict(const GivenValue& own, const std::vector<GivenValue>
                        "' can both match and set " + own.annotation->key + " to " +
                        source_of(*winner->annotation) + " and " + source_of(*own.annotation) +
                        "; the first one wins",
-                   "narrow one of the selectors");
+                   advice_on_conflict(*own.rule, *winner->rule));
 }
 
 // Empty if the filter can select something.
