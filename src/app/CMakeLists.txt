@@ -91,6 +91,7 @@ add_room(app
     settings/settings_file.cpp
     settings/settings_report.cpp
     signals.cpp
+    stacked_values.cpp
     tenants/limit_changes.cpp
     tenants/limit_table.cpp
     tenants/tenants_command.cpp

@@ -128,9 +128,10 @@ struct TenantsCommand : CheckCommand {
 };
 
 struct PolicyValidateCommand {
-  PolicyChoice policy;   // source is a file
-  std::string webhooks;  // a file with webhook configurations; empty: not compared
-  bool prints = false;   // the policy, merged with the preset that it extends
+  PolicyChoice policy;                    // source is a file
+  std::vector<std::string> later_values;  // files to merge into it
+  std::string webhooks;                   // a file with webhook configurations; empty: not compared
+  bool prints = false;                    // the policy, merged with the preset that it extends
 };
 struct PolicyTestCommand {
   PolicyChoice policy;

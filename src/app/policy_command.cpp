@@ -132,14 +132,27 @@ void print_what_takes_effect(const ChosenPolicy& chosen, const ReadyPolicy& read
   std::ranges::for_each(problems_of(*chosen.installed), print_line);
 }
 
-Probing probing_for(const PolicyValidateCommand& command) {
-  return command.prints ? Probing::off : Probing::on;
+Result<ChosenPolicy> read_policy_to_validate(const PolicyValidateCommand& command) {
+  auto chosen = read_chosen_policy(command.policy, {}, command.prints ? Probing::off : Probing::on);
+  if (!chosen) return chosen;
+  for (const std::string& file : command.later_values) {
+    auto text = read_policy_text(file);
+    if (!text) return tl::unexpected(text.error());
+    chosen->text.later_values.push_back(*std::move(text));
+  }
+  return chosen;
+}
+
+std::string names_of_files(const PolicyText& text) {
+  std::string names = text.name;
+  for (const PolicyText& later : text.later_values) names += " + " + later.name;
+  return names;
 }
 
 }  // namespace
 
 int run(const PolicyValidateCommand& command) {
-  auto chosen = read_chosen_policy(command.policy, {}, probing_for(command));
+  auto chosen = read_policy_to_validate(command);
   if (!chosen) return report_failure(chosen.error());
   auto& [text, choice, installed] = *chosen;
   RegisteredConfigurations registered;
@@ -163,7 +176,7 @@ int run(const PolicyValidateCommand& command) {
                                               compiled->merged.size()))
     print_line("warning: " + *warning);
   for (const std::string& note : compiled->notes) print_line("note: " + note);
-  print_line(text.name + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
+  print_line(names_of_files(text) + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
   print_what_takes_effect(*chosen, *compiled);
   if (command.webhooks.empty()) return exit_ok;
   return print_unsent(compiled->policy, command.webhooks, registered);

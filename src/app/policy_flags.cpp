@@ -66,6 +66,10 @@ void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
                   "A policy file, chart values, preset:NAME, or installed for the webhook's")
       ->required()
       ->type_name("");
+  checking
+      .add_option("VALUES", validate.later_values,
+                  "Further files of chart values, merged as Helm merges them")
+      ->type_name("");
   add_values_dir(checking, validate.policy);
   add_text(checking, "--webhooks", validate.webhooks,
            "Your webhook configurations; also report what the policy covers and they miss")

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/input_file.hpp"
+#include "app/stacked_values.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -66,6 +67,19 @@ bool is_only_noted(const Diagnostic& warning, std::string_view preset) {
          preset != "recommended";
 }
 
+policy::LoadOptions load_options_for(const PolicyChoice& choice) {
+  policy::LoadOptions options;
+  options.ceiling = choice.ceiling;
+  options.tempo_version = choice.tempo_version;
+  options.knows_values = choice.values == ValueFiles::read;
+  options.judges_all_config_maps = choice.judges_all_config_maps;
+  // GKE calls a webhook unsafe unless it leaves out this namespace, which holds only the nodes'
+  // Leases.
+  options.exempt_namespaces = {"kube-node-lease"};
+  if (!choice.own_namespace.empty()) options.exempt_namespaces.push_back(choice.own_namespace);
+  return options;
+}
+
 }  // namespace
 
 Result<PolicyText> read_policy_text(const std::string& source, FileKind kind) {
@@ -76,15 +90,7 @@ Result<PolicyText> read_policy_text(const std::string& source, FileKind kind) {
 }
 
 Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyChoice& choice) {
-  policy::LoadOptions options;
-  options.ceiling = choice.ceiling;
-  options.tempo_version = choice.tempo_version;
-  options.knows_values = choice.values == ValueFiles::read;
-  options.judges_all_config_maps = choice.judges_all_config_maps;
-  // GKE calls a webhook unsafe unless it leaves out this namespace, which holds only the nodes'
-  // Leases.
-  options.exempt_namespaces = {"kube-node-lease"};
-  if (!choice.own_namespace.empty()) options.exempt_namespaces.push_back(choice.own_namespace);
+  policy::LoadOptions options = load_options_for(choice);
   std::map<std::string, std::string> file_of_value;
   options.read_value = [&](std::string_view name) -> Result<std::string> {
     if (choice.values == ValueFiles::left_out) return std::string();
@@ -97,18 +103,19 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
     return value;
   };
 
-  auto loaded = policy::load_policy(text.yaml, options);
+  const StackedValues files(text);
+  auto loaded = text.later_values.empty() ? policy::load_policy(text.yaml, options)
+                                          : policy::load_merged_values(files.texts(), options);
   if (!loaded) {
     Lines lines;
-    for (const Diagnostic& diagnostic : loaded.error())
-      lines.push_back(describe(text.name, diagnostic));
+    for (const Diagnostic& diagnostic : loaded.error()) lines.push_back(files.describe(diagnostic));
     return tl::unexpected(std::move(lines));
   }
   std::vector<std::string> warnings = version_warnings(choice);
   std::vector<std::string> notes;
   for (const Diagnostic& warning : loaded->warnings) {
     auto& lines = is_only_noted(warning, loaded->extends) ? notes : warnings;
-    lines.push_back(describe(text.name, warning));
+    lines.push_back(files.describe(warning));
   }
   if (loaded->merged.empty()) loaded->merged = text.yaml;
   return ReadyPolicy{std::move(loaded->policy), std::move(warnings),

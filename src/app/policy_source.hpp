@@ -23,6 +23,7 @@ inline constexpr std::size_t value_limit_bytes = 256U << 10;
 struct PolicyText {
   std::string name;  // the name shown in diagnostics
   std::string yaml;
+  std::vector<PolicyText> later_values = {};  // files that Helm would merge into this one
 };
 
 // `source` is a file (at most 1 MiB) or "preset:NAME". Error: one line.

@@ -78,6 +78,7 @@ add_room(policy
     load/allowed_names.cpp
     load/chart_values.cpp
     load/config_rule.cpp
+    load/dropped_values.cpp
     load/effects.cpp
     load/extends.cpp
     load/filter.cpp

@@ -50,6 +50,11 @@ struct LoadedPolicy {
 [[nodiscard]] Result<LoadedPolicy, Diagnostics> load_policy(std::string_view yaml,
                                                             const LoadOptions& options = {});
 
+// The same for several files of values, which are merged as Helm merges them. A diagnostic has only
+// a line to tell its file, so the caller must start each text below the end of the one before.
+[[nodiscard]] Result<LoadedPolicy, Diagnostics> load_merged_values(
+    const std::vector<std::string>& texts, const LoadOptions& options);
+
 // Whether two files that load and stand alone differ at most in their layout, in rules that are
 // off, and in who may confirm a loss.
 [[nodiscard]] bool judge_alike(std::string_view one, std::string_view other);

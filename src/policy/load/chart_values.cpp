@@ -18,6 +18,7 @@
 #include <variant>
 #include <vector>
 
+#include "policy/load/dropped_values.hpp"
 #include "policy/load/policy_tree.hpp"
 #include "policy/load/refused_values.hpp"
 #include "policy/policy_reader.hpp"
@@ -261,6 +262,45 @@ Result<PolicyOfValues, Diagnostic> policy_from_inline_or_preset(const yaml::Valu
   return policy_from_inline(as_helm_reads(policy_values, yaml::Node(), without_positions), limits);
 }
 
+Result<PolicyOfValues, Diagnostic> policy_of_chart_values(const yaml::Value& chart_values,
+                                                          const yaml::Limits& limits) {
+  auto rendered = policy_from_inline_or_preset(*find_member(chart_values, "policy"), limits);
+  if (!rendered) return rendered;
+  rendered->warnings = keys_beside_policy(chart_values);
+  add_refused_values(*find_member(chart_values, "policy"), rendered->warnings);
+  read_chart_mode(chart_values, *rendered);
+  rendered->chart.reads_config_maps = written_read_config_maps(chart_values);
+  rendered->chart.selectors = written_selectors(chart_values);
+  return rendered;
+}
+
+// Helm merges two mappings by key. Any other value replaces the earlier one.
+void merge_as_helm(const yaml::Value& later, yaml::Value& merged) {
+  for (const yaml::Member& member : later.members) {
+    const auto earlier = std::ranges::find(merged.members, member.key, &yaml::Member::key);
+    if (earlier == merged.members.end())
+      merged.members.push_back(member);
+    else if (earlier->value.kind == yaml::NodeKind::mapping &&
+             member.value.kind == yaml::NodeKind::mapping)
+      merge_as_helm(member.value, earlier->value);
+    else
+      *earlier = member;
+  }
+}
+
+// A file beside others need not have the key `policy`.
+Result<yaml::Value, Diagnostic> chart_values_of_file(const yaml::Node& root) {
+  auto file = yaml::to_value(root);
+  if (!file) return file;
+  if (const yaml::Value* chart_values = chart_values_in(*file)) return *chart_values;
+  if (is_left_empty(root) ||
+      (file->kind == yaml::NodeKind::mapping && find_member(*file, "kind") == nullptr))
+    return file;
+  return tl::unexpected(diagnostic(code::policy_bad_value, root.position(),
+                                   "only values of the chart can be merged, and this file has none",
+                                   "validate a policy file by itself"));
+}
+
 }  // namespace
 
 // Returns nullopt if the document has no policy values.
@@ -269,13 +309,30 @@ std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::N
   const auto root_value = yaml::to_value(root);
   const yaml::Value* chart_values = root_value ? chart_values_in(*root_value) : nullptr;
   if (chart_values == nullptr) return std::nullopt;
-  auto rendered = policy_from_inline_or_preset(*find_member(*chart_values, "policy"), limits);
+  return policy_of_chart_values(*chart_values, limits);
+}
+
+Result<PolicyOfValues, Diagnostic> policy_of_merged_values(const std::vector<yaml::Node>& roots,
+                                                           const yaml::Limits& limits) {
+  yaml::Value merged{.kind = yaml::NodeKind::mapping, .members = {}};
+  std::vector<PolicyTree> policy_of_each;
+  for (const yaml::Node& root : roots) {
+    const auto chart_values = chart_values_of_file(root);
+    if (!chart_values) return tl::unexpected(chart_values.error());
+    merge_as_helm(*chart_values, merged);
+    if (const yaml::Value* policy = find_member(*chart_values, "policy"))
+      policy_of_each.push_back(as_helm_reads(*policy, yaml::Node(), with_positions));
+  }
+  if (chart_values_in(merged) != &merged)
+    return tl::unexpected(diagnostic(
+        code::policy_missing_key, {}, "the merged values have no mapping 'policy'",
+        "give the file with your policy too; a later 'policy' without a value removes it"));
+  auto rendered = policy_of_chart_values(merged, limits);
   if (!rendered) return rendered;
-  rendered->warnings = keys_beside_policy(*chart_values);
-  add_refused_values(*find_member(*chart_values, "policy"), rendered->warnings);
-  read_chart_mode(*chart_values, *rendered);
-  rendered->chart.reads_config_maps = written_read_config_maps(*chart_values);
-  rendered->chart.selectors = written_selectors(*chart_values);
+  const PolicyTree merged_policy =
+      as_helm_reads(*find_member(merged, "policy"), yaml::Node(), with_positions);
+  for (const PolicyTree& earlier : policy_of_each)
+    warn_of_dropped_values(earlier, merged_policy, rendered->warnings);
   return rendered;
 }
 

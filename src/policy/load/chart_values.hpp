@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "policy/load/policy_tree.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -38,5 +39,10 @@ struct PolicyOfValues {
 // render, or if the policy is kept elsewhere, in `policy.existingConfigMap`.
 [[nodiscard]] std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(
     const yaml::Node& root, const yaml::Limits& limits);
+
+// Does the same for several files in the order of Helm's --values, and warns of what a later one
+// drops.
+[[nodiscard]] Result<PolicyOfValues, Diagnostic> policy_of_merged_values(
+    const std::vector<yaml::Node>& roots, const yaml::Limits& limits);
 
 }  // namespace tempo_admission::policy

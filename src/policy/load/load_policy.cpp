@@ -1,6 +1,7 @@
 #include "tempo_admission/policy/load_policy.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <set>
 
 #include "policy/load/chart_values.hpp"
@@ -438,6 +439,24 @@ bool judge_alike(std::string_view one, std::string_view other) {
     return sorted_text(tree);
   };
   return text_of(one) == text_of(other);
+}
+
+Result<LoadedPolicy, Diagnostics> load_merged_values(const std::vector<std::string>& texts,
+                                                     const LoadOptions& options) {
+  std::deque<yaml::Document> documents;
+  std::vector<yaml::Node> roots;
+  for (const std::string& text : texts) {
+    auto document = yaml::read(text, file_limits);
+    if (!document) return refused(document.error());
+    const yaml::Node root = documents.emplace_back(*std::move(document)).root();
+    if (!root) continue;
+    if (documents.back().more_documents())
+      return refused(diagnostic(code::policy_bad_value, root.position(),
+                                "a values file must contain one YAML document"));
+    roots.push_back(root);
+  }
+  const auto values = policy_of_merged_values(roots, file_limits);
+  return values ? load_values(*values, options) : refused(values.error());
 }
 
 Result<LoadedPolicy, Diagnostics> load_policy(std::string_view text, const LoadOptions& options) {
