@@ -49,6 +49,7 @@ add_room(app
     report/junit_report.cpp
     report/markdown_report.cpp
     report/old_findings.cpp
+    report/policy_tables.cpp
     report/readiness_report.cpp
     report/report.cpp
     report/sarif_report.cpp

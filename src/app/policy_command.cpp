@@ -12,6 +12,7 @@
 #include "app/webhooks/configuration.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/effects.hpp"
+#include "tempo_admission/policy/exceptions.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
@@ -57,6 +58,8 @@ void print_effects(const policy::Policy& policy, const ReadyPolicy& ready) {
   print_document(table_as_text(std::move(rows)));
   if (!ready.exempt_namespaces.empty())
     print_line("Exempt namespaces: " + joined(ready.exempt_namespaces));
+  if (const Lines users = exempt_users(policy); !users.empty())
+    print_line("Exempt users: " + joined(users));
 }
 
 std::string origin_of_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready) {

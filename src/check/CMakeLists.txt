@@ -36,6 +36,7 @@ add_room(check
     judge/open_gateways.cpp
     judge/provisioning.cpp
     judge/scrape_findings.cpp
+    policy_in_use.cpp
     scrape_targets.cpp
     judge/served_metrics.cpp
     judge/shared_stores.cpp

@@ -288,6 +288,7 @@ void StoredObjects::note_unjudged_file(const NotJudgedObject& file) {
           .add({{"scan", audit, file.key, diagnostic(code::scan_unguarded, {}, file.reason)}},
                stand_in))
     row.unguarded.insert(name_in_namespace(file));
+  note_used_suppressions(stand_in);
 }
 
 void StoredObjects::sum_up_namespaces() {

@@ -351,13 +351,14 @@ void StoredObjects::add_operator_resource(const Item& item) {
   result.suppressed_count = decision.suppressed_count;
   place_in_object(result);
   judge_next_edit(request, result);
+  if (passes_selectors(request)) note_files_of_resource(result.namespace_name, item.manifest());
   stored_.references[result.file] = item.reference();
   stored_.report.results.push_back(std::move(result));
 }
 
 StoredObjects::Kept& StoredObjects::keep(const Item& item, std::string_view namespace_name) {
-  return namespaces_[std::string(namespace_name)][item.file()] = {item.manifest(), item.reference(),
-                                                                  &item.kind};
+  return namespaces_[std::string(namespace_name)][item.file()] = {
+             item.manifest(), item.reference(), &item.kind, passes_selectors(item.request)};
 }
 
 bool StoredObjects::selects_kept(const kube::LabelSelector& selector, std::string Kept::* labels,
@@ -552,6 +553,7 @@ StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
   judge_neighbours();
   for (const auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(object);
   sum_up_namespaces();
+  sum_up_policy();
   for (ResolvedInstallation& tempo : stored_.tempos)
     tempo.installation.place.file = file_of_text(tempo.installation.place.file);
   return std::move(stored_);

@@ -116,6 +116,9 @@ add_room(policy
     owner_confirmations.cpp
     policy_reader.cpp
     probe.cpp
+    reach/exceptions.cpp
+    reach/missed_target.cpp
+    reach/reach.cpp
     rollouts.cpp
     rule_for_file.cpp
     services/added_annotations.cpp

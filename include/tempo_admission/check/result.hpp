@@ -241,6 +241,8 @@ struct CheckReport {
   std::vector<ListedInstallation> installations = {};
   std::optional<std::size_t> old = {};  // findings that --base has left out; of the last part
   std::vector<UnselectedService> unselected = {};
+  // If the only object is a Service: a sentence for each of the user's rules that misses it.
+  std::vector<std::string> missed_rules = {};
 };
 
 // The Services of a release are known only when its chart has been applied.

@@ -28,8 +28,10 @@
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/exceptions.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/reach.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::check {
@@ -138,6 +140,8 @@ struct StoredReport {
   std::map<std::string, NamespaceReadiness> namespaces;  // those with something of Tempo's
   std::vector<UnannotatedService> to_annotate;           // empty unless the webhook annotates
   std::set<std::string> unlisted_kinds;                  // the scan is complete without them
+  std::vector<policy::Reach> reach;                      // of the user's own rules and limits
+  std::vector<policy::PolicyException> suppressions;     // those in use
 };
 
 // How the webhook decides on a resource of tempo-operator.
@@ -176,6 +180,7 @@ class StoredObjects {
     std::string manifest;
     ObjectReference reference;
     const StoredKind* kind = nullptr;  // one of stored_kinds
+    bool is_sent = true;               // by the selectors of the webhook
     bool has_team_limits = false;
     std::string service_labels = {};              // as JSON; empty for other kinds
     std::string pod_labels = {};                  // the same of a workload's pods
@@ -224,6 +229,9 @@ class StoredObjects {
                         CheckResult& result);
   void judge_next_edit(kube::AdmissionRequest update, CheckResult& result);
   void sum_up_namespaces();
+  void note_files_of_resource(const std::string& namespace_name, std::string manifest);
+  void note_used_suppressions(const CheckResult& result);
+  void sum_up_policy();
   void judge_namespace(Namespace& objects);
   void judge_provisioning(const ResolvedInstallations& all, Namespace& objects);
   void judge_neighbours();
@@ -243,6 +251,8 @@ class StoredObjects {
   std::set<std::string> guarded_secrets_;  // and of those that the webhook checks
   std::vector<discovery::ExposedServices> exposed_services_;
   discovery::ExternalReferences external_references_{.is_one_cluster = true};
+  std::vector<policy::PlannedFile> planned_files_;
+  policy::UsedSuppressions used_suppressions_{policy_, options_.now};
   StoredReport stored_;
 };
 

@@ -13,6 +13,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/bounded_limits.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/policy/exceptions.hpp"
 
 namespace tempo_admission::app {
 
@@ -42,6 +43,9 @@ struct ClusterReport {
   std::optional<WebhookState> webhook = {};        // nullopt: `scan.policy` says why
   std::optional<RecentWrites> recent_writes = {};  // nullopt: they were not asked for
   std::vector<check::BoundedTable> limits = {};    // only for HTML
+  std::vector<policy::PolicyException> exceptions = {};
+  bool has_own_exceptions = false;  // beside the namespaces that are always exempt
+  bool is_partial = false;          // only some namespaces were scanned
 };
 
 [[nodiscard]] inline bool is_of_whole_cluster(const ScanCommand& command) {

@@ -16,6 +16,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/reach.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -44,6 +45,28 @@ nlohmann::ordered_json policy_json(const check::UsedPolicy& used) {
           {"installed", words.at(static_cast<std::size_t>(used.installed))},
           {"effects", used.effects},
           {"notSent", used.unsent}};
+}
+
+nlohmann::ordered_json reach_json(const ClusterReport& report) {
+  auto rows = nlohmann::ordered_json::array();
+  for (const policy::Reach& reach : report.scan.reach)
+    rows.push_back({{"rule", reach.rule},
+                    {"limit", or_null(reach.limit)},
+                    {"services", reach.services},
+                    {"configMaps", reach.config_maps},
+                    {"secrets", reach.secrets},
+                    {"tenants", reach.tenants},
+                    {"defaults", reach.defaults},
+                    {"whyNothing", or_null(reach.why_nothing)}});
+  return {{"partial", report.is_partial || !report.scan.failures.empty()}, {"rules", rows}};
+}
+
+nlohmann::ordered_json exceptions_json(const ClusterReport& report) {
+  auto rows = nlohmann::ordered_json::array();
+  for (const auto& [kind, subject, reason, until] : report.exceptions)
+    rows.push_back(
+        {{"kind", kind}, {"for", subject}, {"until", or_null(until)}, {"reason", or_null(reason)}});
+  return rows;
 }
 
 nlohmann::ordered_json edits_json(const check::CheckReport& report,
@@ -114,6 +137,8 @@ std::string scan_members_as_json(const ClusterReport& report) {
       {"namespaces", readiness_json(report.scan)},
       {"notListed", report.scan.unlisted_kinds},
       {"policy", policy_json(report.scan.policy)},
+      {"reach", reach_json(report)},
+      {"exceptions", exceptions_json(report)},
       {"blockedEdits", edits_json(report.scan.report, &check::CheckResult::blocked_edits)},
       {"auditedEdits", edits_json(report.scan.report, &check::CheckResult::audited_edits)},
       {"webhook", report.webhook ? webhook_state_json(*report.webhook) : nullptr},

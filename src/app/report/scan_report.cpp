@@ -13,6 +13,7 @@
 #include <vector>
 #include "app/cluster_access.hpp"
 #include "app/report/newer_notices.hpp"
+#include "app/report/policy_tables.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/scan_json.hpp"
 #include "app/report/table.hpp"
@@ -98,6 +99,8 @@ std::string unannotated_as_markdown(const check::StoredReport& scan, const ScanC
 // A terminal shows the end of a report, so the table of namespaces comes last.
 std::string summary_as_text(const ClusterReport& report, const ScanCommand& command) {
   std::string text = "\n";
+  if (report.has_own_exceptions) text += table_as_text(exceptions_table(report)) + '\n';
+  if (const Table rows = reach_table(report); has_rows(rows)) text += table_as_text(rows) + '\n';
   if (report.recent_writes) {
     text += one_terminal_line(recent_writes_line(*report.recent_writes)) + "\n\n";
     if (const Table rows = recent_writes_table(*report.recent_writes); has_rows(rows))
@@ -136,6 +139,11 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
   if (const auto& writes = report.recent_writes)
     text += markdown_section("Recent writes", introduced_table(recent_writes_line(*writes),
                                                                recent_writes_table(*writes)));
+  if (const Table rows = reach_table(report); has_rows(rows))
+    text += markdown_section("Your rules", table_as_markdown(rows) + '\n');
+  if (report.has_own_exceptions)
+    text += "<details><summary>" + counted(report.exceptions.size(), "exception") +
+            "</summary>\n\n" + table_as_markdown(exceptions_table(report)) + "\n</details>\n\n";
   return text +
          markdown_section("Services that lack annotations", unannotated_as_markdown(scan, command));
 }

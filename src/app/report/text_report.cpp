@@ -171,6 +171,15 @@ void put_unselected(TerminalText& text, std::span<check::UnselectedService> serv
   text.end_line();
 }
 
+void put_missed_rules(TerminalText& text, std::vector<std::string> sentences,
+                      std::span<const check::UnselectedService> explained) {
+  for (const check::UnselectedService& service : explained) std::erase(sentences, service.reason);
+  if (sentences.empty()) return;
+  text.put("These rules of yours miss the Service:", Style::bold).end_line();
+  for (const std::string& sentence : sentences) text.put("  " + sentence).end_line();
+  text.end_line();
+}
+
 // "Tempo 2.9.0 at apps/tempo.yaml:7 (Argo CD, chart tempo 1.24.4)"
 std::string heading_of(const check::ListedInstallation& installation) {
   const auto& [name, version, repository] = installation.chart;
@@ -383,8 +392,10 @@ class TextWriter : public ReportWriter {
   std::string add(CheckReport part) override {
     summary_ += part;
     std::ranges::move(part.not_judged, std::back_inserter(not_judged_));
-    if (listed_ != Listed::quiet)
+    if (listed_ != Listed::quiet) {
       std::ranges::move(part.unselected, std::back_inserter(unselected_));
+      if (!part.missed_rules.empty()) missed_rules_ = std::move(part.missed_rules);
+    }
     TerminalText text(colour_);
     for (CheckResult& result : part.results) {
       has_objects_ = has_objects_ || result.written == Written::object;
@@ -402,6 +413,7 @@ class TextWriter : public ReportWriter {
   std::string end() override {
     TerminalText text(colour_);
     put_unselected(text, unselected_);
+    if (summary_.objects == 1) put_missed_rules(text, missed_rules_, unselected_);
     put_not_judged(text, not_judged_);
     const std::string rest = recap_.printed(text.take());
     if (listed_ == Listed::all) recap_.put(text, "denied: ");
@@ -418,6 +430,7 @@ class TextWriter : public ReportWriter {
   Summary summary_;
   DenialRecap recap_;
   bool has_objects_ = false;
+  std::vector<std::string> missed_rules_;
   std::vector<NotJudgedObject> not_judged_;
   std::vector<check::UnselectedService> unselected_;
 };

@@ -10,6 +10,7 @@
 
 #include "app/policy_source.hpp"
 #include "app/report/cluster_report.hpp"
+#include "app/report/policy_tables.hpp"
 #include "app/report/report.hpp"
 #include "app/webhook_probe.hpp"
 #include "app/webhook_state.hpp"
@@ -138,12 +139,15 @@ Verdict verdict_of(const ClusterReport& report) {
   observe_webhook(report, seen);
   observe_namespaces(report.scan, seen);
 
+  // Clusters share policies, so a rule that reaches nothing here changes no answer.
+  Lines idle_rules = lines_of_idle_rules(report);
+
   Verdict verdict{enforces_everything(report) ? "Is all well?" : "May I enforce?"};
   if (!seen.faults.empty())
     verdict.answer = Verdict::Answer::no;
   else if (seen.unknowns.empty())
     verdict.answer = Verdict::Answer::yes;
-  for (Lines* reasons : {&seen.faults, &seen.unknowns, &seen.good})
+  for (Lines* reasons : {&seen.faults, &seen.unknowns, &seen.good, &idle_rules})
     std::ranges::move(*reasons, std::back_inserter(verdict.reasons));
   return verdict;
 }

@@ -17,6 +17,7 @@
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
 #include "app/report/cluster_report.hpp"
+#include "app/report/policy_tables.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/report.hpp"
 #include "app/report/verdict.hpp"
@@ -79,6 +80,8 @@ ClusterReport report_for_reader(check::StoredReport scan, ScanSetup& setup) {
   const ScanCommand& command = setup.command;
   ClusterReport report{std::move(scan), name_of_cluster(command.cluster), now_in_seconds()};
   if (command.plans_upgrade) return report;
+  report.is_partial = !is_of_whole_cluster(command);
+  list_exceptions(setup.policy, command, report);
   examine_webhook(setup, report);
   if (report.webhook && has_readiness(command.format))
     report.recent_writes = list_recent_writes(setup.api, command, *report.webhook);

@@ -2,8 +2,10 @@
 
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 #include "check/input/api_refusals.hpp"
+#include "check/input/creation.hpp"
 #include "check/input/request_reader.hpp"
 #include "check/input/subject.hpp"
 #include "check/resolve/loose_file.hpp"
@@ -19,6 +21,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/reach.hpp"
 #include "tempo_admission/tempo/text.hpp"
 
 namespace tempo_admission::check {
@@ -63,9 +66,18 @@ class Resolver {
     for (Batch& batch : resolved_.batches)
       for (InputGroup& group : batch.groups)
         for (CheckInput& input : group.inputs) note_unjudged_parts(*batch.source, input);
+    if (resolved_.subjects.size() == 1 && !options_.is_search && !options_.tempo.is_stored)
+      note_missed_rules(resolved_.subjects.front());
   }
 
  private:
+  void note_missed_rules(const Subject& subject) {
+    const auto* creation = std::get_if<Creation>(&subject.asked);
+    if (creation == nullptr || creation->kind != "Service") return;
+    if (const auto request = reader_.read(subject))
+      known_.report.missed_rules = policy::own_rules_missing(policy_, *request);
+  }
+
   // Where several Tempos read a subject, the first input speaks for all.
   void note_unjudged_parts(const SourceText& source, CheckInput& input) {
     if (!input.subject->is_object()) return;

@@ -58,15 +58,6 @@ Globs star_if_empty(const Globs& globs) {
   return globs.empty() ? Globs{"*"} : globs;
 }
 
-// Returns a text such as "ingestion.rate_limit_bytes max 50MB, for shop". A limit with
-// `allowed_fields` has no path or bounds; it forbids every field that it does not list.
-std::string short_form_of(const Limit& limit) {
-  if (!limit.allowed_fields.empty())
-    return "allowedFields " + first_few(limit.allowed_fields, shown_names);
-  return limit.path + (limit.min ? " min " + limit.min->text : "") +
-         (limit.max ? " max " + limit.max->text : "") + for_whom_and_how_long(limit);
-}
-
 // A minimum does not hold for the defaults. Returns words to follow the limit's path.
 std::string breach_by_default(const Limit& limit) {
   if (!limit.max) return " not as allowed";
@@ -389,7 +380,7 @@ class EffectList {
                    joined(descriptions, " or ") + for_whom_and_how_long(limit) +
                    coverage.row_suffix() + weakening.words);
     for (PolicyEffect& row : std::span(effects_).subspan(first_new_row))
-      if (row.mode != Mode::off) row.limit = short_form_of(limit);
+      if (row.mode != Mode::off) row.limit = short_form_of(limit) + for_whom_and_how_long(limit);
   }
 
   // Adds the rows for updates that would make Tempo lose traces. Updates with an unknown effect get

@@ -43,6 +43,13 @@ std::string changers_of(const Users& users) {
 
 }  // namespace
 
+std::string short_form_of(const Limit& limit) {
+  if (!limit.allowed_fields.empty())
+    return "allowedFields " + first_few(limit.allowed_fields, shown_names);
+  return limit.path + (limit.min ? " min " + limit.min->text : "") +
+         (limit.max ? " max " + limit.max->text : "");
+}
+
 // Returns words that say for whom and for how long the limit holds, such as ", for shop".
 std::string for_whom_and_how_long(const Limit& limit) {
   std::string text;

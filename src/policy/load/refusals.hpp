@@ -43,4 +43,7 @@ struct Refusal {
 // Returns the rule's refusals that concern who may change or remove tenants, and how.
 [[nodiscard]] std::vector<Refusal> refusals_of_changes(const TextRule& rule);
 
+// Returns a text such as "ingestion.rate_limit_bytes max 50MB".
+[[nodiscard]] std::string short_form_of(const Limit& limit);
+
 }  // namespace tempo_admission::policy

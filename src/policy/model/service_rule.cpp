@@ -1,6 +1,7 @@
 #include "policy/model/service_rule.hpp"
 
 #include <algorithm>
+#include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
@@ -33,6 +34,13 @@ bool takes_type(const ServiceRule& rule, const kube::Object& service) {
       rule.types.empty() || is_one_of(type.empty() ? "ClusterIP" : type, rule.types);
   return has_wanted_type &&
          (!rule.is_headless.has_value() || *rule.is_headless == is_headless(service));
+}
+
+std::string type_wanted_by(const ServiceRule& rule) {
+  std::vector<std::string> traits;
+  if (!rule.types.empty()) traits.push_back("of the type " + joined(rule.types, " or "));
+  if (rule.is_headless) traits.emplace_back(*rule.is_headless ? "headless" : "not headless");
+  return "is only for Services that are " + joined(traits, " and ");
 }
 
 // Returns whether the Service has one of the rule's `ports`, if the rule lists any, and none of its

@@ -46,6 +46,8 @@ struct ServiceRule : Rule {
 
 // Whether the Service meets `types` and `headless`.
 [[nodiscard]] bool takes_type(const ServiceRule& rule, const kube::Object& service);
+// Those two conditions, as words to follow the name of the rule.
+[[nodiscard]] std::string type_wanted_by(const ServiceRule& rule);
 
 // Whether a Service with these ports meets `ports` and `withoutPorts`.
 [[nodiscard]] bool takes_ports(const ServiceRule& rule,

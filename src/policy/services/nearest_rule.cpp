@@ -54,13 +54,6 @@ bool is_left_out_by_presets(const kube::Object& service) {
          label("app.kubernetes.io/managed-by") == "tempo-operator" || is_headless_of_bitnami;
 }
 
-std::string type_wanted_by(const ServiceRule& rule) {
-  std::vector<std::string> traits;
-  if (!rule.types.empty()) traits.push_back("of the type " + joined(rule.types, " or "));
-  if (rule.is_headless) traits.emplace_back(*rule.is_headless ? "headless" : "not headless");
-  return "is only for Services that are " + joined(traits, " and ");
-}
-
 bool decides_scraping(const ServiceRule& rule) {
   return std::ranges::count(rule.annotations, kube::scrape_annotation, &AnnotationRule::key) > 0;
 }

@@ -19,6 +19,7 @@
 #include "app/report/cluster_report.hpp"
 #include "app/report/html/markup.hpp"
 #include "app/report/html/violations.hpp"
+#include "app/report/policy_tables.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/report.hpp"
 #include "app/report/table.hpp"
@@ -190,6 +191,14 @@ Html services_section(const CheckReport& report, std::size_t patched) {
   return titled_section("section id=services", "Annotations that Services would get", content);
 }
 
+Html policy_section(const ClusterReport& report) {
+  Html content = plain_table(reach_table(report));
+  if (report.has_own_exceptions)
+    content += Html("details", Html("summary", counted(report.exceptions.size(), "exception")) +
+                                   plain_table(exceptions_table(report)));
+  return titled_section("section id=policy", "Your rules", content);
+}
+
 // `introduction` may be empty.
 Html urgent_sections(const CheckReport& report, const TenantSections& tenants,
                      const std::string& introduction = {}) {
@@ -287,6 +296,7 @@ std::string scan_as_html(const ClusterReport& report, const ScanCommand& command
     content += titled_section(
         "section id=writes", "Recent writes",
         Html("p", recent_writes_line(*writes)) + plain_table(recent_writes_table(*writes)));
+  content += policy_section(report);
   content += services_section(scan.report, patched);
   content += closing_sections(scan.report, summary, tenants);
   return whole_page(report_title, scope_line(report, command), content);

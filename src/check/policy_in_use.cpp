@@ -1,0 +1,57 @@
+// Which of the policy's own rules, limits and suppressions apply to the stored objects.
+#include "tempo_admission/check/stored_objects.hpp"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/check.hpp"
+#include "tempo_admission/check/cluster_texts.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/reach.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+
+namespace tempo_admission::check {
+
+// The operator may run several versions of Tempo, so only the first file of each kind counts.
+void StoredObjects::note_files_of_resource(const std::string& namespace_name,
+                                           std::string manifest) {
+  CheckOptions options = options_;
+  options.wants_parts = true;
+  const CheckRun run = check_all(policy_, options, texts_of({{"resource", std::move(manifest)}}));
+  for (const auto format : {policy::TextFormat::overrides, policy::TextFormat::config})
+    for (const ResolvedInstallation& part : run.parts)
+      if (const policy::Text* text = part.setup.text(format)) {
+        planned_files_.push_back({namespace_name, part.holder_of(format), {format, text->bytes}});
+        break;
+      }
+}
+
+void StoredObjects::note_used_suppressions(const CheckResult& result) {
+  for (const auto& [reported, reason] : result.suppressed)
+    used_suppressions_.add(reported.finding.what, reason, result.namespace_name);
+  if (result.suppressed_count > result.suppressed.size())
+    used_suppressions_.add_unlisted(result.namespace_name);
+}
+
+void StoredObjects::sum_up_policy() {
+  std::vector<policy::ScannedObject> scanned;
+  for (const auto& [name, objects] : namespaces_)
+    for (const auto& [file, kept] : objects)
+      if (kept.kind != nullptr && is_one_of(kept.kind->kind, {"Service", "ConfigMap"}))
+        scanned.push_back({kept.manifest, kept.is_sent});
+  for (const std::string& file : guarded_secrets_)
+    if (const auto secret = not_judged_.find(file); secret != not_judged_.end())
+      planned_files_.push_back({secret->second.namespace_name,
+                                {secret->second.name, secret->second.key},
+                                {.is_secret = true}});
+  stored_.reach = reach_of(policy_, options_.now, scanned, planned_files_);
+  for (const CheckResult& result : stored_.report.results) note_used_suppressions(result);
+  stored_.suppressions = used_suppressions_.exceptions();
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,285 @@
+#include "tempo_admission/policy/reach.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/held_files.hpp"
+#include "policy/load/refusals.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/service_rule.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/reach/missed_target.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/exceptions.hpp"
+#include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/limits.hpp"
+#include "tempo_admission/yaml/value.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+using TenantNames = std::set<std::string>;
+
+// A rule with a selector of the user's can miss, even if it has a built-in name.
+bool is_own_rule(const Rule& rule, const auto& built_in_rules) {
+  return rule.mode != Mode::off && std::ranges::none_of(built_in_rules, [&](const Rule& built_in) {
+           return built_in.name == rule.name &&
+                  std::ranges::is_permutation(built_in.filter.selector.requirements,
+                                              rule.filter.selector.requirements);
+         });
+}
+
+// Only the names matter, so the file counts even if Tempo would not load its fields.
+TenantNames tenant_names_in(std::string_view overrides, const yaml::Limits& limits) {
+  const auto document = yaml::read(overrides, limits);
+  if (!document || !document->root()) return {};
+  const auto file = yaml::to_value(document->root());
+  const yaml::Value* entries = file ? find_member(*file, "overrides") : nullptr;
+  TenantNames names;
+  if (entries != nullptr)
+    for (const yaml::Member& entry : entries->members) names.emplace(entry.written.text());
+  return names;
+}
+
+// Unlike a row of the report, the list of exceptions has every name.
+PolicyException exception_by(const Limit& limit) {
+  return {.kind = "limit",
+          .subject = short_form_of(limit) +
+                     (limit.tenants.empty() ? "" : ", for " + joined(limit.tenants)) +
+                     (limit.namespaces.empty() ? "" : ", in " + joined(limit.namespaces)),
+          .reason = limit.reason,
+          .until = limit.until ? text_of_day(*limit.until) : ""};
+}
+
+// The limits of `retention` belong to no rule, and hold wherever any rule checks Tempo's files.
+constexpr const TextRule* any_rule = nullptr;
+
+struct ReachTally {
+  Reach reach;
+  const TextRule* rule = any_rule;
+  const Limit* limit = nullptr;  // null for the rule itself
+  std::optional<MissedTarget> nearest = {};
+};
+
+// What the rules make of one object that may hold Tempo's files.
+struct FileHolder {
+  std::string_view namespace_name;
+  bool is_secret = false;
+  bool has_config = false;                                   // that a rule checks
+  std::set<const TextRule*> limiting_defaults = {any_rule};  // of that tempo.yaml
+  std::map<const TextRule*, TenantNames> tenants = {};  // for each rule that selects the object
+  std::map<const TextRule*, MissedTarget> misses = {};  // for the other rules
+};
+
+// A retention also holds for a named tenant without an entry, which inherits the default.
+bool limits_defaults_of(const FileHolder& holder, const ReachTally& tally) {
+  if (tally.limit == nullptr || !holder.has_config ||
+      !holder.limiting_defaults.contains(tally.rule))
+    return false;
+  return tally.rule == any_rule ? !matches_any(tally.limit->except, "*")
+                                : binds_defaults(*tally.limit);
+}
+
+void count_reach(const FileHolder& holder, ReachTally& tally) {
+  const auto selected = holder.tenants.find(tally.rule);
+  const bool limits_defaults = limits_defaults_of(holder, tally);
+  if (const auto miss = holder.misses.find(tally.rule); miss != holder.misses.end())
+    keep_nearer(miss->second, tally.nearest);
+  if (selected == holder.tenants.end() && !limits_defaults) return;
+  static const Limit for_everybody{};
+  const Limit& scope = tally.limit != nullptr ? *tally.limit : for_everybody;
+  if (!scope.namespaces.empty() && !matches_any(scope.namespaces, holder.namespace_name))
+    return keep_nearer(missed_names(TestedCondition::namespace_of_limit, "namespace",
+                                    scope.namespaces, {std::string(holder.namespace_name)}),
+                       tally.nearest);
+  if (limits_defaults) ++tally.reach.defaults;
+  if (selected == holder.tenants.end()) return;
+  const auto tenants = std::ranges::count_if(
+      selected->second, [&](const std::string& name) { return is_under_limit(name, scope); });
+  if (tenants == 0 && !scope.tenants.empty())
+    return keep_nearer(
+        missed_names(TestedCondition::tenant, "tenant", scope.tenants, selected->second),
+        tally.nearest);
+  tally.reach.tenants += static_cast<std::size_t>(tenants);
+  ++(holder.is_secret ? tally.reach.secrets : tally.reach.config_maps);
+}
+
+// `target` is what the rule is for, such as "Service".
+Reach reach_in(const ReachTally& tally, const std::string& target) {
+  Reach reach = tally.reach;
+  if (reach.services + reach.config_maps + reach.secrets + reach.defaults > 0) return reach;
+  if (!tally.nearest)
+    reach.why_nothing = "no " + target + " of Tempo was found";
+  else if (tally.limit != nullptr && tally.nearest->condition < TestedCondition::namespace_of_limit)
+    reach.why_nothing = "its rule " + tally.nearest->text();
+  else
+    reach.why_nothing = "it " + tally.nearest->text();
+  return reach;
+}
+
+class ReachCounter {
+ public:
+  ReachCounter(const Policy& policy, std::optional<std::chrono::sys_seconds> now)
+      : policy_(policy), now_(now) {
+    for (const ServiceRule& rule : model_.services)
+      if (is_own_rule(rule, built_in_model().services))
+        of_services_.emplace_back(&rule, ReachTally{{"services/" + rule.name}});
+    for (const TextRule& rule : model_.texts) {
+      const std::string name =
+          (rule.format == TextFormat::config ? "configs/" : "tenants/") + rule.name;
+      if (is_own_rule(rule, built_in_model().texts)) of_files_.push_back({{name}, &rule});
+      if (rule.mode != Mode::off) list_limits(name, &rule, rule.limits);
+    }
+    list_limits("retention", any_rule, model_.retention);
+  }
+
+  void add(const ScannedObject& scanned) {
+    if (of_services_.empty() && of_files_.empty()) return;
+    kube::AdmissionRequest request;
+    request.object = kube::Object(reader_.read({scanned.json}).value_or(kube::JsonValue()));
+    request.namespace_name = request.object.namespace_name();
+    if (request.object.json()["kind"].string() == "Service")
+      add_service(request, scanned);
+    else if (!of_files_.empty())
+      add_config_map(request, scanned);
+  }
+
+  void add(const PlannedFile& file) {
+    FileHolder holder{.namespace_name = file.namespace_name, .is_secret = file.text.is_secret};
+    for (const std::size_t index :
+         rules_selecting(model_, file.text.format, file.object, file.namespace_name))
+      if (const TextRule& rule = model_.texts[index]; rule.wants_secrets || !holder.is_secret)
+        add_file(rule, file.text.bytes, holder);
+    // The limits on tenants hold for the defaults, even if the resource lists no tenant.
+    for (const std::size_t index :
+         rules_selecting(model_, TextFormat::overrides, {}, file.namespace_name))
+      holder.limiting_defaults.insert(&model_.texts[index]);
+    for (ReachTally& tally : of_files_) count_reach(holder, tally);
+  }
+
+  [[nodiscard]] std::vector<Reach> rows() const {
+    std::vector<Reach> rows;
+    for (const auto& [rule, tally] : of_services_) rows.push_back(reach_in(tally, "Service"));
+    for (const ReachTally& tally : of_files_) rows.push_back(reach_in(tally, "checked file"));
+    return rows;
+  }
+
+ private:
+  // A limit on a setting that has moved has a copy for each place, at the same position.
+  void list_limits(const std::string& name, const TextRule* rule,
+                   const std::vector<Limit>& limits) {
+    std::set<Position> seen;
+    for (const Limit& limit : limits) {
+      if (limit.mode == Mode::off || is_past(limit.until, now_) ||
+          !seen.insert(limit.written_at).second)
+        continue;
+      Reach reach{.rule = name, .limit = short_form_of(limit) + for_whom_and_how_long(limit)};
+      if (!limit.namespaces.empty())
+        reach.limit += ", in " + first_few(limit.namespaces, shown_names);
+      if (limit.is_exception) reach.exception = exception_by(limit);
+      of_files_.push_back({std::move(reach), rule, &limit});
+    }
+  }
+
+  [[nodiscard]] std::optional<MissedTarget> miss_of(const auto& rule,
+                                                    const kube::AdmissionRequest& request,
+                                                    const ScannedObject& scanned) const {
+    if (auto miss = missed_by(rule, request)) return miss;
+    if (matches_any(model_.exempt.namespaces, request.namespace_name) ||
+        ceiling_in(policy_, request.namespace_name) == Mode::off)
+      return MissedTarget{TestedCondition::exemption, "selects only objects in exempt namespaces"};
+    if (scanned.is_sent) return std::nullopt;
+    return MissedTarget{TestedCondition::exemption,
+                        "selects only objects that the webhook's selectors leave out"};
+  }
+
+  void add_service(const kube::AdmissionRequest& request, const ScannedObject& scanned) {
+    for (auto& [rule, tally] : of_services_) {
+      if (const auto miss = miss_of(*rule, request, scanned))
+        keep_nearer(*miss, tally.nearest);
+      else
+        ++tally.reach.services;
+    }
+  }
+
+  void add_config_map(const kube::AdmissionRequest& request, const ScannedObject& scanned) {
+    FileHolder holder{.namespace_name = request.namespace_name};
+    for (const TextRule& rule : model_.texts) {
+      if (rule.mode == Mode::off) continue;
+      if (rule.format == TextFormat::overrides && is_one_of("overrides.yaml", rule.keys) &&
+          selects(rule.filter, request.object, request))
+        holder.limiting_defaults.insert(&rule);
+      if (auto miss = miss_of(rule, request, scanned))
+        holder.misses.emplace(&rule, *std::move(miss));
+      else
+        add_files(rule, request.object, holder);
+    }
+    for (ReachTally& tally : of_files_) count_reach(holder, tally);
+  }
+
+  void add_files(const TextRule& rule, const kube::Object& config_map, FileHolder& holder) const {
+    Effort effort(model_.text_steps);
+    yaml::Limits allowance = model_.text_limits;
+    allowance.effort = &effort;
+    for (const std::string& key : rule.keys)
+      for (const ConfigMapText& file : find_texts(config_map, key, allowance))
+        add_file(rule, file.text(), holder);
+  }
+
+  void add_file(const TextRule& rule, std::string_view text, FileHolder& holder) const {
+    TenantNames& tenants = holder.tenants[&rule];
+    holder.has_config |= rule.format == TextFormat::config;
+    if (rule.format != TextFormat::overrides) return;
+    tenants.merge(tenant_names_in(text, model_.text_limits));
+    holder.tenants[any_rule].insert(tenants.begin(), tenants.end());
+  }
+
+  const Policy& policy_;
+  const Model& model_ = policy_.model();
+  std::optional<std::chrono::sys_seconds> now_;
+  kube::JsonReader reader_;
+  std::vector<std::pair<const ServiceRule*, ReachTally>> of_services_;
+  std::vector<ReachTally> of_files_;
+};
+
+}  // namespace
+
+std::vector<Reach> reach_of(const Policy& policy, std::optional<std::chrono::sys_seconds> now,
+                            const std::vector<ScannedObject>& objects,
+                            const std::vector<PlannedFile>& files) {
+  ReachCounter counter(policy, now);
+  for (const ScannedObject& object : objects) counter.add(object);
+  for (const PlannedFile& file : files) counter.add(file);
+  return counter.rows();
+}
+
+std::vector<std::string> own_rules_missing(const Policy& policy,
+                                           const kube::AdmissionRequest& service) {
+  std::vector<std::string> sentences;
+  for (const ServiceRule& rule : policy.model().services)
+    if (const auto miss = missed_by(rule, service);
+        miss && is_own_rule(rule, built_in_model().services))
+      sentences.push_back("rule " + in_quotes(rule.name) + ' ' + miss->text());
+  return sentences;
+}
+
+}  // namespace tempo_admission::policy
