@@ -103,7 +103,9 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
     return value;
   };
 
-  const StackedValues files(text);
+  StackedValues files;
+  files.add(text.name, text.yaml);
+  for (const PolicyText& later : text.later_values) files.add(later.name, later.yaml);
   auto loaded = text.later_values.empty() ? policy::load_policy(text.yaml, options)
                                           : policy::load_merged_values(files.texts(), options);
   if (!loaded) {

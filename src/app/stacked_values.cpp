@@ -6,26 +6,20 @@
 #include <string>
 #include <string_view>
 
-#include "app/policy_source.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf16.hpp"
 
 namespace tempo_admission::app {
 
-StackedValues::StackedValues(const PolicyText& first) {
-  add(first);
-  for (const PolicyText& later : first.later_values) add(later);
-}
-
-void StackedValues::add(const PolicyText& file) {
+void StackedValues::add(const std::string& name, const std::string& bytes) {
   constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";
   // An error can be at the end of a text, which is one line below its last one.
   const std::uint32_t lines_before = texts_.empty() ? 0 : LineIndex(texts_.back()).line_count() + 1;
-  std::string text = as_utf8(file.yaml).value_or(file.yaml);
+  std::string text = as_utf8(bytes).value_or(bytes);
   texts_.push_back(
       text.insert(text.starts_with(utf8_mark) ? utf8_mark.size() : 0, lines_before, '\n'));
-  names_by_lines_before_[lines_before] = file.name;
+  names_by_lines_before_[lines_before] = name;
 }
 
 std::string StackedValues::describe(Diagnostic problem) const {

@@ -6,14 +6,13 @@
 #include <string>
 #include <vector>
 
-#include "app/policy_source.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 
 namespace tempo_admission::app {
 
 class StackedValues {
  public:
-  explicit StackedValues(const PolicyText& first);
+  void add(const std::string& name, const std::string& bytes);
 
   // Each starts with as many empty lines as the files before it have lines.
   [[nodiscard]] const std::vector<std::string>& texts() const { return texts_; }
@@ -21,8 +20,6 @@ class StackedValues {
   [[nodiscard]] std::string describe(Diagnostic problem) const;
 
  private:
-  void add(const PolicyText& file);
-
   std::vector<std::string> texts_;
   std::map<std::uint32_t, std::string> names_by_lines_before_;
 };

@@ -45,6 +45,7 @@ add_room(policy
     judge/files/not_judged.cpp
     judge/files/other_keys.cpp
     judge/files/readings.cpp
+    judge/files/rule_for_file.cpp
     judge/files/rules_of_tempo.cpp
     judge/files/selecting_rules.cpp
     judge/files/tempo_file.cpp
@@ -120,7 +121,6 @@ add_room(policy
     reach/missed_target.cpp
     reach/reach.cpp
     rollouts.cpp
-    rule_for_file.cpp
     services/added_annotations.cpp
     services/annotation_plan.cpp
     services/nearest_rule.cpp

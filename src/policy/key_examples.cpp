@@ -14,7 +14,7 @@ struct KeyExample {
   std::string_view line;     // It starts with its key.
 };
 
-// The first that fits is taken. tests/functional/policy/test_first_mistakes.py pastes each.
+// The first that fits is taken. tests/functional/policy/test_first_mistakes.py pastes them.
 constexpr auto key_examples = std::to_array<KeyExample>({
     {"", "apiVersion: tempo-admission.io/v1alpha1"},
     {"", "kind: Policy"},

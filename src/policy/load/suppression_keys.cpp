@@ -29,10 +29,11 @@ bool may_have_tenant(const std::string& finding_code) {
                                  "configmap/bad-*", "configmap/*not-*", "*document*"};
   return !matches_any(whole_object_codes, finding_code) &&
          !is_one_of(finding_code,
-                    {code::configmap_leaves_rule.code, code::overrides_apply_limit.code,
-                     code::overrides_configmap_limit.code, code::tenants_changer_not_allowed.code,
-                     code::tenants_delete_protected.code, code::tenants_too_many.code,
-                     code::values_ignored_key.code, code::values_one_string.code});
+                    {code::configmap_leaves_rule.code, code::configmap_other_key.code,
+                     code::overrides_apply_limit.code, code::overrides_configmap_limit.code,
+                     code::tenants_changer_not_allowed.code, code::tenants_delete_protected.code,
+                     code::tenants_too_many.code, code::values_ignored_key.code,
+                     code::values_one_string.code});
 }
 
 // Returns whether a finding with this code can be about the setting at this path.

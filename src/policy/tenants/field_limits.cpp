@@ -75,6 +75,12 @@ std::array<ValueList, 2> value_lists_of(const Limit& limit) {
            {.values = limit.forbidden_values, .has_good_values = false}}};
 }
 
+std::optional<std::string> demand_against_zero(const Limit& limit) {
+  for (const ValueList& list : value_lists_of(limit))
+    if (!list.admits([](const auto& listed) { return sign_of(listed) == 0; })) return list.demand();
+  return std::nullopt;
+}
+
 // What is wrong with a value that is set: findings, and the rest of their sentences about it.
 using Complaints = std::vector<std::pair<const FindingInfo*, std::string>>;
 
@@ -254,10 +260,9 @@ class LimitCheck {
     if (meaning != ZeroMeans::unlimited && meaning != ZeroMeans::nothing) return;
     is_idle_ = is_cap_of_generator(limit_.path) && makes_no_metrics(tenant_);
     if (is_idle_ && !limit_.may_gain_processors) return;
-    for (const ValueList& list : value_lists_of(limit_))
-      if (!list.admits([](const auto& listed) { return sign_of(listed) == 0; }))
-        return note_absent(code::tenants_value_not_allowed,
-                           "is not set, which means 0, but " + list.demand());
+    if (const auto demand = demand_against_zero(limit_))
+      return note_absent(code::tenants_value_not_allowed,
+                         "is not set, which means 0, but " + *demand);
     if (meaning == ZeroMeans::unlimited && limit_.max)
       return note_absent(code::tenants_unlimited,
                          "is not set, which means unlimited" + but_at_most(*limit_.max));

@@ -109,6 +109,7 @@ std::string obstacle(const Review& review, const TextRule& rule) {
 
 // An unlabelled ConfigMap may be a copy that no Tempo reads, so it gets no further entry.
 void add_files_under_other_keys(const Review& review, std::vector<NotJudged>& found) {
+  if (is_exempt(review.model.exempt, review.request)) return;
   const bool is_labelled = review.request.object.labels().find(name_label) == tempo_word;
   for (const auto& [key, format] : files_under_other_keys(review)) {
     const auto listed = std::ranges::find(found, key, &NotJudged::key);
@@ -190,7 +191,7 @@ std::vector<NotJudged> not_judged(const Policy& policy, const Question& question
                          .lacks_rule = !is_exempt(model.exempt, request)});
     }
   }
-  if (is_tempos && !is_exempt(model.exempt, request)) add_files_under_other_keys(review, found);
+  if (is_tempos) add_files_under_other_keys(review, found);
   return found;
 }
 

@@ -62,7 +62,12 @@ std::vector<FileUnderOtherKey> files_under_other_keys(const Review& review) {
 }
 
 void note_files_under_other_keys(const Review& review, Decision& decision) {
-  if (decision.rules.empty() || review.is_of_copy) return;
+  const auto reports_the_move = [](const Finding& finding) {
+    return finding.what.code == code::configmap_leaves_rule.code;
+  };
+  if (decision.rules.empty() || review.is_of_copy ||
+      std::ranges::any_of(decision.findings, reports_the_move))
+    return;
   for (const auto& [key, format] : files_under_other_keys(review)) {
     if (!review.has_writer()) {
       if (decision.tempo_accepts != false) decision.tempo_accepts.reset();

@@ -39,7 +39,7 @@ std::string name_of_rule_for(const kube::AdmissionRequest& request, std::string_
   constexpr std::size_t kept_bytes = 50;
   std::string name = joined(std::vector{request.namespace_name, request.name, key}, ".");
   if (kube::check_label_value(name) && name == lower_case(name)) return name;
-  return lower_case(name.substr(0, kept_bytes)) + std::to_string(fnv1a<std::uint32_t>(name));
+  return lower_case(name.substr(0, kept_bytes)) + '-' + std::to_string(fnv1a<std::uint32_t>(name));
 }
 
 std::vector<std::string> written_limits_in(std::string_view namespace_name, const TextRule& rule) {
