@@ -121,6 +121,31 @@ services:
     prometheus.io/scrape: "true"
     prometheus.io/port: '{{ port "http" }}'
     prometheus.io/path: /metrics
+- name: http-port-metrics
+  # Other means may scrape such a Tempo already. A policy that extends this one turns the rule on by
+  # naming it. In a copy of this file, delete the next line.
+  mode: "off"
+  reason: without a chart, Tempo's HTTP port can have any name, so it is selected by its number
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: tempo
+    matchExpressions:
+    - {key: app.kubernetes.io/component, operator: NotIn, values: [gossip-ring, gateway]}
+    - {key: prometheus.io/service-monitor, operator: NotIn, values: ["false"]}
+    - {key: app.kubernetes.io/managed-by, operator: NotIn, values: [tempo-operator]}
+  skipWhenLabel:
+    app.kubernetes.io/component: "memcached*"
+    helm.sh/chart: ["tempo-?.?*", "tempo-distributed-*", "grafana-tempo-*"]
+  skipWhenAnnotation: {prometheus.io/scrape: ["false", "False"]}
+  types: [ClusterIP, NodePort, LoadBalancer]
+  # A headless Service is usually the twin of another one.
+  headless: false
+  ports: [3200, 3100]
+  withoutPorts: [http-metrics, tempo-prom-metrics, grpclb]
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "{{ port 3200 3100 }}"
+    prometheus.io/path: /metrics
 tenants:
 - name: overrides
   reason: >-
