@@ -65,7 +65,7 @@ new_leaf() {  # CERT KEY CA_CERT CA_KEY DAYS COMMON_NAME SUBJECT_ALT_NAMES [USAG
   printf '%s\n' "subjectAltName=$7" 'basicConstraints=critical,CA:FALSE' \
     'keyUsage=critical,digitalSignature' "extendedKeyUsage=${8:-serverAuth}" >"$1.ext"
   openssl x509 -req -sha256 -in "$1.csr" -CA "$3" -CAkey "$4" -days "$leaf_days" -extfile "$1.ext" \
-    -set_serial "0x$(openssl rand -hex 16 | sed 's/^./1/')" -out "$1.new" 2>/dev/null
+    -set_serial "0x$(openssl rand -hex 16 | sed 's/^./1/')" -out "$1.new" 2>/dev/null || fail "cannot sign a certificate for $7"
   rm -f "$1.csr" "$1.ext"
   mv -f "$2.new" "$2"
   mv -f "$1.new" "$1"

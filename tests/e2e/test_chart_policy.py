@@ -26,6 +26,8 @@ CHANGES = {
     "exempt": {"exempt": {"namespaces": ["a", "b-*"]}, "recognize": {"unlabelled": False}},
     "new rules": {"services": [{"name": "a", "selector": TEMPO, "annotations": {"a": "{{ name }}"}}],
                   "tenants": [{"name": "b", "selector": TEMPO, "key": "overrides.yaml", "format": "overrides"}]},
+    "optional rule": {"mode": "warn", "services": [{"name": "http-port-metrics"}]},
+    "its namesake": {"services": [{"name": "http-port-metrics", "selector": {"matchLabels": {"app": "a"}}, "annotations": {"a": "b"}}]},
     "no deletions": overrides(allowedChangers=["jane"], operations=["CREATE", "UPDATE"]),
     "deletions": overrides(deleteProtection=True),
     "key": overrides(keys=["overrides.yaml", "more.yaml"]),
@@ -57,7 +59,7 @@ def test_the_webhooks_send_what_the_values_select_and_the_chart_knows_the_mode_o
     known = json.loads(included("tempo-admission.policy", *values(CHANGES[name])))
     modes = {f"{rule['section']}/{rule['name']}: {rule['mode']}" for rule in known["rules"]}
     modes |= {f"rollouts/{rule}: {mode}" for rule, mode in known["rollouts"].items() if mode != "off"}
-    assert modes == set(re.findall(r"(?m)^  (\w+/\S+: \w+) (?!.* defaults beyond)", checked.stdout))
+    assert modes == set(re.findall(r"(?m)^  (\w+/\S+: \w+) (?!.* defaults with)", checked.stdout))
 
 
 @pytest.mark.parametrize("recognize", [{"charts": ["traces", "tempo"]}, {"charts": []}, {"charts": [], "unlabelled": False}], ids=str)
@@ -77,7 +79,7 @@ def test_what_is_not_judged_does_not_wait_for_the_pods():
 
 @pytest.mark.parametrize("policy, why", [
     (overrides(limts=LIMITS), "limts"), ({"tenats": []}, "tenats"), (overrides(limits=[{"path": "a", "mx": 1}]), "mx"),
-    ({"tenants": [{"name": "overides"}]}, "inherits no rule 'overides' in tenants: write one of declared-tenants, overrides"),
+    ({"tenants": [{"name": "overides"}]}, "the new rule 'overides' in tenants needs a selector"),
     ({"inline": "extends: default\ntenants: ["}, "policy.inline is not a valid policy: error converting YAML to JSON: yaml: line 2"),
     ({"preset": "recommended", "inline": "extends: recommended\n\tmode: warn"}, "yaml: line 2"),
     ({**overrides(), "existingConfigMap": "mine"}, "policy.tenants changes the preset")], ids=str)
@@ -96,6 +98,25 @@ def test_the_notes_say_what_a_file_that_stands_alone_leaves_out():
     text = yaml.safe_dump({**HEAD, "exempt": {"namespaces": ["a"]}, "tenants": [rule]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
     assert "It changes nothing and rejects nothing." in said and "has no `extends`, so none of the preset's rules apply" in said
+
+
+def test_the_notes_name_the_charts_that_are_left():
+    assert "count as Tempo: traces, tempo." in notes(*values({"recognize": {"charts": ["traces", "tempo"]}}))
+    assert "count as Tempo" not in notes(*values({"recognize": {"charts": ["traces", "tempo", "tempo-distributed", "grafana-tempo"]}}))
+
+
+@pytest.mark.parametrize("later", ["limit", "off", "exempt", "new rules"])
+def test_the_program_merges_files_of_values_as_helm_does(tmp_path, later):
+    def merged(*files, stdin=None):
+        command = [binary(), "policy", "validate", "--print", *files]
+        return yaml.safe_load(subprocess.run(command, input=stdin, text=True, capture_output=True, check=True).stdout)
+
+    files = [tmp_path / "shared.yaml", tmp_path / "own.yaml"]
+    shared = {"preset": "default", "exempt": {"namespaces": ["c"], "users": ["jane"]}, **CHANGES["narrower"], **CHANGES["every Service"]}
+    for file, policy in zip(files, [shared, CHANGES[later]], strict=True):
+        file.write_text(yaml.safe_dump({"policy": policy}))
+    by_helm = rendered(*GIVEN, *(f"--values={file}" for file in files))["ConfigMap", NAME]["data"]["policy.yaml"]
+    assert merged(*files) == merged("-", stdin=by_helm)
 
 
 def test_the_notes_know_of_a_policy_that_enforces_only_rollouts():

@@ -35,7 +35,8 @@ def test_kubernetes_refuses_and_the_webhook_still_annotates(cluster, tmp_path):
     namespace, paid = cluster.create_namespace("native"), {"example.com/cost-centre": "7"}
     with Release(cluster, tmp_path / "webhook", "--set", "mode=enforce,policyCheck.enabled=false", replicas=1):
         assert "needs the annotation" in create({}).message
-        assert "for a DNS name" in create(paid | {"external-dns.alpha.kubernetes.io/hostname": "traces.example.com"}).message
+        for prefix in ("external-dns", "external-dns.alpha"):
+            assert "for a DNS name" in create(paid | {f"{prefix}.kubernetes.io/hostname": "traces.example.com"}).message
         assert create(paid).body["metadata"]["annotations"]["prometheus.io/scrape"] == "true"
         cluster.kubectl("--namespace", namespace, "delete", "service/outer")
         cluster.kubectl("label", "namespace", namespace, "example.com/stage=sandbox")

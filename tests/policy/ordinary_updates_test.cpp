@@ -69,7 +69,9 @@ class OrdinaryUpdate : public TableTest<Change> {
     std::vector<std::string> found;
     for (const auto& finding :
          validate(policy, update(GetParam().after, GetParam().before)).findings)
-      if (finding.rule == "overrides" && !is_about_loss(finding.what))
+      // A file under a new key is named, which test_other_keys.py covers.
+      if (finding.rule == "overrides" && !is_about_loss(finding.what) &&
+          finding.key != "runtime.yaml")
         found.push_back(finding.what.message);
     return found;
   }

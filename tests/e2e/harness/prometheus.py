@@ -25,6 +25,7 @@ ANNOTATION_RULES = [
     {"action": "replace", "regex": r"(.+?)(?::\d+)?;(\d+)", "replacement": "$1:$2", "target_label": "__address__",
      "source_labels": ["__address__", "__meta_kubernetes_service_annotation_prometheus_io_port"]},
     {"action": "replace", "target_label": "pod", "source_labels": ["__meta_kubernetes_pod_name"]},
+    {"action": "replace", "target_label": "service", "source_labels": ["__meta_kubernetes_service_name"]},
 ]
 
 
@@ -74,6 +75,10 @@ class Prometheus:
         """{(pod, port): health} of the active targets."""
         return {(target["labels"]["pod"], int(target["labels"]["instance"].rsplit(":", 1)[1])): target["health"]
                 for target in self._targets()["activeTargets"]}
+
+    def target_count(self):
+        """A pod that is found through two Services counts twice."""
+        return len(self._targets()["activeTargets"])
 
     def _targets(self):
         return json.loads(self._get("/api/v1/targets") or '{"data": {"activeTargets": []}}')["data"]

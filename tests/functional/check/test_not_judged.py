@@ -34,7 +34,7 @@ def test_it_is_named_with_its_reason_and_does_not_fail(unlabelled):
     assert code == 0
     assert report["notJudged"] == [{
         "file": str(unlabelled), "line": 1, "kind": "ConfigMap", "namespace": "default", "name": "runtime",
-        "key": "overrides.yaml", "reason": "rule 'overrides' needs the label app.kubernetes.io/name: tempo"}]
+        "key": "overrides.yaml", "reason": "rule 'overrides' needs the label app.kubernetes.io/name: tempo", "hint": None}]
     assert report["summary"]["notJudged"] == 1
 
 

@@ -32,7 +32,8 @@ def test_the_service_gets_the_marked_lines(tmp_path):
     before, after = (yaml.safe_load("".join(line[1:] for line in lines if line[0] in marks)) for marks in (" ", " +"))
     before["metadata"]["namespace"] = "tempo"
     assert annotations_added(answer(tmp_path, before | {"apiVersion": "v1"})) == after["metadata"]["annotations"]
-    rule, = yaml.safe_load(block("yaml"))["policy"]["services"]
+    optional, rule = yaml.safe_load(block("yaml"))["policy"]["services"]
+    assert optional == {"name": "http-port-metrics"}
     assert rule["annotations"] and rule["annotations"].items() < after["metadata"]["annotations"].items()
 
 

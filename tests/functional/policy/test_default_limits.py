@@ -197,7 +197,7 @@ def test_dropping_the_flag_that_names_the_tenants_fails_the_gate(tmp_path):
 
 @pytest.mark.parametrize(("severity", "verb"), [({}, "warns of"), (REFUSING, "refuses")])
 def test_validate_says_what_happens_to_defaults(tmp_path, severity, verb):
-    assert any(f"{verb} defaults beyond the limit on {RATE}" in row for row in Policy(tmp_path, limited(CAP) | severity).validated())
+    assert any(f"{verb} defaults with {RATE}" in row for row in Policy(tmp_path, limited(CAP) | severity).validated())
 
 
 @pytest.mark.parametrize("strategy", ["local", "global"])
@@ -263,8 +263,8 @@ def test_the_row_about_defaults_names_only_namespaces_in_which_they_are_checked(
     rules = limited(CAP) | REFUSING | {"configs": [{"name": "config", "namespaces": ["prod"]}]}
     assert Policy(tmp_path, limited(CAP) | REFUSING).refusals(config(rate(50))) == {CODE}
     assert Policy(tmp_path, rules).refusals(config(rate(50))) == set()
-    assert [row for row in Policy(tmp_path, rules).validated() if "defaults beyond" in row] == [
-        f"tenants/overrides: enforce prod refuses defaults beyond the limit on {RATE}"]
+    assert [row for row in Policy(tmp_path, rules).validated() if "defaults with" in row] == [
+        f"tenants/overrides: enforce prod refuses defaults with {RATE} above the maximum"]
 
 
 def test_the_hint_beside_a_wildcard_lowers_the_default(tmp_path):

@@ -69,6 +69,7 @@ def test_each_refuses_no_chart_for_what_is_not_its_purpose(name, flags, tmp_path
 def test_prometheus_only_has_the_rules_of_the_default_policy():
     default = yaml.safe_load(run("policy", "default").stdout)
     merged = yaml.safe_load(run("policy", "validate", "--print", FOLDER / "prometheus-only.yaml").stdout)
+    default["services"] = [rule for rule in default["services"] if rule.get("mode") != "off"]
     assert merged.items() >= {**default, "tenants": [], "configs": []}.items()
 
 

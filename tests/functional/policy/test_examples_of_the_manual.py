@@ -47,6 +47,10 @@ def keeping(retention):
     return rate(5, compaction={"block_retention": retention})
 
 
+def with_dimension(name):
+    return tenants({"a": rate(5, metrics_generator={"processors": ["span-metrics"], "processor": {"span_metrics": {"dimensions": [name]}}})})
+
+
 def config(backend, version):
     text = f"storage: {{trace: {{backend: {backend}, local: {{path: /var/tempo}}, s3: {{bucket: a, endpoint: s3.example.com}}}}}}"
     return config_map({"tempo.yaml": text}, with_labels({"app.kubernetes.io/version": version}))
@@ -91,6 +95,7 @@ WRITES = {
     "policy-tenants.md: Tenants": (tenants({"*": 5, "team-a": 5}), tenants({"*": 5, "team-test-a": 5}), "tenants/name-denied"),
     "policy-tenants.md: A team's own tenant": (tenants({"tempo": 5}), tenants({"shop": 5}), "tenants/name-not-allowed"),
     "policy-tenants.md: limits": (tenants({"shop": rate(100, **HEADER)}), tenants({"search": 51}), "tenants/above-maximum"),
+    "policy-tenants.md: limits 2": (with_dimension("http.method"), with_dimension("http.url"), "tenants/value-not-allowed"),
     "policy-tenants.md: Tenants without an entry": (config("s3", "2.10.8"), config("s3", "3.0.3"), "configmap/defaults-above-limit"),
     "policy-tenants.md: Who may change what": (
         (tenants({"a": 15}), tenants({"a": 10}), PROVISIONER), (tenants({"a": 16}), tenants({"a": 10}), PROVISIONER),

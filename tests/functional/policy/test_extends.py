@@ -11,6 +11,7 @@ from support.program import ROOT, run, wait_until
 EXTENDS = "extends: default\n"
 LIMIT = "tenants:\n- name: overrides\n  limits:\n  - {path: ingestion.rate_limit_bytes, max: 50000000}\n"
 DEFAULT = yaml.safe_load(run("policy", "default").stdout)
+DEFAULT["services"] = [rule for rule in DEFAULT["services"] if rule.get("mode") != "off"]
 DATA = ROOT / "tests" / "policy" / "data"
 
 
@@ -102,15 +103,15 @@ def test_the_mode_of_the_file_caps_inherited_modes(policy, written, tenants, con
     (EXTENDS + EXTENDS, "4:10: duplicate key 'extends'"),
     (EXTENDS + LIMIT.replace("limits", "limts"), "6:3: unknown key 'limts'; did you mean 'limits'?"),
     (EXTENDS + LIMIT.replace("_bytes", "_byte"), "7:12: unknown field 'ingestion.rate_limit_byte'"),
-    (EXTENDS + LIMIT.replace("overrides", "overides"), "5:9: no rule 'overides' is inherited in tenants; did you mean 'overrides'?"),
-    (EXTENDS + LIMIT + "- {name: overrides, ratchet: false}\n", "8:10: duplicate rule name 'overrides'"),
-    (EXTENDS + "services: [{name: gatway, mode: off}]\n", "4:19: no rule 'gatway' is inherited in services"),
+    (EXTENDS + LIMIT.replace("overrides", "overides"), "5:9: the new rule 'overides' needs a selector; did you mean 'overrides'?"),
+    (EXTENDS + LIMIT + "- {name: overrides, ratchet: false}\n", "8:4: duplicate rule name 'overrides'"),
+    (EXTENDS + "services: [{name: gatway, mode: off}]\n", "4:19: the new rule 'gatway' needs a selector"),
     (EXTENDS + "services: [{name: gateway, mode: off, prts: []}]\n", "4:39: unknown key 'prts'"),
     (EXTENDS + "services: [{name: config, selector: {}, annotations: {}}]\n", "3:10: duplicate rule name 'config'"),
     (EXTENDS + "tempo: {expandEnv: true, expandEnv: false}\n", "4:26: duplicate key 'expandEnv'"),
     (EXTENDS + "mode:\n", "4:1: key 'mode' has no value"),
-    (EXTENDS + "exempt: [a]\n", "4:10: must be a mapping"),
-    (EXTENDS + "recognize: {charts: [tempo-1.2.3]}\n", "4:22: must be the name of a chart without a version")])
+    (EXTENDS + "exempt: [a]\n", "4:10: 'exempt' must be a mapping"),
+    (EXTENDS + "recognize: {charts: [tempo-1.2.3]}\n", "4:22: an item of 'charts' must be the name of a chart without a version")])
 def test_an_error_points_at_the_users_line(policy, written, expected):
     done = run("policy", "validate", policy(written))
     assert done.returncode == 1

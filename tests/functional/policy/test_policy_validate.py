@@ -55,7 +55,7 @@ def owners(*filters):
     ({"types": ["LoadBalancer"]}, {"headless": True}), ({"chart": "tempo"}, {"chart": "tempo-distributed"}),
     ({"skipWhenLabel": {"team": "a*"}}, {"selector": {"matchLabels": {"team": "ab"}}})])
 def test_only_rules_that_can_meet_are_in_conflict(validated, first, second):
-    assert "warning:" not in validated(owners(first, second)) and "warning:" in validated(owners(first, {}))
+    assert "warning:" not in validated(owners(first, second)) and "warning:" in validated(owners({}, first))
 
 
 def test_the_output_grows_as_the_policy_does(validated):

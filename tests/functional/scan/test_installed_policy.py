@@ -67,7 +67,7 @@ def test_a_scan_shows_what_it_would_add_and_why_it_leaves_a_service_alone(api):
     api.store(querier(), odd, *webhook("system", "commonAnnotations: {team: tracing, token: {fromFile: token}}"))
     said = api.scan("--policy", "installed").stdout.decode()
     assert "team=tracing, token=<from file token> on querier" in said
-    assert "/odd: rule 'component-metrics' needs a TCP port named http-metrics" in said
+    assert "/odd: it gets no annotations for Prometheus, because its port 3200 is not named http-metrics" in said
 
 
 def test_an_exact_value_is_read_from_that_secret_or_the_scan_says_why_not(api):

@@ -97,7 +97,7 @@ def test_an_answer_that_differs_from_what_is_installed_is_said_so(api, pod, serv
 def test_another_error_is_no_test_and_leaves_the_rows(api, fault):
     api.on_dry_run = fault
     assert outcome(api) == ("not tested", "not known", [True])
-    assert report_of(api, INSTALLED)["verdict"]["reasons"][-1] == "Every namespace is ready."
+    assert "Every namespace is ready." in report_of(api, INSTALLED)["verdict"]["reasons"]
 
 
 @pytest.mark.parametrize(("image", "label", "result"), [

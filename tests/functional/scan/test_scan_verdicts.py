@@ -90,7 +90,7 @@ def test_a_mounted_file_without_labels_is_unguarded_and_not_denied(api):
     done = api.scan()
     assert done.returncode == 1
     assert re.search(r"ConfigMap tempo/runtime:.* unguarded", done.stdout.decode()) and b"0 denied" in done.stdout
-    assert b"kubectl -n tempo label configmap runtime app.kubernetes.io/name=tempo --overwrite\n" in done.stdout
+    assert b"kubectl -n tempo label configmap runtime app.kubernetes.io/name=tempo\n" in done.stdout
 
 
 @pytest.mark.parametrize(("flag", "selector", "is_left_out"), [

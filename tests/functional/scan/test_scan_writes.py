@@ -5,6 +5,7 @@ import json
 import pytest
 from fake_api_server import FakeApiServer, Handler, Scanner, status
 from stored_objects import GOOD, MISSPELT, TEMPO, codes, monitor, overrides, querier, report_of
+from support.without_chart import own_files, own_workload
 
 WRITES = "tempo_admission_api_writes_total"
 
@@ -145,3 +146,11 @@ def test_gauges_and_reports_count_the_violations_that_the_list_has_no_room_for(a
         assert scanner.metric("tempo_admission_scan_findings", severity="error") == 250
         assert scanner.metric("tempo_admission_scan_finding_codes", code="tenants/above-maximum") == 250
         assert scanner.metric("tempo_admission_scan_findings", severity="warning") == report["summary"]["warn"]
+
+
+def test_a_report_quotes_nothing_of_the_policy(api, policy):
+    api.store(own_files(), own_workload())
+    rules = policy("extends: default\nexempt: {users: [firefighter]}\ntenants: [{name: overrides, allowedChangers: [operator-on-duty]}]")
+    printed, written = api.scan("--reports", "--policy", rules).stdout.decode(), json.dumps(api.reports)
+    assert "scan/unguarded" in written
+    assert all(name in printed and name not in written for name in ("firefighter", "operator-on-duty"))

@@ -159,3 +159,21 @@ def test_no_scrape_is_sent_to_a_port_that_tempo_is_told_to_leave():
     config = built.config_map({"tempo.yaml": "server: {http_listen_port: 8080}\nstorage: {trace: {backend: gcs, gcs: {bucket_name: a}}}\n"})
     report = run("check", "-", stdin=yaml.safe_dump_all([config, built.workload(), built.service()])).stdout.decode()
     assert "set 'server.http_listen_port' to 3200" in report and not re.search(r"hint:.*8080", report)
+
+
+def twin_services(*modifiers):
+    headless = (built.named("a-twin"), built.with_spec(clusterIP="None"), built.with_labels({"prometheus.io/service-monitor": "false"}))
+    return [built.service(*headless, *modifiers), built.service(*modifiers), built.workload()]
+
+
+def test_the_only_monitor_is_narrowed_and_not_removed():
+    objects = [*twin_services(built.with_annotations({SCRAPE: "false"})), monitor("all", built.TEMPO)]
+    assert hints(checked(objects)) == ["narrow the selector of ServiceMonitor all, so that it leaves out Service a-twin"]
+
+
+def test_a_value_that_the_chart_gives_to_both_services_is_removed(admitted):
+    of_chart = built.with_labels({"helm.sh/chart": "tempo-2.4.0"})
+    report = checked(twin_services(of_chart, built.with_annotations({SCRAPE: "true"})))
+    advice, = set(hints(report, {"manifest/scraped-twice", "service/different-value"}))
+    assert advice.endswith(f"remove {SCRAPE} from the chart's value service.annotations")
+    assert [one["metadata"]["annotations"][SCRAPE] for one in admitted(twin_services(of_chart))[:2]] == ["false", "true"]

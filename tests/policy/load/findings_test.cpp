@@ -43,9 +43,9 @@ TEST(LoadSuppressions, WantsACodeThatExistsAndAReason) {
               ElementsAre(HasSubstr("did you mean 'overrides/no-rate-limit'?")));
   EXPECT_THAT(errors_of_one("code: overrides/no-rate-limit"), ElementsAre("missing key 'reason'"));
   EXPECT_THAT(errors_of_one("code: overrides/no-rate-limit, reason: ''"),
-              ElementsAre("must say why"));
+              ElementsAre("'reason' must say why"));
   EXPECT_THAT(errors_of_one("code: overrides/no-rate-limit, reason: x, until: soon"),
-              ElementsAre("must be a date"));
+              ElementsAre("'until' must be a date"));
 }
 
 TEST(LoadSeverities, SendsOffToTheSuppressions) {

@@ -113,10 +113,11 @@ TEST_EACH_ROW(Preset, LoadsWithoutAWarningAndOnlyRecommendedEnforcesEverything) 
   ASSERT_TRUE(loaded.has_value());
   EXPECT_TRUE(loaded->warnings.empty());
   const Mode lowest = GetParam() == "recommended" ? Mode::enforce : Mode::warn;
-  for (const auto& rule : loaded->policy.rules())
-    EXPECT_EQ(rule.mode,
-              rule.section == "configs" || rule.name == "operator" ? lowest : Mode::enforce)
-        << rule.name;
+  for (const auto& rule : loaded->policy.rules()) {
+    const Mode usual =
+        rule.section == "configs" || rule.name == "operator" ? lowest : Mode::enforce;
+    EXPECT_EQ(rule.mode, rule.name == "http-port-metrics" ? Mode::off : usual) << rule.name;
+  }
 }
 
 TEST_EACH_ROW(Preset, JudgesAlikeWhetherItIsLoadedOrExtended) {

@@ -1,0 +1,98 @@
+"""A labelled Service with Tempo's HTTP port is annotated, or is told why not."""
+
+import itertools
+import json
+
+import pytest
+from guarded_cluster import GuardedCluster
+from reviews import annotations_added, review
+from support.objects import TEMPO, in_namespace, named, with_annotations, with_labels, with_spec
+from support.program import check_json, run
+from support.without_chart import own_service
+
+RELEASED = "extends: recommended\n"
+TURNED_ON = RELEASED + "services: [{name: http-port-metrics}]\n"
+HEADLESS = with_spec(clusterIP="None")
+
+
+def labelled(*modifiers):
+    return own_service(with_labels(TEMPO), *modifiers)
+
+
+@pytest.fixture
+def answer(policy):
+    def ask(rules, service, phase="validate"):
+        done = run("review", "--phase", phase, "--policy", policy(rules), stdin=review(service))
+        assert done.stdout, done.stderr
+        return json.loads(done.stdout)["response"]
+    return ask
+
+
+@pytest.mark.parametrize("rules", [RELEASED, TURNED_ON])
+def test_exactly_one_of_the_two_happens_and_only_once(certs, tmp_path, rules):
+    ports = [([{"port": 3100}], "3100"), ([{"name": "a", "port": 80, "targetPort": 3200}], "3200"),
+             ([{"name": "a", "port": 3100}, {"name": "b", "port": 3200, "targetPort": "web"}], "3200"),
+             ([{"name": "a", "port": 3200, "targetPort": 80}], "80"),
+             ([{"name": "a", "port": 3200, "targetPort": 4318}, {"name": "b", "port": 81, "targetPort": 3200}], "3200"),
+             ([{"name": "http", "port": 4318}], None), ([{"port": 3200, "protocol": "UDP"}], None)]
+    with GuardedCluster(certs, tmp_path, rules) as cluster:
+        for (listed, number), address, is_stored in itertools.product(ports, ["None", None], [False, True]):
+            form = with_spec(ports=listed, clusterIP=address)
+            cluster.stored.clear()
+            if is_stored:
+                assert not cluster.write(own_service(form)).warnings
+            warnings = cluster.write(labelled(form)).warnings
+            annotated = cluster.stored["spans"]["metadata"].get("annotations", {}).get("prometheus.io/port")
+            assert annotated == (number if rules == TURNED_ON and not address else None)
+            if number and not annotated:
+                assert warnings[-1].endswith(f"annotate service spans prometheus.io/scrape=true prometheus.io/port={number}")
+                assert "scrape=false" in warnings[0] and ("{name: http-port-metrics}" in warnings[-1]) == (not address)
+            else:
+                assert not warnings
+            assert not cluster.write(labelled(form, with_labels({"edited": "again"}))).warnings
+
+
+@pytest.mark.parametrize("rules", [RELEASED, TURNED_ON])
+@pytest.mark.parametrize("exception", [
+    with_labels({"helm.sh/chart": "tempo-1.24.4"}), with_labels({"helm.sh/chart": "tempo-distributed-2.26.2"}),
+    with_labels({"helm.sh/chart": "grafana-tempo-5.0.3"}), with_labels({"app.kubernetes.io/managed-by": "tempo-operator"}),
+    with_annotations({"prometheus.io/scrape": "false"}), in_namespace("kube-system"), with_spec(type="ExternalName")])
+def test_charts_the_operator_and_opt_outs_get_neither(answer, rules, exception):
+    assert "patch" not in answer(rules, labelled(exception), "mutate")
+    assert "warnings" not in answer(rules, labelled(exception, HEADLESS))
+
+
+@pytest.mark.parametrize("change", [
+    "mode: audit", "services: [{name: component-metrics, mode: 'off'}]", "services: [{name: http-port-metrics, mode: 'off'}]",
+    "services: [{name: component-metrics, skipWhenLabel: {app: spans}}]", "services: [{name: http-port-metrics, namespaces: [other]}]",
+    "suppressions: [{code: service/not-scraped, reason: static jobs}]"])
+def test_a_policy_that_wants_no_annotations_there_is_silent(answer, change):
+    assert "warnings" not in answer(RELEASED + change, labelled())
+
+
+def test_the_line_follows_the_mode_of_the_policy(answer):
+    assert "patch" not in answer(TURNED_ON + "mode: audit", labelled(), "mutate")
+
+
+def test_the_longest_names_keep_the_command(answer):
+    assert answer(RELEASED, labelled(named("s" * 63), in_namespace("n" * 63)))["warnings"][-1].endswith("port=3200")
+
+
+def test_a_released_rule_of_that_name_inherits_nothing(answer):
+    own = RELEASED + "services: [{name: http-port-metrics, selector: {matchLabels: {app: spans}}, annotations: {a: b}}]"
+    assert set(annotations_added(answer(own, own_service(HEADLESS), "mutate"))) == {"a"}
+    assert "patch" not in answer(RELEASED + "configs: [{name: http-port-metrics, names: [a], key: b}]", labelled(), "mutate")
+
+
+def test_check_has_the_same_cure_and_leads_to_no_other_port():
+    def left_out(service):
+        return check_json("-", stdin=json.dumps(service))[1]["unselectedServices"][0]
+
+    assert left_out(labelled())["hint"].endswith("prometheus.io/port=3200")
+    assert "http-metrics" not in str(left_out(labelled(with_spec(ports=[{"name": "otlp", "port": 4317}]))))
+
+
+@pytest.mark.parametrize(("ports", "template"), [("0", "1"), ("65536", "1"), ("1", "0"), ("1", "3200x"), ("1", "1 70000"), ("1", "")])
+def test_a_number_that_no_port_has_is_an_error(policy, ports, template):
+    rule = f"services: [{{name: a, selector: {{}}, ports: [{ports}], annotations: {{a: '{{{{ port {template} }}}}'}}}}]"
+    assert b"65535" in run("policy", "validate", policy(rule)).stdout
