@@ -80,6 +80,13 @@ policy::LoadOptions load_options_for(const PolicyChoice& choice) {
   return options;
 }
 
+StackedValues stacked(const PolicyText& text) {
+  StackedValues files;
+  files.add(text.name, text.yaml);
+  for (const PolicyText& later : text.later_values) files.add(later.name, later.yaml);
+  return files;
+}
+
 }  // namespace
 
 Result<PolicyText> read_policy_text(const std::string& source, FileKind kind) {
@@ -103,9 +110,7 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
     return value;
   };
 
-  StackedValues files;
-  files.add(text.name, text.yaml);
-  for (const PolicyText& later : text.later_values) files.add(later.name, later.yaml);
+  const StackedValues files = stacked(text);
   auto loaded = text.later_values.empty() ? policy::load_policy(text.yaml, options)
                                           : policy::load_merged_values(files.texts(), options);
   if (!loaded) {

@@ -16,7 +16,7 @@ CATALOG = (ROOT / "include/tempo_admission/catalog/findings.inc").read_text()
 SUPPRESSIBLE = re.findall(r'"((?:env|overrides|declared|values|configmap|tenants|change)/[\w-]+)",\s*(?:warning|error)', CATALOG)
 # These are about a whole file, about its writer, or about all tenants at once. Only one valid name is reserved.
 OF_NO_TENANT = {
-    "configmap": "bad-copy bad-record defaults-above-limit leaves-rule not-base64 not-read overrides-not-read "
+    "configmap": "bad-copy bad-record defaults-above-limit leaves-rule not-base64 not-read other-key overrides-not-read "
                  "plaintext-credential unpacks-too-large",
     "declared": "more-documents reserved-name unknown-backend unknown-policy unknown-tenant wildcard-realm",
     "env": "open-reference yaml-syntax",
