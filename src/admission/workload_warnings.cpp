@@ -58,13 +58,6 @@ bool speaks_for_release(const Workload& workload) {
   });
 }
 
-// Returns whether the code is about a pod's volumes, ports, probes or arguments.
-bool is_about_own_pod(std::string_view code) {
-  return is_one_of(code, {code::config_unkept_path.code, code::config_unwritable_path.code,
-                          code::config_closed_port.code, code::manifest_health_check.code,
-                          code::manifest_swallowed_flag.code, code::manifest_memory_ballast.code});
-}
-
 // Returns whether the container's probes look as a chart makes them for all components: the
 // container belongs to a release, no flag moves its HTTP port, and it declares every probed port.
 bool has_standard_probes(const discovery::Container& container) {
@@ -72,14 +65,6 @@ bool has_standard_probes(const discovery::Container& container) {
   const auto is_declared = [&](const ExposedPort& port) { return container.declares(port.number); };
   return !container.release.empty() && !process.may_set(tempo::http_port_flag) &&
          std::ranges::all_of(process.probed_ports, is_declared);
-}
-
-// Returns whether the finding keeps spans or queries from working.
-bool is_outage(const MountedFinding& finding) {
-  return is_one_of(finding.code,
-                   {code::config_unexpanded_env.code, code::config_unreachable_receiver.code,
-                    code::config_closed_port.code, code::config_broken_ring.code,
-                    code::config_kafka_partitions.code, code::config_metrics_window.code});
 }
 
 // Returns whether a default for tenants, such as their ingestion rate, breaks a limit of the
@@ -177,8 +162,8 @@ class ReleaseWarnings {
   // Returns whether the finding may come from this write. The previous tempo.yaml is gone by now,
   // so both verdicts use the current file. A new mistake in that file therefore looks old.
   [[nodiscard]] bool may_be_new(const MountedFinding& finding) const {
-    // The new file may have caused the outage, which is worth the risk of repeating a warning.
-    if (rolls_for_new_file() && is_outage(finding)) return true;
+    // The new file may have caused an outage, which is worth the risk of repeating a warning.
+    if (rolls_for_new_file() && find_finding(finding.code)->may_disrupt) return true;
 
     // The old Tempo may reject the current file, as in an upgrade from Tempo 2 to 3. The old
     // verdict is then incomplete, and a comparison would repeat old warnings.
@@ -201,7 +186,7 @@ class ReleaseWarnings {
     // If standard probes fail, the distributor's probes fail too.
     if (finding.detail == Detail::probes_closed_port)
       return !std::ranges::all_of(workload_.containers(), has_standard_probes);
-    if (is_about_own_pod(finding.code)) return true;
+    if (find_finding(finding.code)->is_about_pod) return true;
     // Only the components that read from Kafka show a mistake in its partitions.
     if (finding.code == code::config_kafka_partitions.code) return true;
     return is_new_workload() ? is_caused_by_added_component(finding)

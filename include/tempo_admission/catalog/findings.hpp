@@ -2,6 +2,7 @@
 // make a diagnostic. Knows nothing of when a finding applies.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -46,6 +47,20 @@ struct FindingInfo {
   bool is_about_absence = false;    // values that were not read may remove it, whatever its cause
   bool needs_all_values = false;    // what one values file lacks for it, another one may add
   bool is_about_update = false;     // only an update or a deletion shows it
+  // It breaks `limits`, `allowedFields`, `tenantIds`, `maxTenants` or `maxChange`, which an undo
+  // may do. The protections against a writer, a removal or a change of a field are no limits.
+  bool breaks_a_limit = false;
+  // Raising its severity refuses nothing more. It depends on a pod as well as on the file, or is
+  // about the handling of the request itself.
+  bool is_only_advice = false;
+  bool is_about_pod = false;  // about its volumes, ports, probes or arguments
+  // Spans or queries may fail, so the warning is repeated whenever pods roll for a new tempo.yaml.
+  bool may_disrupt = false;
+  // It is about the shape of the file, as all of yaml/ and env/ are, and so holds for a Tempo that
+  // is newer than the records. A rule about values may have been relaxed there.
+  bool is_about_shape = false;
+  // Whether it can be about one tenant, if the other codes with its prefix differ in that.
+  std::optional<bool> may_have_tenant = std::nullopt;
 
   // Tempo refuses the file or crashes: always an error, whatever a policy says.
   [[nodiscard]] constexpr bool stops_tempo() const {

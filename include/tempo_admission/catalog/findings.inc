@@ -39,21 +39,24 @@ FINDING(env_yaml_syntax, "env/yaml-syntax", error,
 FINDING(env_whole_tenant, "env/whole-tenant", error,
         "a reference in place of a whole tenant: if it expands to nothing, running pods crash")
 
-FINDING(overrides_unknown_field, "overrides/unknown-field", refused, "an unknown field")
+FINDING(overrides_unknown_field, "overrides/unknown-field", refused, "an unknown field",
+        .is_about_shape = true)
 FINDING(overrides_field_of_other_version, "overrides/field-of-other-version", refused,
-        "a field that only another version of Tempo has")
+        "a field that only another version of Tempo has", .is_about_shape = true)
 FINDING(overrides_misplaced_field, "overrides/misplaced-field", refused,
-        "a field in the wrong section")
-FINDING(overrides_foreign_field, "overrides/foreign-field", refused, "a limit of Loki or Mimir")
-FINDING(overrides_wrong_type, "overrides/wrong-type", refused, "a value of the wrong type")
+        "a field in the wrong section", .is_about_shape = true)
+FINDING(overrides_foreign_field, "overrides/foreign-field", refused, "a limit of Loki or Mimir",
+        .is_about_shape = true)
+FINDING(overrides_wrong_type, "overrides/wrong-type", refused, "a value of the wrong type",
+        .is_about_shape = true)
 FINDING(overrides_duplicate_key, "overrides/duplicate-key", refused, "a duplicate key in a mapping",
-        .cause = Cause::duplicate)
+        .cause = Cause::duplicate, .is_about_shape = true)
 FINDING(overrides_null_tenant, "overrides/null-tenant", fatal_load,
-        "an empty tenant: running pods crash when they reload the file")
+        "an empty tenant: running pods crash when they reload the file", .is_about_shape = true)
 FINDING(overrides_legacy_format, "overrides/legacy-format", refused,
-        "the flat format, in a version of Tempo that refuses it")
+        "the flat format, in a version of Tempo that refuses it", .is_about_shape = true)
 FINDING(overrides_mixed_formats, "overrides/mixed-formats", refused,
-        "the flat and the scoped format in one file")
+        "the flat and the scoped format in one file", .is_about_shape = true)
 FINDING(overrides_histogram_mode, "overrides/histogram-mode", refused, "an unknown histogram mode")
 FINDING(overrides_span_name_sanitization, "overrides/span-name-sanitization", refused,
         "an unknown span name sanitization mode")
@@ -131,20 +134,22 @@ FINDING(overrides_unexpanded_env, "overrides/unexpanded-env", warning,
 FINDING(overrides_foreign_org_id, "overrides/foreign-org-id", warning,
         "remote-write headers with another tenant's `X-Scope-OrgID`")
 FINDING(overrides_second_document, "overrides/second-document", warning,
-        "a second YAML document, which Tempo does not read")
+        "a second YAML document, which Tempo does not read", .may_have_tenant = false)
 FINDING(overrides_apply_limit, "overrides/apply-limit", warning,
-        "close to the 256 KiB that client-side `kubectl apply` can store")
+        "close to the 256 KiB that client-side `kubectl apply` can store", .may_have_tenant = false)
 FINDING(overrides_configmap_limit, "overrides/configmap-limit", warning,
-        "close to the 1 MiB that a ConfigMap can hold")
+        "close to the 1 MiB that a ConfigMap can hold", .may_have_tenant = false)
 
-FINDING(config_unknown_field, "config/unknown-field", refused, "an unknown field in tempo.yaml")
-FINDING(config_wrong_type, "config/wrong-type", refused, "a value of the wrong type in tempo.yaml")
+FINDING(config_unknown_field, "config/unknown-field", refused, "an unknown field in tempo.yaml",
+        .is_about_shape = true)
+FINDING(config_wrong_type, "config/wrong-type", refused, "a value of the wrong type in tempo.yaml",
+        .is_about_shape = true)
 FINDING(config_duplicate_key, "config/duplicate-key", refused, "a duplicate key in tempo.yaml",
-        .cause = Cause::duplicate)
+        .cause = Cause::duplicate, .is_about_shape = true)
 FINDING(config_invalid_block, "config/invalid-block", refused, "fields of tempo.yaml that conflict")
 FINDING(config_dies_on_null, "config/dies-on-null", fatal_load,
         "a null that crashes Tempo while it loads tempo.yaml",
-        .is_about_absence = true)
+        .is_about_absence = true, .is_about_shape = true)
 FINDING(config_dedicated_column, "config/dedicated-column", fatal_start,
         "a dedicated column in storage.trace with an unknown name, type or scope")
 FINDING(config_interval, "config/interval", fatal_start,
@@ -161,7 +166,7 @@ FINDING(config_empty_value, "config/empty-value", fatal_start,
         .is_about_absence = true)
 FINDING(config_legacy_overrides_disabled, "config/legacy-overrides-disabled", fatal_start,
         "overrides in the flat format, with which Tempo 3.0 does not start",
-        .cause = Cause::forbidden)
+        .cause = Cause::forbidden, .is_about_shape = true)
 FINDING(config_endpoint, "config/endpoint", fatal_start,
         "an S3 endpoint or a listen address in a form that Tempo cannot use")
 FINDING(config_newer_field, "config/newer-field", warning,
@@ -191,7 +196,8 @@ FINDING(config_native_aws_auth, "config/native-aws-auth", warning,
         "`native_aws_auth_enabled`, which Tempo ignores")
 FINDING(config_legacy_cache, "config/legacy-cache", warning, "the deprecated `storage.trace.cache`")
 FINDING(config_metrics_window, "config/metrics-window", warning,
-        "metrics queries ask live-stores or generators for more than they keep")
+        "metrics queries ask live-stores or generators for more than they keep",
+        .may_disrupt = true)
 FINDING(config_span_logging, "config/span-logging", warning, "received or discarded spans are logged")
 FINDING(config_mcp_server, "config/mcp-server", warning,
         "the MCP server is enabled: traces may reach a language model")
@@ -222,19 +228,22 @@ FINDING(config_bare_duration, "config/bare-duration", warning,
 FINDING(config_invalid_receiver, "config/invalid-receiver", fatal_start,
         "a receiver with which the distributor does not start")
 FINDING(config_unreachable_receiver, "config/unreachable-receiver", warning,
-        "a receiver that other pods cannot reach")
+        "a receiver that other pods cannot reach", .may_disrupt = true)
 FINDING(config_closed_port, "config/closed-port", warning,
         "a Service, a probe or a published port targets a port that Tempo does not listen on",
-        .otherwise = "error if an update makes the probes of ready pods fail")
+        .otherwise = "error if an update makes the probes of ready pods fail",
+        .is_only_advice = true, .is_about_pod = true, .may_disrupt = true)
 FINDING(config_idle_generator, "config/idle-generator", warning,
         "a metrics-generator that is partly configured, and makes no metrics")
 FINDING(config_incomplete_storage, "config/incomplete-storage", warning,
         "storage without a backend, directory, bucket or endpoint: Tempo needs a flag to start",
         .cause = Cause::missing)
 FINDING(config_broken_ring, "config/broken-ring", warning,
-        "pods that do not find each other, or too few ingesters: traces are refused")
+        "pods that do not find each other, or too few ingesters: traces are refused",
+        .may_disrupt = true)
 FINDING(config_unexpanded_env, "config/unexpanded-env", warning,
-        "`${NAME}` in a tempo.yaml that a container reads without `-config.expand-env`")
+        "`${NAME}` in a tempo.yaml that a container reads without `-config.expand-env`",
+        .is_only_advice = true, .may_disrupt = true)
 FINDING(config_scheduler_retention, "config/scheduler-retention", warning,
         "a retention that is set for the scheduler, although the workers delete the blocks")
 FINDING(config_bucket_in_endpoint, "config/bucket-in-endpoint", warning,
@@ -246,11 +255,14 @@ FINDING(config_udp_without_tenant, "config/udp-without-tenant", warning,
 FINDING(config_redis_mode, "config/redis-mode", warning,
         "a Redis whose addresses do not fit `single_node`: the cache may fail")
 FINDING(config_kafka_partitions, "config/kafka-partitions", warning,
-        "live-stores, block-builders and Kafka's partitions whose numbers do not fit together")
+        "live-stores, block-builders and Kafka's partitions whose numbers do not fit together",
+        .is_only_advice = true, .may_disrupt = true)
 FINDING(config_unkept_path, "config/unkept-path", warning,
-        "a directory with traces that is not on the container's volume")
+        "a directory with traces that is not on the container's volume", .is_only_advice = true,
+        .is_about_pod = true)
 FINDING(config_unwritable_path, "config/unwritable-path", warning,
-        "a directory that Tempo's user may be unable to write")
+        "a directory that Tempo's user may be unable to write", .is_only_advice = true,
+        .is_about_pod = true)
 
 FINDING(declared_wrong_type, "declared/wrong-type", error, "a value of the wrong type")
 FINDING(declared_unknown_field, "declared/unknown-field", error, "an unknown field")
@@ -258,7 +270,7 @@ FINDING(declared_missing_field, "declared/missing-field", error, "a required fie
 FINDING(declared_unrendered_template, "declared/unrendered-template", error,
         "an unrendered `{{ ... }}` template")
 FINDING(declared_more_documents, "declared/more-documents", warning,
-        "a second YAML document, which nothing reads")
+        "a second YAML document, which nothing reads", .may_have_tenant = false)
 FINDING(declared_bad_name, "declared/bad-name", error,
         "a name that Tempo, the admin API or Kubernetes refuses")
 FINDING(declared_shell_metacharacter, "declared/shell-metacharacter", error,
@@ -309,11 +321,13 @@ FINDING(declared_secret_in_clear, "declared/secret-in-clear", error,
 
 FINDING(values_ignored_key, "values/ignored-key", warning,
         "Helm values: a key that this version of the chart does not read",
-        .otherwise = "error if it is meant to hold tenants")
+        .otherwise = "error if it is meant to hold tenants", .may_have_tenant = false)
 FINDING(values_one_string, "values/one-string", warning,
-        "Helm values: tenants as one string, which only old charts render as a file")
+        "Helm values: tenants as one string, which only old charts render as a file",
+        .may_have_tenant = false)
 FINDING(values_second_document, "values/second-document", warning,
-        "Helm values: values in several documents, of which Helm 3 reads only the first")
+        "Helm values: values in several documents, of which Helm 3 reads only the first",
+        .may_have_tenant = false)
 FINDING(values_changed_key, "values/changed-key", warning,
         "Helm values: a key that Helm changes because YAML does not read it as a string")
 FINDING(values_changed_value, "values/changed-value", warning,
@@ -335,7 +349,8 @@ FINDING(annotation_deprecated, "annotation/deprecated", warning,
         "a deprecated or removed annotation or value")
 
 FINDING(service_would_patch, "service/would-patch", warning,
-        "modes `warn` and `audit`: an annotation that `enforce` would add or update")
+        "modes `warn` and `audit`: an annotation that `enforce` would add or update",
+        .is_only_advice = true)
 FINDING(service_missing_annotation, "service/missing-annotation", warning,
         "`/validate`: an annotation of the rule is missing", .cause = Cause::missing,
         .otherwise = "error if the rule has `required: true`")
@@ -348,14 +363,16 @@ FINDING(service_annotations_too_large, "service/annotations-too-large", warning,
 FINDING(service_scrapes_memberlist, "service/scrapes-memberlist", warning,
         "Prometheus would scrape port 7946, which does not speak HTTP")
 FINDING(service_not_scraped, "service/not-scraped", warning,
-        "a Service with Tempo's HTTP port that gets no annotations for Prometheus")
+        "a Service with Tempo's HTTP port that gets no annotations for Prometheus",
+        .is_only_advice = true)
 FINDING(service_malformed_metadata, "service/malformed-metadata", warning,
-        "labels or annotations that are not a map of strings; the Service is left alone")
+        "labels or annotations that are not a map of strings; the Service is left alone",
+        .is_only_advice = true)
 
 FINDING(configmap_not_base64, "configmap/not-base64", error,
-        "a key of `binaryData` is not valid base64")
+        "a key of `binaryData` is not valid base64", .may_have_tenant = false)
 FINDING(configmap_not_gzip, "configmap/not-gzip", refused,
-        "the key ends in `.gz`, but its content is not gzip")
+        "the key ends in `.gz`, but its content is not gzip", .may_have_tenant = false)
 FINDING(configmap_gzip_unsupported, "configmap/gzip-unsupported", refused,
         "a gzip file for a Tempo older than 2.7, which does not unpack it")
 FINDING(configmap_empty_gzip, "configmap/empty-gzip", refused,
@@ -365,7 +382,8 @@ FINDING(configmap_unpacks_too_large, "configmap/unpacks-too-large", error,
 FINDING(configmap_single_tenant, "configmap/single-tenant", warning,
         "tenants in a Tempo whose `multitenancy_enabled` is off")
 FINDING(configmap_overrides_not_read, "configmap/overrides-not-read", warning,
-        "`per_tenant_override_config` in tempo.yaml does not name the file with the tenants")
+        "`per_tenant_override_config` in tempo.yaml does not name the file with the tenants",
+        .may_have_tenant = false)
 FINDING(configmap_missing_forwarder, "configmap/missing-forwarder", warning,
         "a tenant's forwarder that `distributor.forwarders` in tempo.yaml does not have")
 FINDING(configmap_defaults_lost, "configmap/defaults-lost", warning,
@@ -377,16 +395,18 @@ FINDING(configmap_plaintext_credential, "configmap/plaintext-credential", warnin
 FINDING(configmap_leaves_rule, "configmap/leaves-rule", error,
         "an update after which the policy no longer checks a file or tenants that it keeps",
         .cause = Cause::caller,
-        .is_about_update = true)
+        .is_about_update = true, .may_have_tenant = false)
 FINDING(configmap_bad_copy, "configmap/bad-copy", error,
         "a ConfigMap that is wrongly annotated as a preflight copy, or a change of that annotation",
-        .cause = Cause::caller)
+        .cause = Cause::caller, .may_have_tenant = false)
 FINDING(configmap_bad_record, "configmap/bad-record", error,
-        "a record of the last change that the webhook has not written", .cause = Cause::caller)
+        "a record of the last change that the webhook has not written", .cause = Cause::caller,
+        .may_have_tenant = false)
 FINDING(configmap_other_key, "configmap/other-key", warning,
-        "a file of Tempo under a key that no rule checks")
+        "a file of Tempo under a key that no rule checks", .is_only_advice = true,
+        .may_have_tenant = false)
 FINDING(configmap_not_read, "configmap/not-read", warning,
-        "a stored ConfigMap that the review needs could not be read")
+        "a stored ConfigMap that the review needs could not be read", .may_have_tenant = false)
 
 FINDING(tempo_version_older, "tempo/version-older", warning,
         "the version label is older than any known version; the oldest known is used")
@@ -399,57 +419,67 @@ FINDING(tempo_version_not_allowed, "tempo/version-not-allowed", error,
 FINDING(tempo_version_lowered, "tempo/version-lowered", warning,
         "an update changes the file and lowers or removes the label `app.kubernetes.io/version`")
 
-FINDING(tenants_below_minimum, "tenants/below-minimum", error, "`limits`, `retention`: a value below `min`")
-FINDING(tenants_above_maximum, "tenants/above-maximum", error, "`limits`, `retention`: a value above `max`")
+FINDING(tenants_below_minimum, "tenants/below-minimum", error, "`limits`, `retention`: a value below `min`",
+        .breaks_a_limit = true)
+FINDING(tenants_above_maximum, "tenants/above-maximum", error, "`limits`, `retention`: a value above `max`",
+        .breaks_a_limit = true)
 FINDING(tenants_unlimited, "tenants/unlimited", error,
-        "`limits`, `retention`: a value that Tempo reads as unlimited, where the policy has a `max`")
+        "`limits`, `retention`: a value that Tempo reads as unlimited, where the policy has a `max`",
+        .breaks_a_limit = true)
 FINDING(tenants_value_not_allowed, "tenants/value-not-allowed", error,
-        "`limits`: a value that is not in `allowed`, or is in `forbidden`", .cause = Cause::not_allowed)
+        "`limits`: a value that is not in `allowed`, or is in `forbidden`", .cause = Cause::not_allowed,
+        .breaks_a_limit = true)
 FINDING(tenants_placeholder, "tenants/placeholder", error,
-        "a limited value depends on the environment of Tempo, so the limit cannot be checked")
+        "a limited value depends on the environment of Tempo, so the limit cannot be checked",
+        .breaks_a_limit = true)
 FINDING(tenants_required_field, "tenants/required-field", error,
-        "`limits`: a required field is not set", .cause = Cause::missing)
+        "`limits`: a required field is not set", .cause = Cause::missing, .breaks_a_limit = true)
 FINDING(tenants_forbidden_field, "tenants/forbidden-field", error,
-        "`limits`, `allowedFields`: a field that must not be set", .cause = Cause::forbidden)
+        "`limits`, `allowedFields`: a field that must not be set", .cause = Cause::forbidden,
+        .breaks_a_limit = true)
 FINDING(tenants_pattern_mismatch, "tenants/pattern-mismatch", error,
-        "`limits`: a value that does not match `pattern`")
+        "`limits`: a value that does not match `pattern`", .breaks_a_limit = true)
 FINDING(tenants_name_charset, "tenants/name-charset", error,
-        "`tenantIds.charset`: a character that the policy does not allow")
+        "`tenantIds.charset`: a character that the policy does not allow", .breaks_a_limit = true)
 FINDING(tenants_name_length, "tenants/name-length", error,
-        "`tenantIds`: a name that is too short or too long")
+        "`tenantIds`: a name that is too short or too long", .breaks_a_limit = true)
 FINDING(tenants_name_pattern, "tenants/name-pattern", error,
-        "`tenantIds.pattern`: a name that does not match the pattern")
+        "`tenantIds.pattern`: a name that does not match the pattern", .breaks_a_limit = true)
 FINDING(tenants_name_reserved, "tenants/name-reserved", error,
-        "`tenantIds.reserved`: a reserved name")
+        "`tenantIds.reserved`: a reserved name", .breaks_a_limit = true)
 FINDING(tenants_name_not_allowed, "tenants/name-not-allowed", error,
-        "`tenantIds.allow`: a tenant that matches no allowed tenant")
+        "`tenantIds.allow`: a tenant that matches no allowed tenant", .breaks_a_limit = true)
 FINDING(tenants_name_denied, "tenants/name-denied", error,
-        "`tenantIds.deny`: a tenant that matches the list of denied tenants")
+        "`tenantIds.deny`: a tenant that matches the list of denied tenants",
+        .breaks_a_limit = true)
 FINDING(tenants_wildcard_forbidden, "tenants/wildcard-forbidden", error,
-        "`tenantIds.wildcard`: the tenant `*` is forbidden")
+        "`tenantIds.wildcard`: the tenant `*` is forbidden", .breaks_a_limit = true)
 FINDING(tenants_wildcard_required, "tenants/wildcard-required", error,
-        "`tenantIds.wildcard`: the tenant `*` is missing")
+        "`tenantIds.wildcard`: the tenant `*` is missing", .breaks_a_limit = true)
 FINDING(tenants_too_many, "tenants/too-many", error,
-        "`maxTenants`: more tenants than the policy allows")
+        "`maxTenants`: more tenants than the policy allows", .breaks_a_limit = true,
+        .may_have_tenant = false)
 FINDING(tenants_immutable_field, "tenants/immutable-field", error,
         "`changes.immutable`: a field that must not change",
         .is_about_update = true)
 FINDING(tenants_change_too_large, "tenants/change-too-large", error,
         "`changes.maxChange`: a value changes by more than the policy allows at once",
-        .is_about_update = true)
+        .is_about_update = true, .breaks_a_limit = true)
 FINDING(tenants_removed, "tenants/removed", error,
         "`changes.removalAnnotation`: a tenant is removed without the annotation that announces it",
         .is_about_update = true)
 FINDING(tenants_changer_not_allowed, "tenants/changer-not-allowed", error,
-        "`allowedChangers`: this user may not change these tenants", .cause = Cause::caller)
+        "`allowedChangers`: this user may not change these tenants", .cause = Cause::caller,
+        .may_have_tenant = false)
 FINDING(tenants_delete_protected, "tenants/delete-protected", error,
         "`deleteProtection`: deleting a ConfigMap that contains tenants", .cause = Cause::caller,
-        .is_about_update = true)
+        .is_about_update = true, .may_have_tenant = false)
 FINDING(tenants_not_compared, "tenants/not-compared", warning,
         "`changes`: the stored file could not be read, so nothing could be compared with it",
         .otherwise = "error for anyone who is not in `allowedChangers`, where set",
         .is_about_update = true)
-FINDING(tenants_more_findings, "tenants/more-findings", warning, "more findings than are reported")
+FINDING(tenants_more_findings, "tenants/more-findings", warning, "more findings than are reported",
+        .is_only_advice = true)
 
 FINDING(manifest_unreadable, "manifest/unreadable", error,
         "`check`: a file or document that cannot be read as a manifest")
@@ -470,7 +500,7 @@ FINDING(manifest_scraped_twice, "manifest/scraped-twice", warning,
 FINDING(manifest_scrape_fails, "manifest/scrape-fails", warning,
         "`check`: a target of Prometheus whose port or scheme Tempo does not serve")
 FINDING(manifest_tenant_twice, "manifest/tenant-twice", warning,
-        "`check`: a tenant in two ConfigMaps of one release")
+        "`check`: a tenant in two ConfigMaps of one release", .may_have_tenant = true)
 FINDING(manifest_shared_storage, "manifest/shared-storage", warning,
         "`check`: a Tempo that keeps traces for less time than another one on the same bucket")
 FINDING(manifest_open_gateway, "manifest/open-gateway", error,
@@ -480,15 +510,18 @@ FINDING(manifest_open_gateway, "manifest/open-gateway", error,
 FINDING(manifest_version_differs, "manifest/version-differs", warning,
         "the image of Tempo is of another version than the label of its ConfigMap or workload")
 FINDING(manifest_webhook_refuses, "manifest/webhook-refuses", error,
-        "`check`: a file that its Tempo loads, and that the webhook refuses")
+        "`check`: a file that its Tempo loads, and that the webhook refuses",
+        .may_have_tenant = true)
 FINDING(manifest_unfinished_fix, "manifest/unfinished-fix", warning,
         "`check`: a setting that `--fix` commented out and left to you")
 FINDING(manifest_unknown_flag, "manifest/unknown-flag", fatal_start,
         "a flag that the container's Tempo lacks, or whose value it cannot read")
 FINDING(manifest_swallowed_flag, "manifest/swallowed-flag", warning,
-        "a flag that Tempo ignores, because an argument before it lacks its `=`")
+        "a flag that Tempo ignores, because an argument before it lacks its `=`",
+        .is_about_pod = true)
 FINDING(manifest_memory_ballast, "manifest/memory-ballast", warning,
-        "`-mem-ballast-size-mbs` is at least the memory limit: the container is killed under load")
+        "`-mem-ballast-size-mbs` is at least the memory limit: the container is killed under load",
+        .is_about_pod = true)
 FINDING(manifest_read_only_path, "manifest/read-only-path", fatal_start,
         "`check`: a path that Tempo writes, and that no writable volume covers",
         .otherwise = "warning if Tempo may start without writing there")
@@ -501,13 +534,15 @@ FINDING(manifest_unlabelled_ring, "manifest/unlabelled-ring", warning,
 FINDING(manifest_not_headless, "manifest/not-headless", warning,
         "`check`: a Service with a cluster IP where Tempo must find each pod")
 FINDING(manifest_health_check, "manifest/health-check", warning,
-        "`check`: a health check that needs a tool, a shell or a flag which the image lacks")
+        "`check`: a health check that needs a tool, a shell or a flag which the image lacks",
+        .is_about_pod = true)
 FINDING(manifest_remote_write, "manifest/remote-write", warning,
         "`check`: the metrics-generator writes to a Prometheus that does not take it")
 FINDING(manifest_client_tls, "manifest/client-tls", warning,
         "`check`: a client and Tempo's receiver, of which only one uses TLS")
 FINDING(manifest_tenant_name, "manifest/tenant-name", warning,
-        "limits of a TempoStack under a tenant's name, where Tempo sees its ID")
+        "limits of a TempoStack under a tenant's name, where Tempo sees its ID",
+        .may_have_tenant = true)
 FINDING(manifest_unmounted_overrides, "manifest/unmounted-overrides", fatal_start,
         "a file of overrides that no volume provides", .cause = Cause::missing)
 FINDING(manifest_tokens_not_checked, "manifest/tokens-not-checked", warning,
@@ -519,9 +554,10 @@ FINDING(manifest_gateway_bypassed, "manifest/gateway-bypassed", warning,
 FINDING(manifest_user_configurable_limit, "manifest/user-configurable-limit", warning,
         "a field that the policy limits, and that Tempo's API can replace")
 FINDING(manifest_team_without_rate, "manifest/team-without-rate", warning,
-        "a declared tenant under the entry that stops undeclared ones")
+        "a declared tenant under the entry that stops undeclared ones", .may_have_tenant = true)
 FINDING(manifest_no_retry_hint, "manifest/no-retry-hint", warning,
-        "a declared tenant whose entry turns Tempo's retry hint off by omitting it")
+        "a declared tenant whose entry turns Tempo's retry hint off by omitting it",
+        .may_have_tenant = true)
 FINDING(manifest_config_not_stored, "manifest/config-not-stored", error,
         "a workload whose checksum is that of a `tempo.yaml` which is not stored")
 FINDING(manifest_leaves_policy, "manifest/leaves-policy", warning,

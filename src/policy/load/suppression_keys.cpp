@@ -18,22 +18,11 @@ namespace {
 // Returns whether a finding with this code can be about one tenant.
 // tests/functional/policy/test_suppressed_tenants.py compares this with real findings.
 bool may_have_tenant(const std::string& finding_code) {
-  // These few codes name a tenant, unlike the rest of manifest/*.
-  if (is_one_of(finding_code,
-                {code::manifest_tenant_twice.code, code::manifest_tenant_name.code,
-                 code::manifest_team_without_rate.code, code::manifest_no_retry_hint.code,
-                 code::manifest_webhook_refuses.code}))
-    return true;
-  const Globs whole_object_codes{"annotation/*",    "config/*",         "manifest/*",
-                                 "scan/*",          "service/*",        "tempo/*",
-                                 "configmap/bad-*", "configmap/*not-*", "*document*"};
-  return !matches_any(whole_object_codes, finding_code) &&
-         !is_one_of(finding_code,
-                    {code::configmap_leaves_rule.code, code::configmap_other_key.code,
-                     code::overrides_apply_limit.code, code::overrides_configmap_limit.code,
-                     code::tenants_changer_not_allowed.code, code::tenants_delete_protected.code,
-                     code::tenants_too_many.code, code::values_ignored_key.code,
-                     code::values_one_string.code});
+  const FindingInfo* row = find_finding(finding_code);
+  if (row != nullptr && row->may_have_tenant.has_value()) return *row->may_have_tenant;
+  const Globs of_whole_objects{"annotation/*", "config/*",  "manifest/*",
+                               "scan/*",       "service/*", "tempo/*"};
+  return !matches_any(of_whole_objects, finding_code);
 }
 
 // Returns whether a finding with this code can be about the setting at this path.

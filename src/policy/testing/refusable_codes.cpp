@@ -1,7 +1,6 @@
 #include "policy/testing/refusable_codes.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <string_view>
 
@@ -16,15 +15,6 @@
 
 namespace tempo_admission::policy {
 namespace {
-
-// Raising the severity of these findings refuses nothing more. They depend on a pod as well as on
-// the file, or are about the handling of the request itself.
-constexpr std::array only_advised = {
-    code::config_closed_port.code,      code::config_unexpanded_env.code,
-    code::config_unkept_path.code,      code::config_unwritable_path.code,
-    code::config_kafka_partitions.code, code::service_malformed_metadata.code,
-    code::service_would_patch.code,     code::tenants_more_findings.code,
-    code::service_not_scraped.code,     code::configmap_other_key.code};
 
 bool is_enforced(const Rule& rule) {
   return rule.mode == Mode::enforce;
@@ -54,7 +44,6 @@ bool enforces_rollouts_of(std::string_view group, const Model& model) {
 
 // Answers for the codes whose area does not tell which rule reports them.
 std::optional<bool> can_refuse_by_code(std::string_view name, const Model& model) {
-  if (is_one_of(name, only_advised)) return false;
   if (name == code::configmap_defaults_above_limit.code)
     return std::ranges::any_of(model.texts, enforces_limit_on_defaults);
   if (is_one_of(name, {code::manifest_version_differs.code, code::manifest_leaves_policy.code}))
@@ -68,6 +57,7 @@ std::optional<bool> can_refuse_by_code(std::string_view name, const Model& model
 // A code such as overrides/no-rate-limit starts with its "area", which tells what kind of rule
 // reports it. Of the other areas, the webhook reports a warning only as advice, or not at all.
 bool can_refuse_if_raised(const FindingInfo& warning, const Model& model) {
+  if (warning.is_only_advice) return false;
   if (const auto answer = can_refuse_by_code(warning.code, model)) return *answer;
   const std::string_view area = warning.code.substr(0, warning.code.find('/'));
   // The area "change" is about updates that lose traces, for which the policy has a separate mode.

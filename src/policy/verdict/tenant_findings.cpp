@@ -55,7 +55,7 @@ bool TenantFindings::add(Finding finding, const Handling& handling) {
   if (what.code == code::yaml_too_costly.code && finding.mode == rule_.mode)
     covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
-  if (!of_undo_.empty() && breaks_a_limit(what) &&
+  if (!of_undo_.empty() && catalog_row(what).breaks_a_limit &&
       !finding.evidence.has(Evidence::retention_limit) &&
       collector_.enforcement_of(finding.evidence) != Enforcement::warn)
     finding.evidence.add(of_undo_);

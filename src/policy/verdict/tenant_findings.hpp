@@ -17,7 +17,6 @@
 #include <vector>
 
 #include "policy/model/model.hpp"
-#include "policy/verdict/limit_codes.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"

@@ -1,7 +1,6 @@
 #include "tempo/findings/later_release.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <ranges>
 #include <string>
@@ -20,26 +19,6 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// What is wrong with the shape of a file, beside all of yaml/ and env/. Every other rule is about
-// values, so a new one is a warning for a later release until it is listed here. An unknown key has
-// one of these codes only if may_be_new_field() has ruled that out.
-constexpr std::array lasting = {
-    code::config_unknown_field.code,
-    code::config_wrong_type.code,
-    code::config_duplicate_key.code,
-    code::config_dies_on_null.code,
-    code::config_legacy_overrides_disabled.code,
-    code::overrides_unknown_field.code,
-    code::overrides_field_of_other_version.code,
-    code::overrides_misplaced_field.code,
-    code::overrides_foreign_field.code,
-    code::overrides_wrong_type.code,
-    code::overrides_duplicate_key.code,
-    code::overrides_null_tenant.code,
-    code::overrides_legacy_format.code,
-    code::overrides_mixed_formats.code,
-};
-
 // "rateLimitBytes" and "rate-limit-bytes" for "rate_limit_bytes".
 bool has_same_letters(std::string_view a, std::string_view b) {
   const auto letters = std::views::filter([](char c) { return c != '_' && c != '-'; }) |
@@ -49,10 +28,11 @@ bool has_same_letters(std::string_view a, std::string_view b) {
 
 }  // namespace
 
+// An unknown key has a code about the shape only if may_be_new_field() has ruled a new field out.
 bool may_be_relaxed(const FindingInfo& finding) {
   const std::string_view code = finding.code;
   if (!finding.stops_tempo() || code.starts_with("yaml/") || code.starts_with("env/")) return false;
-  return finding.cause == Cause::not_allowed || !is_one_of(code, lasting);
+  return finding.cause == Cause::not_allowed || !finding.is_about_shape;
 }
 
 bool is_about_new_name(std::string_view code) {

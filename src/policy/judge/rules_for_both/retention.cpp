@@ -17,7 +17,6 @@
 #include "policy/judge/tenant_rules/tenant_diff.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/bound_words.hpp"
-#include "policy/verdict/limit_codes.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
@@ -184,7 +183,7 @@ bool is_under_rule_of_policy(const ConfigMapUnderRule& config_map) {
 
 EvidenceSet evidence_of_undo(const ConfigMapUnderRule& config_map, const Diagnostic& violation,
                              RetentionFrom source) {
-  if (!breaks_a_limit(violation)) return {};
+  if (!catalog_row(violation).breaks_a_limit) return {};
   const EvidenceSet evidence = config_map.evidence_of_undo(config_map.rule);
   if (!evidence.has(Evidence::undo)) return evidence;
   return evidence_if(source == RetentionFrom::written_file ||
