@@ -4,7 +4,6 @@ embed_texts(OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp NAMESPACE tempo_ad
 add_room(app
   SOURCES
     ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
-    ca_bundle.cpp
     check_command.cpp
     child_process.cpp
     chosen_policy.cpp
@@ -27,7 +26,11 @@ add_room(app
     flag_values.cpp
     health_command.cpp
     input_file.cpp
-    installed_webhook.cpp
+    installed/ca_bundle.cpp
+    installed/installed_webhook.cpp
+    installed/unsent_rules.cpp
+    installed/webhook_probe.cpp
+    installed/webhook_state.cpp
     manual/completion.cpp
     manual/help.cpp
     manual/man_page.cpp
@@ -101,10 +104,7 @@ add_room(app
     testing/expectations.cpp
     testing/test_command.cpp
     testing/test_files.cpp
-    unsent_rules.cpp
     usage.cpp
-    webhook_probe.cpp
-    webhook_state.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp
     webhooks/yaml_text.cpp

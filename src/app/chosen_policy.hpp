@@ -3,8 +3,8 @@
 
 #include <optional>
 #include "app/command.hpp"
+#include "app/installed/webhook_state.hpp"
 #include "app/policy_source.hpp"
-#include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/policy/policy.hpp"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "app/command.hpp"
-#include "app/webhook_state.hpp"
+#include "app/installed/webhook_state.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/bounded_limits.hpp"
 #include "tempo_admission/check/stored_objects.hpp"

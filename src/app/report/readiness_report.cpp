@@ -11,13 +11,13 @@
 #include <vector>
 
 #include "app/command.hpp"
+#include "app/installed/webhook_state.hpp"
 #include "app/policy_source.hpp"
 #include "app/refusal_event_fields.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/report/report.hpp"
 #include "app/report/table.hpp"
 #include "app/report/verdict.hpp"
-#include "app/webhook_state.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"

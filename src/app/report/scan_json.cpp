@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "app/installed/webhook_probe.hpp"
+#include "app/installed/webhook_state.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/report/json_parts.hpp"
 #include "app/report/verdict.hpp"
-#include "app/webhook_probe.hpp"
-#include "app/webhook_state.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/check/result.hpp"

@@ -8,12 +8,12 @@
 #include <string_view>
 #include <utility>
 
+#include "app/installed/webhook_probe.hpp"
+#include "app/installed/webhook_state.hpp"
 #include "app/policy_source.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/report/policy_tables.hpp"
 #include "app/report/report.hpp"
-#include "app/webhook_probe.hpp"
-#include "app/webhook_state.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"

@@ -8,11 +8,11 @@
 
 #include "app/cluster_access.hpp"
 #include "app/command.hpp"
+#include "app/installed/webhook_state.hpp"
 #include "app/refusal_event_fields.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/serve/refusals.hpp"
-#include "app/webhook_state.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"

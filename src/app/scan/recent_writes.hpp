@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/command.hpp"
+#include "app/installed/webhook_state.hpp"
 #include "app/report/cluster_report.hpp"
-#include "app/webhook_state.hpp"
 #include "tempo_admission/client/api_server.hpp"
 
 namespace tempo_admission::app {

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "app/command.hpp"
-#include "app/installed_webhook.hpp"
+#include "app/installed/installed_webhook.hpp"
 #include "app/policy_source.hpp"
 #include "app/report/cluster_report.hpp"
 #include "tempo_admission/base/result.hpp"

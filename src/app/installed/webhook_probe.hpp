@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "app/installed_webhook.hpp"
-#include "app/unsent_rules.hpp"
+#include "app/installed/installed_webhook.hpp"
+#include "app/installed/unsent_rules.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 

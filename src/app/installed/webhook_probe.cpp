@@ -1,4 +1,4 @@
-#include "app/webhook_probe.hpp"
+#include "app/installed/webhook_probe.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "app/cluster_access.hpp"
-#include "app/installed_webhook.hpp"
+#include "app/installed/installed_webhook.hpp"
+#include "app/installed/unsent_rules.hpp"
 #include "app/output.hpp"
-#include "app/unsent_rules.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/installed_webhook.hpp"
+#include "app/installed/installed_webhook.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/object.hpp"

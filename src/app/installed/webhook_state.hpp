@@ -4,10 +4,10 @@
 #include <string>
 #include <string_view>
 
-#include "app/installed_webhook.hpp"
+#include "app/installed/installed_webhook.hpp"
+#include "app/installed/unsent_rules.hpp"
+#include "app/installed/webhook_probe.hpp"
 #include "app/policy_source.hpp"
-#include "app/unsent_rules.hpp"
-#include "app/webhook_probe.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/policy/policy.hpp"

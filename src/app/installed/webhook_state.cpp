@@ -1,12 +1,12 @@
-#include "app/webhook_state.hpp"
+#include "app/installed/webhook_state.hpp"
 
 #include <cstddef>
 #include <string>
 
-#include "app/installed_webhook.hpp"
+#include "app/installed/installed_webhook.hpp"
+#include "app/installed/unsent_rules.hpp"
+#include "app/installed/webhook_probe.hpp"
 #include "app/policy_source.hpp"
-#include "app/unsent_rules.hpp"
-#include "app/webhook_probe.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"

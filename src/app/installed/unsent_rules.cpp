@@ -1,4 +1,4 @@
-#include "app/unsent_rules.hpp"
+#include "app/installed/unsent_rules.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "app/ca_bundle.hpp"
 #include "app/cluster_access.hpp"
 #include "app/input_file.hpp"
-#include "app/installed_webhook.hpp"
+#include "app/installed/ca_bundle.hpp"
+#include "app/installed/installed_webhook.hpp"
 #include "app/webhooks/configuration.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/api_server.hpp"

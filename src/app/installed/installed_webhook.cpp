@@ -1,4 +1,4 @@
-#include "app/installed_webhook.hpp"
+#include "app/installed/installed_webhook.hpp"
 
 #include <algorithm>
 #include <deque>

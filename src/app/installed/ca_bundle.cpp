@@ -1,4 +1,4 @@
-#include "app/ca_bundle.hpp"
+#include "app/installed/ca_bundle.hpp"
 
 #include <chrono>
 #include <string>
