@@ -162,13 +162,15 @@ std::string as_warning(const ProbeAnswer& answer) {
          " policy=" + answer.digest;
 }
 
-std::optional<ProbeAnswer> probe_answer_in(std::string_view text) {
+std::vector<ProbeAnswer> probe_answers_in(std::string_view text) {
   const std::string word = "([a-z0-9]+)";
-  ProbeAnswer answer;
-  if (!RE2::PartialMatch({text.data(), text.size()}, as_warning({word, word, word}), &answer.phase,
-                         &answer.mode, &answer.digest))
-    return std::nullopt;
-  return answer;
+  const RE2 pattern(as_warning({word, word, word}));
+  re2::StringPiece rest(text.data(), text.size());
+  std::vector<ProbeAnswer> answers;
+  for (ProbeAnswer answer;
+       RE2::FindAndConsume(&rest, pattern, &answer.phase, &answer.mode, &answer.digest);)
+    answers.push_back(answer);
+  return answers;
 }
 
 std::optional<Probe> probe_for(const Policy& policy, const RegisteredWebhooks& registered,

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "fuzz/invariant.hpp"
 #include "tempo_admission/admission/admitter.hpp"
@@ -172,8 +173,8 @@ void check_phase(const FuzzedWebhook& webhook, std::string_view text, kube::Phas
       "audit mode neither refuses nor patches");
   expect(!is_probe(admission.request) ||
              (response.contains("warnings") &&
-              probe_answer_in(response["warnings"][0].get<std::string>()) ==
-                  answer_to_probe(webhook.policy, phase)),
+              probe_answers_in(response["warnings"][0].get<std::string>()) ==
+                  std::vector{answer_to_probe(webhook.policy, phase)}),
          "a probe is answered in the first warning");
   check_idempotent(webhook, request, response);
   expect(webhook.admit(admitter, phase, text).body == admission.body,

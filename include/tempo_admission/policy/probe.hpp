@@ -32,8 +32,8 @@ struct ProbeAnswer {
 
 // A program may read the warning of a webhook of another release, so its form must stay.
 [[nodiscard]] std::string as_warning(const ProbeAnswer& answer);
-// Returns nullopt if the text, such as an HTTP header, has no such warning.
-[[nodiscard]] std::optional<ProbeAnswer> probe_answer_in(std::string_view text);
+// Returns each such warning in the text. A proxy may have joined several HTTP headers into one.
+[[nodiscard]] std::vector<ProbeAnswer> probe_answers_in(std::string_view text);
 
 struct Probe {
   std::string namespace_name;

@@ -127,7 +127,7 @@ std::vector<policy::ProbeAnswer> answers_in(const client::Response& response) {
   std::vector<policy::ProbeAnswer> answers;
   for (const auto& [name, value] : response.headers)
     if (lower_case(name) == "warning")
-      if (auto answer = policy::probe_answer_in(value)) answers.push_back(*std::move(answer));
+      std::ranges::move(policy::probe_answers_in(value), std::back_inserter(answers));
   return answers;
 }
 
@@ -169,11 +169,14 @@ ProbeResult result_of(const client::Response& response, const policy::Probe& pro
                       const InstalledPolicy& installed, const UnsentRules& unsent) {
   // A rule may ask for a name that is taken. The API server finds that out after both phases.
   constexpr unsigned already_exists = 409;
-  if (!response.is_success() && response.status != already_exists)
-    return result_of_error(response, probe);
+  const bool is_refused = !response.is_success() && response.status != already_exists;
   const policy::Policy as_served =
       capped_at(installed.webhook.mode.value_or(policy::Mode::enforce), installed.ready.policy);
   const std::vector<policy::ProbeAnswer> answers = answers_in(response);
+  if (is_refused) {
+    ProbeResult of_error = result_of_error(response, probe);
+    if (answers.empty() || of_error.is == ProbeResult::Is::unanswered) return of_error;
+  }
   ProbeResult result{ProbeResult::Is::answered};
   std::vector<std::string> silent;
   for (const kube::Phase phase : probe.phases) {
@@ -187,7 +190,11 @@ ProbeResult result_of(const client::Response& response, const policy::Probe& pro
     if (given->mode != expected.mode) result.other_mode = given->mode;
     result.has_other_policy |= given->digest != expected.digest;
   }
-  return silent.empty() ? result : result_of_silence(silent, installed, unsent);
+  if (silent.empty()) return result;
+  if (!is_refused) return result_of_silence(silent, installed, unsent);
+  // The refusal may have come before the other phase, so its silence proves nothing.
+  result.reason = "another policy refused the dry run, so " + joined(silent) + " was not tested";
+  return result;
 }
 
 }  // namespace

@@ -16,8 +16,8 @@ struct ProbeResult {
   enum class Is : std::uint8_t { answered, unanswered, not_tested };
 
   Is is = Is::not_tested;
-  std::string reason = {};     // a clause; empty if the webhook has answered
-  std::string next_step = {};  // a sentence; empty likewise
+  std::string reason = {};     // a clause; empty if the webhook has answered in each phase
+  std::string next_step = {};  // a sentence; empty if it has answered at all
   // If a pod has answered with another mode than the installed one, this is that mode.
   std::string other_mode = {};
   bool has_other_policy = false;

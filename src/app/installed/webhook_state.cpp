@@ -53,7 +53,9 @@ WebhookState state_of(const InstalledPolicy& installed, client::ApiServer& api,
 
 std::string probe_line(const WebhookState& webhook) {
   const ProbeResult& probe = webhook.probe;
-  if (probe.is == ProbeResult::Is::answered) return "The webhook answers the API server.";
+  if (probe.is == ProbeResult::Is::answered)
+    return "The webhook answers the API server" +
+           (probe.reason.empty() ? "" : ", but " + probe.reason) + '.';
   const std::string result =
       probe.is == ProbeResult::Is::unanswered ? "does not answer" : "was not tested";
   return "The webhook " + result + ": " + probe.reason + ". " + probe.next_step;

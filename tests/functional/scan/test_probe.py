@@ -157,3 +157,10 @@ def test_neither_the_scanner_nor_a_scan_with_a_policy_file_sends_a_probe(api, po
     with Scanner(api, tmp_path / "log", INSTALLED):
         assert report_of(api, "--policy", policy("extends: recommended\n" + RULES))["verdict"]["answer"] == "not known"
     assert not api.dry_runs
+
+
+def test_a_proxy_may_join_the_headers(api, pod):
+    server = pod()
+    answers = [server.post(phase, review(marked(querier()), dryRun=True)).review["warnings"][0] for phase in ("mutate", "validate")]
+    api.on_dry_run = status(201, Warning=", ".join(f"299 - {json.dumps(answer)}" for answer in answers))
+    assert outcome(api) == ("answers", "yes", [True])
