@@ -18,7 +18,8 @@ def files_in(folder):
 
 
 @pytest.mark.parametrize("arguments", [["issue", "new/deep", "--ca-days", "ten"], ["client", "new/deep", "--name", "n" * 70],
-                                       ["issue", "notes", "--service", "a,b"], ["issue", "good"], ["renew", "good", "--days", "x"]], ids=str)
+                                       ["issue", "notes", "--service", "a,b"], ["issue", "good"], ["renew", "good", "--days", "x"]],
+                         ids=str)
 def test_a_failed_run_removes_only_what_it_made(tmp_path, arguments):
     assert make_certs(tmp_path, "issue", "good", "--namespace", "n" * 63).returncode == 0
     (tmp_path / "notes").mkdir()

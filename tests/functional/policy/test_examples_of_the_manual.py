@@ -48,7 +48,8 @@ def keeping(retention):
 
 
 def with_dimension(name):
-    return tenants({"a": rate(5, metrics_generator={"processors": ["span-metrics"], "processor": {"span_metrics": {"dimensions": [name]}}})})
+    generator = {"processors": ["span-metrics"], "processor": {"span_metrics": {"dimensions": [name]}}}
+    return tenants({"a": rate(5, metrics_generator=generator)})
 
 
 def config(backend, version):

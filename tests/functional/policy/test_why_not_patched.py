@@ -60,7 +60,8 @@ def test_a_deprecated_key_of_a_rule_is_reported_with_the_policy_alone(tmp_path):
 
 
 @pytest.mark.parametrize(("text", "written", "reason"), [
-    ("", service(with_spec(ports=[{"name": "web", "port": 3200}])), "it gets no annotations for Prometheus, because its port 3200 is not named http-metrics"),
+    ("", service(with_spec(ports=[{"name": "web", "port": 3200}])),
+     "it gets no annotations for Prometheus, because its port 3200 is not named http-metrics"),
     ("", service(in_namespace("kube-system")), "the policy exempts this namespace or user"),
     ("services: [{name: component-metrics, mode: 'off'}]", service(), "rule 'component-metrics' is off"),
     ("services: [{name: component-metrics, namespaces: [prod]}]", service(), "rule 'component-metrics' is for other namespaces"),

@@ -57,7 +57,8 @@ def test_no_command_overwrites_a_label(api, under):
 
 def test_a_label_is_advised_only_where_it_helps(api, under):
     of_operator = with_labels({"app.kubernetes.io/managed-by": "tempo-operator"})
-    api.store(own_service(named("otlp"), with_spec(ports=[{"port": 4317}])), own_service(named("loki"), with_spec(selector={"app": "logs"})),
+    api.store(own_service(named("otlp"), with_spec(ports=[{"port": 4317}])),
+              own_service(named("loki"), with_spec(selector={"app": "logs"})),
               own_service(named("made"), of_operator), own_workload(named("made"), of_operator))
     assert [command[4] for command in printed_commands(api.scan(*under()).stdout.decode(), "label")] == ["spans-store", "spans"]
 

@@ -99,7 +99,8 @@ def test_policy_validate_names_exempt_users_and_check_does_not(under):
 
 def test_check_names_the_rules_that_miss_a_single_service(under):
     def printed(*services):
-        return run("check", *under(service_rule({"app.kubernetes.io/component": "Querier"})), "-", stdin=yaml.safe_dump_all(services)).stdout
+        flags = under(service_rule({"app.kubernetes.io/component": "Querier"}))
+        return run("check", *flags, "-", stdin=yaml.safe_dump_all(services)).stdout
 
     assert b"rule 'pager' needs the label app.kubernetes.io/component: Querier; did you mean 'querier'?" in printed(service())
     assert b"rule 'pager'" not in printed(service(with_labels({"app.kubernetes.io/component": "Querier"})))
