@@ -15,6 +15,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/managed_fields.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/kube/workload_status.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::admission {

@@ -1,7 +1,6 @@
 #include "admission/running_pods.hpp"
 
 #include <cstdint>
-#include <string_view>
 
 #include "admission/pod_template.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -10,13 +9,6 @@
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::admission {
-namespace {
-
-std::int64_t count_in_status(const kube::Object& workload, std::string_view name) {
-  return workload.json()["status"][name].integer().value_or(0);
-}
-
-}  // namespace
 
 std::int64_t replicas_of(const kube::Object& workload) {
   return workload.json()["spec"]["replicas"].integer().value_or(1);
@@ -25,17 +17,6 @@ std::int64_t replicas_of(const kube::Object& workload) {
 bool starts_pods(const kube::AdmissionRequest& request) {
   return !are_equal(pod_of(request.old_object), pod_of(request.object)) ||
          (replicas_of(request.old_object) == 0 && replicas_of(request.object) > 0);
-}
-
-bool has_ready_pods(const kube::Object& workload) {
-  return count_in_status(workload, "readyReplicas") > 0 ||
-         count_in_status(workload, "numberReady") > 0;
-}
-
-bool has_unavailable_pods(const kube::Object& workload) {
-  const auto count = [&](std::string_view name) { return count_in_status(workload, name); };
-  return count("numberUnavailable") > 0 || count("unavailableReplicas") > 0 ||
-         count("readyReplicas") < count("replicas");
 }
 
 bool downgrades_tempo(const Workload& before, const Workload& after) {

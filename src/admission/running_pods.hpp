@@ -15,9 +15,6 @@ namespace tempo_admission::admission {
 // running workload does not count, because scaling must work in an emergency.
 [[nodiscard]] bool starts_pods(const kube::AdmissionRequest& request);
 
-[[nodiscard]] bool has_ready_pods(const kube::Object& workload);
-[[nodiscard]] bool has_unavailable_pods(const kube::Object& workload);
-
 [[nodiscard]] bool downgrades_tempo(const Workload& before, const Workload& after);
 
 }  // namespace tempo_admission::admission

@@ -34,6 +34,7 @@
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/kube/workload_status.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/pinned_version.hpp"
@@ -280,10 +281,14 @@ Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
         code::manifest_would_not_start, Position(),
         "for " + tempo + ", " + flags.front().message + " (" + std::string(reason.code) + ')',
         flags.front().hint);
+  const std::string way_past = is_newer_field(reason.code)
+                                   ? "if the field is right, suppress that finding by its path, or "
+                                     "lower its severity in the policy; "
+                                   : "";
   return diagnostic(
       code::manifest_would_not_start, Position(),
       tempo + " would not start with " + reason.place() + " because of " + std::string(reason.code),
-      "store a file that it loads first; for the cause, " + command);
+      "store a file that it loads first; " + way_past + "for the cause, " + command);
 }
 
 bool mounts_all_of(const Workload& workload, const std::set<std::string>& config_map_names) {

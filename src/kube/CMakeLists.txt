@@ -15,5 +15,6 @@ add_room(kube
     object.cpp
     qualified_name.cpp
     status.cpp
+    workload_status.cpp
   PUBLIC base
   PRIVATE simdjson::simdjson)
