@@ -254,11 +254,15 @@ std::string hint_for(const Rollout& rollout, const MountedFinding& finding) {
     return "give every component -config.expand-env=true";
   if (finding.code == code::config_local_backend.code)
     return "set storage.trace.backend to s3, gcs or azure";
+  if (finding.code == code::manifest_memory_ballast.code)
+    return "set it to 0 (tempo.memBallastSizeMbs in the chart), or raise the limit";
   return "run: " + policy::scan_command(rollout.request.namespace_name).text();
 }
 
 policy::Finding warning_of(const Rollout& rollout, const MountedFinding& finding) {
-  const std::string message = "in " + finding.place() + ": " + std::string(finding.meaning);
+  const bool is_in_file = !find_finding(finding.code)->is_about_container;
+  const std::string message =
+      (is_in_file ? "in " + finding.place() + ": " : "") + std::string(finding.meaning);
   return {.mode = finding.mode,
           .what = diagnostic(*find_finding(finding.code), Position(), message,
                              hint_for(rollout, finding)),

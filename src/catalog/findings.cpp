@@ -45,7 +45,8 @@ Diagnostic diagnostic(const FindingInfo& info, Position position, std::string me
           .hint = std::move(hint),
           .tempo_rejects = is_refused(info.effect),
           .tempo_fatal = fatal_of(info.effect),
-          .cause = info.cause};
+          .cause = info.cause,
+          .impact = info.impact};
 }
 
 }  // namespace tempo_admission

@@ -28,6 +28,7 @@ add_room(check
     json_conversion.cpp
     judge/chart_config.cpp
     judge/gaps.cpp
+    judge/impacts.cpp
     judge/input_checker.cpp
     judge/judge.cpp
     judge/neighbours.cpp

@@ -35,7 +35,7 @@ using enum policy::Mode;
 // A ratchet excuses what stops Tempo only while the file stays as it is.
 bool refuses_edit_if_enforced(const policy::Finding& finding) {
   return !finding.evidence.has(policy::Evidence::unlabelled) &&
-         (denies_if_enforced(finding) || finding.what.stops_tempo());
+         (denies_if_enforced(finding) || finding.what.counts_as_stopping());
 }
 
 bool denies_edit(const policy::Decision& stored, policy::Mode enforced) {
@@ -64,7 +64,7 @@ void add_refused_edits(policy::Decision of_edits, const policy::Policy& policy,
   for (policy::Finding& finding : of_edits.findings) {
     if (!refuses_edit_if_enforced(finding)) continue;
     const bool spares_others =
-        has_overrides && !finding.what.stops_tempo() && has_ratchet_for(policy, finding);
+        has_overrides && !finding.what.counts_as_stopping() && has_ratchet_for(policy, finding);
     std::string tenant = spares_others ? finding.what.tenant_name : "";
     tempo::redact(tenant);
     tempo::redact_urls(tenant);
@@ -297,7 +297,7 @@ void StoredObjects::sum_up_namespaces() {
     Summary summary;
     row.errors += (summary += result).errors;
     row.is_cut |= summary.is_cut;
-    row.cannot_restart |= std::ranges::any_of(result.findings, prevents_restart);
+    row.cannot_restart |= std::ranges::any_of(result.findings, fails_new_pods);
     if (std::ranges::any_of(result.findings, is_certain_wrong_scrape))
       row.wrongly_scraped.insert(name_in_namespace(result));
     if (has_finding(result, code::scan_unguarded)) row.unguarded.insert(name_in_namespace(result));

@@ -25,13 +25,22 @@ std::map<std::string, std::string> annotations_in(const std::vector<kube::PatchO
 }
 
 bool keeps_tempo_from_starting(const Diagnostic& problem) {
-  return problem.tempo_rejects || problem.tempo_fatal == Fatal::load ||
+  return problem.tempo_rejects || problem.is_named_mistake || problem.tempo_fatal == Fatal::load ||
          problem.tempo_fatal == Fatal::start || problem.code == code::scan_missing_file.code;
 }
 
 bool prevents_restart(const ReportedFinding& found) {
   const Diagnostic& problem = found.finding.what;
   return problem.severity == Severity::error && keeps_tempo_from_starting(problem);
+}
+
+bool is_failing_probe(const Diagnostic& problem) {
+  return problem.impact == Impact::outage && (problem.detail == Detail::probes_closed_port ||
+                                              problem.code == code::manifest_health_check.code);
+}
+
+bool fails_new_pods(const ReportedFinding& found) {
+  return prevents_restart(found) || is_failing_probe(found.finding.what);
 }
 
 std::vector<std::string> blocked_tenants(const CheckResult& result) {

@@ -9,6 +9,7 @@
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/cluster_texts.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -62,6 +63,27 @@ void StoredObjects::note_not_restarted(const discovery::Installation& one, Names
       note_for_object(reader.place, not_restarted(config->object, file, options_.tempo.kubectl),
                       objects);
   }
+}
+
+// Ready pods that started with the stored file show that something answers their probes.
+void StoredObjects::trust_ready_pods(const discovery::Installation& tempo, Namespace& objects) {
+  const auto config =
+      std::ranges::find(tempo.files, discovery::Content::config, &discovery::TempoFile::kind);
+  if (config == tempo.files.end()) return;
+  const std::string file = file_of_text(config->file);
+  const auto& updated = objects[file].updated;
+  const auto runs_with_file = [&](const discovery::WorkloadContainer& reader) {
+    const Kept& workload = objects[file_of_text(reader.place.file)];
+    const bool is_behind =
+        updated.contains(config->key) && workload.rolled < updated.at(config->key);
+    return reader.process.replicas == 0 || (workload.runs_its_template && !is_behind);
+  };
+  if (!std::ranges::all_of(tempo.readers, runs_with_file)) return;
+  auto& results = stored_.report.results;
+  const auto result = std::ranges::find(results.rbegin(), results.rend(), file, &CheckResult::file);
+  if (result == results.rend()) return;
+  for (ReportedFinding& found : result->findings)
+    if (is_failing_probe(found.finding.what)) doubt_outage(found.finding.what);
 }
 
 // The limits of tempo-tenants get this finding from provisioning_findings().

@@ -42,6 +42,7 @@
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/managed_fields.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/kube/workload_status.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
@@ -250,6 +251,7 @@ void StoredObjects::add_workload(const Item& item) {
   Kept& kept = keep(item, item.request.namespace_name);
   kept.pod_labels = labels_as_json(pod);
   kept.rolled = kube::last_write_of(item.request.object, {"spec", "template"});
+  kept.runs_its_template = kube::runs_its_template(item.request.object);
   kept.has_chart_checksum = pod.annotations().contains(policy::chart_checksum);
   if (webhook_.checks_workloads && passes_selectors(item.request) &&
       mounts_config_map(facts->declared.containers.front()))
@@ -507,6 +509,7 @@ void StoredObjects::judge_namespace(Namespace& objects) {
   note_kept_findings(objects);
   for (const discovery::Installation* one : installations) {
     note_frozen_overrides(*one, objects);
+    trust_ready_pods(*one, objects);
     if (one->provisioning.is_used()) parts.push_back({*one});
   }
   ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));

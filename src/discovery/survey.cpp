@@ -35,6 +35,7 @@
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -86,6 +87,25 @@ void add_templates_of_releases(const Repository& repository, std::vector<Gap>& u
       unread.push_back(template_gap(file));
 }
 
+// Deeper keys are often those of free maps, such as labels.
+bool sets_only_keys_of(const yaml::Value& defaults, const yaml::Value& values, int depth = 2) {
+  return depth == 0 || std::ranges::all_of(values.members, [&](const yaml::Member& member) {
+           const yaml::Value* known = find_member(defaults, member.key);
+           return known != nullptr &&
+                  (known->members.empty() || sets_only_keys_of(*known, member.value, depth - 1));
+         });
+}
+
+bool fits_own_chart(const Gap& unread, const std::string& file, Repository& repository) {
+  if (!unread.is_of_unknown_chart) return false;
+  const std::string of_chart =
+      repository.first_of(directory_of(unread.place.file), {"values.yaml"});
+  const yaml::Value* defaults =
+      of_chart.empty() || of_chart == file ? nullptr : repository.documents.find({of_chart});
+  const yaml::Value* values = repository.documents.find({file});
+  return defaults != nullptr && values != nullptr && sets_only_keys_of(*defaults, *values);
+}
+
 // Values that nothing refers to may be for a chart of the repository's own, or a template may name
 // them among others.
 void doubt_lone_values(std::span<const Gap> unread, Repository& repository, Installation& lone) {
@@ -97,7 +117,10 @@ void doubt_lone_values(std::span<const Gap> unread, Repository& repository, Inst
   lone.gaps.push_back(
       {.place = lone.place,
        .reason = "no Helm release refers to this file; it may be used with " + user->place.file,
-       .kind = user->is_of_unknown_chart ? GapKind::patch : GapKind::values});
+       .kind = user->is_of_unknown_chart ? GapKind::patch : GapKind::values,
+       .fits_own_chart = std::ranges::any_of(unread, [&](const Gap& gap) {
+         return fits_own_chart(gap, lone.place.file, repository);
+       })});
 }
 
 // A declaration that kustomize makes a ConfigMap of is not the values of a chart.

@@ -331,6 +331,60 @@ void say_what_applies(const IgnoredKey& key, const KeyReader& reader, Diagnostic
       found.hint = "remove it: " + quoted + " is set already, and decides";
 }
 
+bool may_hold_credential(const Member& member) {
+  const std::string name = folded(member.key);
+  const auto has_such_member = [](const Value& value) {
+    return std::ranges::any_of(value.members, may_hold_credential);
+  };
+  return std::ranges::any_of(std::array{"password", "secret", "token", "key", "authorization"},
+                             [&](const char* end) { return name.ends_with(end); }) ||
+         has_such_member(member.value) || std::ranges::any_of(member.value.items, has_such_member);
+}
+
+// The key that the chart reads in place of this one; empty if there is none.
+std::string meant_key(const IgnoredKey& key, const KeyReader& reader) {
+  const ChartRelease& release = *reader.values.release;
+  if (key.member->key == "replicaCount") return path_below(key.parent, "replicas");
+  if (auto same = same_key_elsewhere(key, release)) return *same;
+  if (auto of_field = key_for_field_like(key, reader); !of_field.empty()) return of_field;
+  return release.keys.contains(key.parent) ? similar_key_beside(key, release).value_or("") : "";
+}
+
+// For a block such as `traces.otlp.grpc` of tempo-distributed, in values of the chart `tempo`.
+bool names_open_receiver(const IgnoredKey& key, const KeyReader& reader) {
+  const auto levels = names_in_path(key.parent);
+  if (levels.size() != 2 || levels.front() != "traces") return false;
+  const Value protocols =
+      reader.values.at("tempo.receivers." + std::string(levels.back()) + ".protocols");
+  return std::ranges::any_of(protocols.members, [&](const Member& protocol) {
+    return folded(protocol.key) == folded(key.member->key);
+  });
+}
+
+// A default counts only if the release is known, and the default is among its records.
+bool applies_at(const std::string& path, const Value& written, const KeyReader& reader) {
+  const bool is_known = reader.is_installed || find_path(*reader.values.users, path) != nullptr;
+  const Value applied = reader.values.at(path);
+  return is_known && !is_null(applied) && canonical_text(applied) == canonical_text(written);
+}
+
+// Returns whether all that an unread key asks for is known to hold without it. `meant` is the key
+// that is read in its place, if that of its block tells.
+bool holds_anyway(const IgnoredKey& key, std::string meant, const KeyReader& reader) {
+  const Value& value = key.member->value;
+  if (key.path() == "tempo.enabled") return is_true(&value);
+  if (meant.empty()) meant = meant_key(key, reader);
+  if (value.members.empty()) return !meant.empty() && applies_at(meant, value, reader);
+  const Value* enabled = find_member(value, "enabled");
+  if (names_open_receiver(key, reader)) return is_true(enabled) && value.members.size() == 1;
+  if (enabled != nullptr && canonical_text(*enabled) == "false")
+    return meant.empty() || applies_at(meant + ".enabled", *enabled, reader);
+  return std::ranges::all_of(value.members, [&](const Member& below) {
+    return holds_anyway({key.path(), &below}, meant.empty() ? "" : path_below(meant, below.key),
+                        reader);
+  });
+}
+
 // `more` continues the message.
 Diagnostic about_member(const Member& member, std::string_view path, const std::string& more,
                         std::string hint, const KeyReader& reader) {
@@ -338,6 +392,7 @@ Diagnostic about_member(const Member& member, std::string_view path, const std::
   auto found = diagnostic(code::values_ignored_key, reader.texts.place(member),
                           "the chart " + reader.chart + " does not read '" + whole + "'" + more,
                           std::move(hint), whole);
+  found.offending_value = canonical_text(member.value);
   if (reader.is_installed) add_carrying_edit(path, reader.values, reader.texts, found);
   return found;
 }
@@ -379,6 +434,8 @@ Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
     // lost_retention() reports what only older releases read.
     if (!versions_that_read(*reader.values.release, key.parent, key.member->key))
       say_what_applies(key, reader, found);
+    if (!may_hold_credential(*key.member) && holds_anyway(key, "", reader))
+      found.impact = Impact::minor;
     return found;
   }
   auto error = about_member(*key.member, key.path(), ": these tenants are not rendered",

@@ -10,6 +10,7 @@
 
 #include "helm/chart_data.hpp"
 #include "helm/ignored_keys.hpp"
+#include "helm/value_trees.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -28,13 +29,16 @@ Diagnostic describe_other_chart(std::span<const IgnoredKey> keys, const std::str
     names.push_back(in_quotes(key.path()));
     std::ranges::move(defaults_that_apply(key, reader), std::back_inserter(defaults));
   }
-  return diagnostic(
+  Diagnostic found = diagnostic(
       code::values_ignored_key, reader.texts.place(*keys.front().member),
       "these values are for the chart " + other + ": the chart " + reader.chart +
           " does not read " + joined(names) +
           (defaults.empty() ? "" : "; " + joined(defaults, "; ")),
       "install the chart " + other + ", or use the keys that 'helm show values' lists for this one",
       reader.root + keys.front().path());
+  for (const IgnoredKey& key : keys)
+    found.offending_value += key.path() + canonical_text(key.member->value);
+  return found;
 }
 
 }  // namespace

@@ -172,6 +172,7 @@ class Renderer {
     file.changes.push_back(diagnostic(
         code::values_ignored_key, file.position,
         "this version of the chart does not read '" + found.path + "'", std::move(hint)));
+    file.changes.back().offending_value = canonical_text(found.member->value);
     offer_move(found, file.changes.back());
     note_retention_of_other_versions(found, file);
     // Tenants are lost for certain only where the chart's release is known.
@@ -211,6 +212,7 @@ void add_stray_keys(const ReleaseValues& values, const Texts& texts, Diagnostics
         code::values_ignored_key, texts.place(member),
         "no chart reads " + in_quotes(path) + ": Tempo's chart gets only the values below " + own,
         (is_in_table(member.key) ? "move its settings below " : "move it below ") + own, path));
+    found.back().offending_value = canonical_text(member.value);
   }
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <algorithm>
+#include <cstdint>
 #include <string>
 #include <variant>
 #include <vector>
@@ -57,6 +58,19 @@ Member& make_member(Value& value, std::string_view path, const Member* cause) {
     }
   }
   return key == path ? *found : make_member(found->value, path.substr(key.size() + 1), cause);
+}
+
+std::string canonical_text(const Value& value) {
+  if (const auto* flag = std::get_if<bool>(&value.scalar)) return *flag ? "true" : "false";
+  if (const auto* number = std::get_if<std::int64_t>(&value.scalar)) return std::to_string(*number);
+  if (value.kind == NodeKind::scalar) return text_at(value, "");
+  std::vector<std::string> parts;
+  parts.reserve(value.members.size() + value.items.size());
+  for (const Member& member : value.members)
+    parts.push_back(member.key + ':' + canonical_text(member.value));
+  std::ranges::sort(parts);
+  for (const Value& item : value.items) parts.push_back(canonical_text(item));
+  return '[' + joined(parts) + ']';
 }
 
 void forget_sources(Value& value) {

@@ -37,6 +37,9 @@ using yaml::Value;
 yaml::Member& make_member(yaml::Value& value, std::string_view path,
                           const yaml::Member* cause = nullptr);
 
+// A text that is the same for equal values, whatever their order of keys, quotes and comments.
+[[nodiscard]] std::string canonical_text(const yaml::Value& value);
+
 // Clears all source positions.
 void forget_sources(yaml::Value& value);
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -15,6 +16,22 @@ namespace tempo_admission {
 
 // An error must be fixed before the file is used; a warning may be intended.
 enum class Severity : unsigned char { warning, error };
+
+// How much a warning matters. It ranks findings in reports, and decides no refusal or exit code.
+enum class Impact : std::uint8_t {
+  minor,  // What runs is already what the owner wrote.
+  ordinary,
+  outage  // For certain, spans or queries fail now, or the next pod does.
+};
+
+[[nodiscard]] constexpr std::string_view to_string(Impact impact) {
+  if (impact == Impact::ordinary) return "ordinary";
+  return impact == Impact::minor ? "minor" : "outage";
+}
+
+[[nodiscard]] constexpr Impact outage_if(bool is_certain) {
+  return is_certain ? Impact::outage : Impact::ordinary;
+}
 
 // When the program that reads the file exits because of the problem.
 enum class Fatal : unsigned char {
@@ -102,10 +119,19 @@ struct Diagnostic {
   bool is_of_some_versions = false;  // the version is not known, and not all that may run have it
   // What the policy's author says about the broken rule or limit. The hint may include it.
   std::vector<std::string> reasons = {};
+  Impact impact = Impact::ordinary;
+  // It is an unknown field that a mistake explains, for a Tempo whose records may lack a few
+  // fields. A policy that lowers its severity takes this mark away.
+  bool is_named_mistake = false;
 
   // True if Tempo rejects the file or exits; no policy may lower such a finding and no cap may hide
   // it.
   [[nodiscard]] bool stops_tempo() const { return tempo_rejects || tempo_fatal != Fatal::never; }
+  // Verdicts treat a named mistake in the same way, although a policy can overrule that one.
+  [[nodiscard]] bool counts_as_stopping() const { return stops_tempo() || is_named_mistake; }
+  [[nodiscard]] bool is_minor() const {
+    return severity == Severity::warning && impact == Impact::minor;
+  }
 };
 
 using Diagnostics = std::vector<Diagnostic>;
@@ -132,6 +158,12 @@ void lower_to_warning(Finding& finding) {
   finding.severity = Severity::warning;
   finding.tempo_rejects = false;
   finding.tempo_fatal = Fatal::never;
+  if constexpr (std::same_as<Finding, Diagnostic>) finding.is_named_mistake = false;
+}
+
+// For a finding that rests on something which is not known.
+inline void doubt_outage(Diagnostic& diagnostic) {
+  if (diagnostic.impact == Impact::outage) diagnostic.impact = Impact::ordinary;
 }
 
 // "policy.yaml:14:7: unknown key 'anotations' (did you mean 'annotations'?)"

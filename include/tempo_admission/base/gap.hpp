@@ -42,6 +42,9 @@ struct Gap {
   std::string only_value = {};     // the path in the values, if only that one value is not known
   bool is_unread_text = false;     // the file at `place` has settings that were not read at all
   bool is_of_later_chart = false;  // only this release of a known chart is not known
+  bool is_spare_file =
+      false;  // a release reads other values in its directory, and none reads these
+  bool fits_own_chart = false;  // the file sets only keys of a chart of the repository's own
 
   friend bool operator==(const Gap&, const Gap&) = default;
 };

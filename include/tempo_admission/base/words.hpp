@@ -6,6 +6,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tempo_admission {
@@ -38,6 +39,10 @@ template <class Words>
 // std::quoted.
 [[nodiscard]] inline std::string in_quotes(std::string_view text, char mark = '\'') {
   return mark + std::string(text) + mark;
+}
+
+inline void add_once(std::vector<std::string>& words, std::string word) {
+  if (!is_one_of(word, words)) words.push_back(std::move(word));
 }
 
 // "1 file", "2 files".

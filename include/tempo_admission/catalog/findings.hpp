@@ -53,7 +53,8 @@ struct FindingInfo {
   // Raising its severity refuses nothing more. It depends on a pod as well as on the file, or is
   // about the handling of the request itself.
   bool is_only_advice = false;
-  bool is_about_pod = false;  // about its volumes, ports, probes or arguments
+  bool is_about_pod = false;        // about its volumes, ports, probes or arguments
+  bool is_about_container = false;  // its place is a flag or a probe, and in none of Tempo's files
   // Spans or queries may fail, so the warning is repeated whenever pods roll for a new tempo.yaml.
   bool may_disrupt = false;
   // It is about the shape of the file, as all of yaml/ and env/ are, and so holds for a Tempo that
@@ -61,6 +62,7 @@ struct FindingInfo {
   bool is_about_shape = false;
   // Whether it can be about one tenant, if the other codes with its prefix differ in that.
   std::optional<bool> may_have_tenant = std::nullopt;
+  Impact impact = Impact::ordinary;  // A rule sets another one where the case decides.
 
   // Tempo refuses the file or crashes: always an error, whatever a policy says.
   [[nodiscard]] constexpr bool stops_tempo() const {
@@ -91,8 +93,8 @@ namespace code {
 // The row of the diagnostic's code; an empty one if it has none.
 [[nodiscard]] const FindingInfo& catalog_row(const Diagnostic& what);
 
-// A diagnostic with the severity, the cause and the effect on Tempo that its row has. A caller for
-// which one of them differs sets it afterwards.
+// A diagnostic with the severity, the impact, the cause and the effect on Tempo that its row has. A
+// caller for which one of them differs sets it afterwards.
 [[nodiscard]] Diagnostic diagnostic(const FindingInfo& info, Position position, std::string message,
                                     std::string hint = {}, std::string path = {});
 

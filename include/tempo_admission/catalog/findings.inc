@@ -78,7 +78,8 @@ FINDING(overrides_newer_field, "overrides/newer-field", warning,
 FINDING(overrides_older_field, "overrides/older-field", warning,
         "a field that no version known here has, and this Tempo is older than those")
 FINDING(overrides_no_rate_limit, "overrides/no-rate-limit", warning,
-        "a tenant without a rate limit: every span of the tenant is refused")
+        "a tenant without a rate limit: every span of the tenant is refused",
+        .impact = Impact::outage)
 FINDING(overrides_legacy_deprecated, "overrides/legacy-deprecated", warning,
         "the flat format, which Tempo 3.0 refuses by default")
 FINDING(overrides_small_tenant_shard_size, "overrides/small-tenant-shard-size", warning,
@@ -197,10 +198,11 @@ FINDING(config_native_aws_auth, "config/native-aws-auth", warning,
 FINDING(config_legacy_cache, "config/legacy-cache", warning, "the deprecated `storage.trace.cache`")
 FINDING(config_metrics_window, "config/metrics-window", warning,
         "metrics queries ask live-stores or generators for more than they keep",
-        .may_disrupt = true)
-FINDING(config_span_logging, "config/span-logging", warning, "received or discarded spans are logged")
+        .may_disrupt = true, .impact = Impact::outage)
+FINDING(config_span_logging, "config/span-logging", warning, "received or discarded spans are logged",
+        .impact = Impact::minor)
 FINDING(config_mcp_server, "config/mcp-server", warning,
-        "the MCP server is enabled: traces may reach a language model")
+        "the MCP server is enabled: traces may reach a language model", .impact = Impact::minor)
 FINDING(config_concurrent_shards, "config/concurrent-shards", warning,
         "`concurrent_shards` above `query_shards`")
 FINDING(config_query_shards, "config/query-shards", warning,
@@ -240,7 +242,7 @@ FINDING(config_incomplete_storage, "config/incomplete-storage", warning,
         .cause = Cause::missing)
 FINDING(config_broken_ring, "config/broken-ring", warning,
         "pods that do not find each other, or too few ingesters: traces are refused",
-        .may_disrupt = true)
+        .may_disrupt = true, .impact = Impact::outage)
 FINDING(config_unexpanded_env, "config/unexpanded-env", warning,
         "`${NAME}` in a tempo.yaml that a container reads without `-config.expand-env`",
         .is_only_advice = true, .may_disrupt = true)
@@ -515,13 +517,14 @@ FINDING(manifest_webhook_refuses, "manifest/webhook-refuses", error,
 FINDING(manifest_unfinished_fix, "manifest/unfinished-fix", warning,
         "`check`: a setting that `--fix` commented out and left to you")
 FINDING(manifest_unknown_flag, "manifest/unknown-flag", fatal_start,
-        "a flag that the container's Tempo lacks, or whose value it cannot read")
+        "a flag that the container's Tempo lacks, or whose value it cannot read",
+        .is_about_container = true)
 FINDING(manifest_swallowed_flag, "manifest/swallowed-flag", warning,
         "a flag that Tempo ignores, because an argument before it lacks its `=`",
-        .is_about_pod = true)
+        .is_about_pod = true, .is_about_container = true)
 FINDING(manifest_memory_ballast, "manifest/memory-ballast", warning,
         "`-mem-ballast-size-mbs` is at least the memory limit: the container is killed under load",
-        .is_about_pod = true)
+        .is_about_pod = true, .is_about_container = true)
 FINDING(manifest_read_only_path, "manifest/read-only-path", fatal_start,
         "`check`: a path that Tempo writes, and that no writable volume covers",
         .otherwise = "warning if Tempo may start without writing there")
@@ -535,7 +538,7 @@ FINDING(manifest_not_headless, "manifest/not-headless", warning,
         "`check`: a Service with a cluster IP where Tempo must find each pod")
 FINDING(manifest_health_check, "manifest/health-check", warning,
         "`check`: a health check that needs a tool, a shell or a flag which the image lacks",
-        .is_about_pod = true)
+        .is_about_pod = true, .is_about_container = true)
 FINDING(manifest_remote_write, "manifest/remote-write", warning,
         "`check`: the metrics-generator writes to a Prometheus that does not take it")
 FINDING(manifest_client_tls, "manifest/client-tls", warning,

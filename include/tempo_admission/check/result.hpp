@@ -155,6 +155,10 @@ struct CheckResult {
 [[nodiscard]] bool keeps_tempo_from_starting(const Diagnostic& problem);
 // The same for a finding that no doubt has lowered to a warning.
 [[nodiscard]] bool prevents_restart(const ReportedFinding& found);
+// True for a probe of the kubelet that cannot succeed.
+[[nodiscard]] bool is_failing_probe(const Diagnostic& problem);
+// True if either of these two holds.
+[[nodiscard]] bool fails_new_pods(const ReportedFinding& found);
 
 // The tenants that the result's blocked edits name, sorted.
 [[nodiscard]] std::vector<std::string> blocked_tenants(const CheckResult& result);

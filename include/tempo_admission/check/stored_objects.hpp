@@ -193,6 +193,7 @@ class StoredObjects {
     std::map<std::string, std::chrono::sys_seconds> updated = {};
     std::optional<std::chrono::sys_seconds> rolled = {};
     bool has_chart_checksum = false;
+    bool runs_its_template = false;  // as kube::runs_its_template()
   };
   using Namespace = std::map<std::string, Kept>;  // by file
 
@@ -210,6 +211,7 @@ class StoredObjects {
   void note_not_judged(const Item& item);
   void note_for_object(const Place& place, Diagnostic what, Namespace& objects);
   void note_unread_retention(const discovery::Installation& one, Namespace& objects);
+  void trust_ready_pods(const discovery::Installation& tempo, Namespace& objects);
   void note_not_restarted(const discovery::Installation& one, Namespace& objects);
   void note_frozen_overrides(const discovery::Installation& tempo, Namespace& objects);
   [[nodiscard]] bool is_guarded_secret(const NotJudgedObject& file, const Kept& workload) const;

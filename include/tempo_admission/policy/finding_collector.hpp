@@ -111,6 +111,10 @@ class FindingCollector {
 
   // Returns whether the code that `info` describes is an error under this policy.
   [[nodiscard]] bool is_error(const FindingInfo& info) const;
+  // Returns whether the policy's `severity` names the code, and so asks to see the finding.
+  [[nodiscard]] bool has_own_severity(const Diagnostic& problem) const;
+  // Returns whether the problem is a named mistake whose severity the policy does not lower.
+  [[nodiscard]] bool is_upheld_mistake(const Diagnostic& problem) const;
   // Returns whether the code is an error, and is not suppressed for the tenant's field at `path`.
   [[nodiscard]] bool is_error_for(const FindingInfo& info, std::string_view tenant,
                                   std::string_view path = {}) const;

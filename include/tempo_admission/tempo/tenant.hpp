@@ -28,6 +28,7 @@ struct Tenant {
   std::vector<std::string> unread_fields;  // their value is wrong
   // Those that only a release without records here may have. Their values are only for comparing.
   std::vector<Field> unknown_fields;
+  std::vector<std::string> mistaken_paths;  // of those among them that are named mistakes
   // What ${NAME} provides and is not a Field: the text of a field's value, or of a key or value
   // that may become any fields of the block at this path ("": the whole tenant).
   std::vector<Field> placeholders;

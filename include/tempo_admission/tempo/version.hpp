@@ -146,6 +146,8 @@ enum class Later : std::uint8_t {
 
 // Follows a release that is only the earliest possible one: "3.0.3 or later".
 inline constexpr std::string_view or_later = " or later";
+// This is all that is known of the Tempo of an old chart.
+inline constexpr std::string_view before_records = "older than 2.4";
 
 // A release mapped to a known version.
 struct ParsedVersion {

@@ -77,10 +77,6 @@ bool add_configuration(JsonValue object, RegisteredConfigurations& found) {
   return true;
 }
 
-void add_once(std::vector<std::string>& words, std::string word) {
-  if (!is_one_of(word, words)) words.push_back(std::move(word));
-}
-
 std::string rule_of(const policy::Unsent& unsent) {
   return std::string(unsent.section) + '/' + unsent.rule;
 }

@@ -26,6 +26,7 @@
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
@@ -109,6 +110,31 @@ void mark_as_charts(Diagnostic& what) {
   what.cause = Cause::missing;
   what.edits.clear();
   what.no_edits_because.clear();
+}
+
+// A version that refuses only a variable may load the file once that has its value.
+void overlook_variables(InputResult& checked, Gaps gaps) {
+  const auto has_refusal = [&] {
+    return std::ranges::any_of(checked.result.findings, [](const ReportedFinding& found) {
+      return found.finding.what.tempo_rejects;
+    });
+  };
+  const bool had_refusal = has_refusal();
+  forget_variables(checked, gaps);
+  if (had_refusal && !has_refusal())
+    checked.result.tempo_accepts = checked.result.tempo_runs = std::nullopt;
+}
+
+// A chart that writes flat limits of its own has no key for the scoped format.
+void excuse_flat_format_of_chart(InputResult& checked, const policy::FindingCollector& collector) {
+  for (ReportedFinding& found : checked.result.findings) {
+    Diagnostic& problem = found.finding.what;
+    if (problem.code != code::config_legacy_overrides.code || collector.has_own_severity(problem))
+      continue;
+    const TenantFile& file = *checked.rendered_config;
+    if (!file.is_written && file.key_of && file.key_of("overrides.defaults").path.empty())
+      problem.impact = Impact::minor;
+  }
 }
 
 // Leaves the findings that the values cause. Tempo's verdict goes with an error that is left out.
@@ -222,12 +248,13 @@ Result<InputResult> judge_chart_config(const policy::Policy& policy, const Check
       auto asked = evaluator.evaluate_file(input, rendered_config.text, setup);
       if (!asked) return asked;
       asked->rendered_config = &rendered_config;
-      forget_variables(*asked, setup.gaps);
+      overlook_variables(*asked, setup.gaps);
       by_version.push_back(result_for_version(*std::move(asked), options, one.version));
     }
     checked = agreed(std::move(by_version));
     if (!checked.result.findings.empty()) break;
   }
+  excuse_flat_format_of_chart(checked, policy::FindingCollector(policy.model(), options.now));
   return checked;
 }
 

@@ -78,6 +78,7 @@ void downgrade(ReportedFinding& found) {
   if (what.stops_tempo()) found.may_stop_tempo = true;
   if (what.tempo_rejects) found.may_be_rejected = true;
   lower_to_warning(what);
+  doubt_outage(what);
   what.edits.clear();
   what.no_edits_because.clear();
   found.edits_in_file.clear();

@@ -10,6 +10,7 @@
 #include "check/input/subject.hpp"
 #include "check/judge/chart_config.hpp"
 #include "check/judge/gaps.hpp"
+#include "check/judge/impacts.hpp"
 #include "check/judge/offending_values.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/unplaced_results.hpp"
@@ -254,6 +255,7 @@ void InputChecker::add_findings_of_subject(InputResult& checked) const {
     if (add("kubernetes", refusal)) forget_verdict(checked.result);
   // Values that are not known may undo what Helm does to the others.
   if (!subject.made.empty()) downgrade_uncertain(checked.result, checked.input->setup.gaps);
+  settle_impacts(checked.result, checked.input->setup.gaps, collector_);
 }
 
 }  // namespace tempo_admission::check

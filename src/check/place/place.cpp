@@ -116,10 +116,7 @@ bool has_faulty_flag(const TempoContainer& container, const Diagnostic& finding)
 // the first workload or service that has it: to the line of the probe, if it is one.
 void move_to_container(const InputGroup& group, ReportedFinding& found) {
   const Diagnostic& what = found.finding.what;
-  const bool is_about_container =
-      is_one_of(what.code, {code::manifest_unknown_flag.code, code::manifest_swallowed_flag.code,
-                            code::manifest_memory_ballast.code, code::manifest_health_check.code});
-  if (!is_about_container || group.installations.empty()) return;
+  if (!catalog_row(what).is_about_container || group.installations.empty()) return;
   for (const discovery::WorkloadContainer& reader : group.installations.front()->readers) {
     const auto probe = reader.probe_places.find(what.path);
     const bool has_probe = probe != reader.probe_places.end();

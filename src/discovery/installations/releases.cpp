@@ -205,13 +205,18 @@ class Resolver {
       installed_.insert(config);
       add_layers(*config, {}, origin, found);
     }
-    Installation& installation = found.installation;
-    for (const Layer& layer : installation.release->layers)
-      if (found.is_tempos && !installation.needs_rendering && !layer.address.document &&
-          !layer.text)
-        by_directory_.try_emplace(std::string(directory_of(layer.address.file)),
-                                  *installation.release);
+    const Installation& installation = found.installation;
+    if (found.is_tempos && !installation.needs_rendering) note_directories(installation, own);
     return found;
+  }
+
+  void note_directories(const Installation& installation, const ReleaseReference& own) {
+    for (const Layer& layer : installation.release->layers) {
+      if (layer.address.document || layer.text) continue;
+      const std::string directory(directory_of(layer.address.file));
+      by_directory_.try_emplace(directory, *installation.release);
+      if (own.is_chart || !installation.gaps.empty()) with_unknown_readers_.insert(directory);
+    }
   }
 
   [[nodiscard]] std::string find_file(const LayerReference& layer,
@@ -408,6 +413,7 @@ class Resolver {
                    "no Helm release refers to this file; it is judged with the chart of "
                    "the other values in its directory"}}},
         &unbuilt_};
+    found.installation.gaps.front().is_spare_file = !with_unknown_readers_.contains(beside->first);
     add_file(values.file, {}, found_.emplace_back(std::move(found)));
   }
 
@@ -430,6 +436,8 @@ class Resolver {
   std::set<const Entry*> used_entries_;
   std::set<std::string> named_entries_;  // by any release or patch, as it is written
   std::map<std::string, Release, std::less<>> by_directory_;  // of their values files
+  // Of those directories, the ones whose releases may read more files than the known ones.
+  std::set<std::string> with_unknown_readers_;
   std::vector<InstallationDraft> found_;
 };
 

@@ -62,7 +62,8 @@ enum class FreeText : std::uint8_t { as_written, already_redacted };
 
 // Returns true if both mean the same to every rule, however they are written.
 [[nodiscard]] bool has_same_fields(const tempo::Tenant& before, const tempo::Tenant& after);
-// The same for only what is not known of them: variables, and fields that were not read.
+// The same for only what is not known of them: variables, and fields that were not read. Named
+// mistakes that `after` has removed do not count.
 [[nodiscard]] bool has_same_unknowns(const tempo::Tenant& before, const tempo::Tenant& after);
 // Returns true if both are written alike, comments below them aside. An alias can change the
 // meaning of unchanged YAML.

@@ -200,7 +200,7 @@ Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
   const Mode rule_mode = finding.mode;
   if (!rollout_mode_) return rule_mode;
   // The new pods would not run, however mild the rule for the faulty file is.
-  if (finding.what.stops_tempo()) return *rollout_mode_;
+  if (finding.what.counts_as_stopping()) return *rollout_mode_;
   // A loss of traces keeps its rule's mode, and so can be refused even if rollouts only warn.
   if (is_about_loss(finding.what) && *rollout_mode_ >= Mode::warn) return rule_mode;
   // In all other cases, the milder of the two modes applies.
@@ -218,6 +218,15 @@ bool FindingCollector::is_unwanted_notice(EvidenceSet evidence) const {
 
 bool FindingCollector::is_error(const FindingInfo& info) const {
   return is_error_in_policy(model_, diagnostic(info, Position(), /*message=*/""));
+}
+
+bool FindingCollector::has_own_severity(const Diagnostic& problem) const {
+  return model_.severities.contains(problem.code);
+}
+
+bool FindingCollector::is_upheld_mistake(const Diagnostic& problem) const {
+  return problem.is_named_mistake &&
+         severity_in_policy(model_, problem, Severity::error) == Severity::error;
 }
 
 // Evidence that lowers a severity wins over evidence that raises it.
@@ -252,6 +261,10 @@ Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) co
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
   const Outcomes outcomes(finding.evidence, model_, write_);
+  problem.is_named_mistake = is_upheld_mistake(problem);
+  if (problem.impact == Impact::minor && has_own_severity(problem))
+    problem.impact = Impact::ordinary;
+  if (finding.evidence.has(Evidence::one_reading)) doubt_outage(problem);
   finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
   const Severity severity = severity_of(problem, finding.evidence);
   const bool needs_excuse = is_violation(

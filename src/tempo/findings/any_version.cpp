@@ -125,6 +125,7 @@ void AnyVersion::settle(Entry& entry, bool is_stopped_by_all) const {
   what.message.insert(0, prefix_of(entry));
   what.is_of_some_versions = true;
   lower_to_warning(what);
+  doubt_outage(what);
   withdraw_edits(what);
 }
 

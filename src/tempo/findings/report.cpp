@@ -91,7 +91,7 @@ FindingInfo Report::weighed(const FindingInfo& code) const {
 
 void Report::word_for_later(const FindingInfo& code, Entry& entry) const {
   const bool is_newer = is_newer_field(code.code);
-  if (is_newer && code.effect == Effect::error) return add_way_past_refusal(entry.what);
+  if (entry.what.is_named_mistake) return add_way_past_refusal(entry.what);
   if (is_newer && entry.repair.is_unexplained)
     entry.what.message += "; it may be new in your Tempo";
   else if (is_newer && entry.what.detail == Detail::advises_removal)
@@ -155,17 +155,23 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
               .repair = std::move(words)};
   entry.what.hint_paths = std::move(entry.repair.hint_paths);
   entry.what.detail = entry.repair.detail;
+  entry.what.impact = entry.repair.impact.value_or(code.impact);
+  entry.what.is_named_mistake = is_newer_field(code.code) && code.effect == Effect::error;
   word_for_later(code, entry);
   keep(std::move(entry));
 }
 
 // The words decide the severity, so they are made even for a finding beyond the cap.
-void Report::add_unknown_field(FindingInfo code, Position position, const Path& path,
+bool Report::add_unknown_field(FindingInfo code, Position position, const Path& path,
                                const std::function<Message()>& make_message) {
-  if (!is_newer_field(code.code) || judged_as_) return add(code, position, path, make_message);
+  if (!is_newer_field(code.code) || judged_as_) {
+    add(code, position, path, make_message);
+    return false;
+  }
   Message words = make_message();
   if (!words.is_unexplained) code.effect = Effect::error;
   add(code, position, path, [&] { return std::move(words); });
+  return code.effect == Effect::error;
 }
 
 void Report::add(Diagnostic diagnostic) {
@@ -232,7 +238,7 @@ void Report::edit_entries(const LineIndex& lines, const std::vector<Entry*>& ent
   std::size_t moves = 0;
   for (Entry* entry : entries) {
     const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry, paths, detail,
-                 is_unexplained] = entry->repair;
+                 is_unexplained, impact] = entry->repair;
     if (!entry->repair.edits_entries()) continue;
     if (!blocks) blocks.emplace(lines);
     Diagnostic& found = entry->what;

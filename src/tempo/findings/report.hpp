@@ -44,12 +44,17 @@ struct Message {
   Detail detail = Detail::none;
   // Of an unknown field: no misspelling, other place or other product explains it.
   bool is_unexplained = false;
+  std::optional<Impact> impact = std::nullopt;  // in place of that in the code's row
 
   // For a hint that quotes these fields of tempo.yaml with their whole paths. An empty path is
   // none.
   [[nodiscard]] Message about(std::initializer_list<std::string_view> paths) && {
     for (const std::string_view path : paths)
       if (!path.empty()) hint_paths.emplace_back(path);
+    return std::move(*this);
+  }
+  [[nodiscard]] Message with(Impact of_case) && {
+    impact = of_case;
     return std::move(*this);
   }
   [[nodiscard]] bool edits_entries() const { return move || is_obsolete || !new_entry.empty(); }
@@ -84,7 +89,8 @@ class Report {
   }
   // As add(). The records of a release that is known only from before its tag lack few fields. For
   // such a release, a `newer-field` that a mistake explains is an error, which a policy may lower.
-  void add_unknown_field(FindingInfo code, Position position, const Path& path,
+  // Returns whether the field is such a named mistake.
+  bool add_unknown_field(FindingInfo code, Position position, const Path& path,
                          const std::function<Message()>& make_message);
   // The two steps of add(). If admit() returns false, it has noted the finding as unlisted.
   [[nodiscard]] bool admit(const FindingInfo& code, Position position);

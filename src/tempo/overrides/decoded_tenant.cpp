@@ -139,15 +139,16 @@ void DecodedTenant::refuse_name(const FieldSpec& section, const Fault& fault, co
       may_be_new_field(objection_to(unknown_key, unknown), settings_))
     info = &code::overrides_newer_field;
   if (settings_.is_older && unknown.versions.empty()) info = &code::overrides_older_field;
-  if (!info->stops_tempo()) note_unknown(section, entry);
-  report_.add_unknown_field(*info, position_of(entry.key), path, [&] {
+  const bool is_mistake = report_.add_unknown_field(*info, position_of(entry.key), path, [&] {
     const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
     return effort.spend(steps_of(cost), doing) ? unknown.words()
                                                : unexplained_field("unknown field");
   });
+  if (!info->stops_tempo()) note_unknown(section, entry, is_mistake);
 }
 
-void DecodedTenant::note_unknown(const FieldSpec& section, const yaml::GoEntry& entry) {
+void DecodedTenant::note_unknown(const FieldSpec& section, const yaml::GoEntry& entry,
+                                 bool is_named_mistake) {
   constexpr std::size_t max_name_bytes = 100;
   if (!entry.value || (entry.value.kind() == NodeKind::scalar && entry.value.is_null())) return;
   if (!decoding_.charge(entry.value.weight() * for_shown_node) || !charge_strings(entry.value))
@@ -158,6 +159,7 @@ void DecodedTenant::note_unknown(const FieldSpec& section, const yaml::GoEntry& 
       .append(entry.key.as_string().substr(0, max_name_bytes));
   field.value.value = flow_text(entry.value);
   field.value.position = position_of(entry.key);
+  if (is_named_mistake) tenant_->mistaken_paths.push_back(field.path);
 }
 
 void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path) {

@@ -13,6 +13,7 @@
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/tempo_fields.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
@@ -275,11 +276,13 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
   if (stops_others && file_.tenants().size() > 1) return;
   const auto section = key_of(block, "ingestion", raw.key);
   const auto position = zero != nullptr ? zero->value.position : position_of(section);
+  const bool is_stopped_on_purpose = zero != nullptr;
   const auto words = [&] {
     return Message{why_spans_are_refused(tenant, missing),
                    stops_others
                        ? "give each tenant that may send spans an entry of its own, with a rate"
-                       : rate_limit_hint(missing, section != raw.key)};
+                       : rate_limit_hint(missing, section != raw.key)}
+        .with(outage_if(!is_stopped_on_purpose));
   };
   report_.add(code::overrides_no_rate_limit, position, path, words);
 }

@@ -111,8 +111,7 @@ std::string list_of(VersionSet versions) {
 }
 
 Result<ParsedVersion> parse_version(std::string_view text) {
-  // This is all that is known of the Tempo of an old chart.
-  if (text == "older than 2.4")
+  if (text == before_records)
     return ParsedVersion{known_versions.front(), ParsedVersion::Fit::older};
   const bool is_earliest = text.ends_with(or_later);
   const auto wanted =

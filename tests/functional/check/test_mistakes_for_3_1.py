@@ -1,7 +1,11 @@
 """For the releases of 3.1, an unknown field is an error if a mistake explains it."""
 
+import itertools
+
 import pytest
+from support.objects import with_labels
 from support.program import check_json
+from support.writes import Policy, rate, tenants
 
 LIMITS = "ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}"
 
@@ -51,3 +55,26 @@ def test_many_unexplained_fields_do_not_hide_a_mistake():
     others = "".join(f"  team-{number}: {{{LIMITS}, quarantine: true}}\n" for number in range(150))
     code, _ = check_json("--overrides", "-", "--tempo-version=3.1.1", stdin=MISTAKES[1][1].replace("  pier", others + "  pier"))
     assert code == 1
+
+
+def stored_as(version, pier, dock):
+    return tenants({"pier": pier, "dock": dock}, with_labels({"app.kubernetes.io/version": version}))
+
+
+def test_every_edit_repair_and_rollback_gets_the_verdict_of_3_0(tmp_path):
+    policy = Policy(tmp_path, {"tenants": [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "30MB"}]}]})
+    piers = [rate(megabytes, **more) for megabytes in (40, 50) for more in ({}, {"retention_period": "48h"})]
+    piers += [rate(5, **{section: {"block_retention": "48h"}}) for section in ("compactor", "compaction")]
+    piers += [{"limits": {}, "retention_period": "48h"}, {}]
+    for before, after, dock in itertools.product(piers, piers, (20, 2)):
+        verdicts = {policy.result(stored_as(version, after, dock), stored_as(version, before, 20))["allowed"]
+                    for version in ("3.0.3", "3.1.1")}
+        assert len(verdicts) == 1, (before, after, dock)
+
+
+@pytest.mark.parametrize(("rules", "passes"), [
+    ("", False), ("severity: {overrides/newer-field: warning}", True),
+    ("suppressions: [{code: overrides/newer-field, path: retention_period, reason: it is new}]", True)])
+def test_a_stored_mistake_blocks_other_tenants_while_it_is_an_error(tmp_path, rules, passes):
+    written, stored = (stored_as("3.1.1", rate(5, retention_period="48h"), dock) for dock in (2, 20))
+    assert Policy(tmp_path, rules).result(written, stored)["allowed"] == passes

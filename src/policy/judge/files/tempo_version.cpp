@@ -68,6 +68,16 @@ Diagnostic unknown_chart(std::string_view label) {
                     "for a full verdict, pass --render, which runs Helm on the real chart");
 }
 
+// The report already lists such a chart as not judged.
+Diagnostic old_chart() {
+  Diagnostic doubt = diagnostic(
+      code::tempo_version_older, {},
+      "the chart installs a Tempo that is older than any known version: judged as Tempo " +
+          std::string(tempo::to_string(tempo::known_versions.front())));
+  doubt.impact = Impact::minor;
+  return doubt;
+}
+
 // The newer of two that are equally near, whose rules are stricter.
 tempo::Version nearest(const std::vector<tempo::Version>& versions, tempo::Version wanted) {
   const auto place = [](tempo::Version version) {
@@ -148,6 +158,7 @@ ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
   chosen.doubted = label.substr(0, max_label);
   chosen.doubt =
       is_of_unknown_chart(label) ? unknown_chart(label) : doubt_about(*parsed, label_text(label));
+  if (label == tempo::before_records) chosen.doubt = old_chart();
   if (settings.versions.empty() || is_of_unknown_chart(label)) return chosen;
   return among_listed(settings, label, std::move(chosen));
 }

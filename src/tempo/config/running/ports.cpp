@@ -100,12 +100,14 @@ class PortCheck {
 
   void run(const Receivers& receivers) {
     knows_receivers_ = receivers.is_whole;
+    is_cut_off_ = is_cut_off(receivers);
     // The chart `tempo` opens both UDP ports by default, and is known by this path.
     is_udp_unasked_ =
         std::ranges::count_if(receivers.listeners, is_udp) == 2 &&
         reading_.text("overrides.per_tenant_override_config") == "/conf/overrides.yaml" &&
         std::ranges::count(receivers.listeners, 14268, &Listener::default_port) > 0;
     for (const Listener& listener : receivers.listeners) check_listener(listener);
+    check_empty_receivers(receivers);
     check_probed_ports();
     for (const TempoContainer& container : reading_.settings().containers)
       for (const ExposedPort& port : container.ports) {
@@ -120,6 +122,33 @@ class PortCheck {
     std::string path;
     std::string_view host;
   };
+
+  // Returns whether no span can arrive. Another container of the pod could send to localhost.
+  [[nodiscard]] bool is_cut_off(const Receivers& receivers) const {
+    const auto is_local = [&](const Listener& listener) {
+      return address_of(listener, reading_.version()).is_loopback();
+    };
+    const auto receives_alone = [&](const TempoContainer& container) {
+      return container.is_alone && container.replicas != 0 &&
+             runs(container, "distributor", reading_);
+    };
+    return receivers.is_whole && !receivers.reads_kafka &&
+           std::ranges::all_of(receivers.listeners, is_local) &&
+           std::ranges::any_of(reading_.settings().containers, receives_alone);
+  }
+
+  // Some charts need the block `jaeger`, so emptying it is the way to close its ports.
+  void check_empty_receivers(const Receivers& receivers) const {
+    for (const Listener& empty : receivers.without_protocols) {
+      const bool is_otlp = empty.default_port == default_otlp_grpc_port;
+      if (!is_otlp && !receivers.listeners.empty()) continue;
+      add(code::config_unreachable_receiver, empty,
+          {.message = in_quotes(is_otlp ? "otlp" : "jaeger") +
+                      " has no protocols, so it receives no traces",
+           .hint = advice_on_protocols(empty),
+           .impact = outage_if(is_cut_off_)});
+    }
+  }
 
   [[nodiscard]] std::string_view server_host(std::string_view port_path) const {
     return reading_.text(port_path == http_port_path ? "server.http_listen_address"
@@ -201,6 +230,7 @@ class PortCheck {
     Message words{"the receiver cannot listen on the cluster IP of Service " +
                       in_quotes(labels.front()) + ": the distributor would not start",
                   "write endpoint: " + open};
+    words.impact = Impact::outage;
     words.fix = {std::string(listener.endpoint.as_string()), '"' + open + '"'};
     add(code::config_unreachable_receiver, listener, words);
   }
@@ -211,6 +241,12 @@ class PortCheck {
           return target_of(container, reading_) == "distributor" &&
                  std::ranges::any_of(container.ports, &ExposedPort::is_of_chart);
         });
+  }
+
+  [[nodiscard]] std::string advice_without_service(const std::string& port) const {
+    return has_services_of_chart()
+               ? ", and turn the receiver on below 'traces', so that the Service gets its port"
+               : ", or localhost:" + port + " if the senders run beside Tempo";
   }
 
   // Whoever writes "localhost", or gives a single binary no receiver, may mean it, unless clients
@@ -227,14 +263,12 @@ class PortCheck {
                       (is_exposed ? "sent through " + exposed->second : "from other pods") +
                       " are refused",
                   "write endpoint: " + open};
+    words.impact = outage_if(is_exposed || is_cut_off_);
     if (!listener.key) {
       words.hint = "add the receiver to 'distributor.receivers', with endpoint: " + open;
       words.hint_paths = {"distributor.receivers"};
     } else if (!is_exposed) {
-      words.hint +=
-          has_services_of_chart()
-              ? ", and turn the receiver on below 'traces', so that the Service gets its port"
-              : ", or localhost:" + port + " if the senders run beside Tempo";
+      words.hint += advice_without_service(port);
     } else if (listener.endpoint) {
       words.fix = {std::string(listener.endpoint.as_string()), '"' + open + '"'};
     } else {
@@ -263,7 +297,8 @@ class PortCheck {
         Message{.message =
                     "no span can arrive: the distributor has no receiver that other pods can reach",
                 .hint = "set " + in_quotes(endpoint) + " to 0.0.0.0:4317",
-                .detail = Detail::lacks_receivers}
+                .detail = Detail::lacks_receivers,
+                .impact = Impact::outage}
             .about({endpoint}),
         report_);
   }
@@ -276,10 +311,12 @@ class PortCheck {
     const auto http = port_of(container, http_port_flag, http_port_path);
     if (!http || http == port.number || is_used_otherwise(port.number)) return;
     const auto wanted = std::to_string(port.number);
+    const bool has_other_way = std::ranges::count(container.ports, *http, &ExposedPort::number) > 0;
     report_at(code::config_closed_port, http_port_path,
               Message{port.by + " targets port " + wanted + ", but Tempo listens on " +
                           std::to_string(*http) + ": queries and scrapes are refused",
                       steps_to_port(fixed_http_port(container).value_or(*http), *http, container)}
+                  .with(outage_if(!has_other_way))
                   .about({has_flag ? "" : http_port_path}),
               report_);
   }
@@ -324,7 +361,8 @@ class PortCheck {
                                      ": the pod never gets ready, or keeps restarting" + too,
                           .hint = steps_to_port(fixed_http_port(container).value_or(http), http,
                                                 container),
-                          .detail = Detail::probes_closed_port}
+                          .detail = Detail::probes_closed_port,
+                          .impact = outage_if(container.replicas != 0)}
                       .about({has_flag ? "" : http_port_path}),
                   report_);
       }
@@ -347,6 +385,7 @@ class PortCheck {
                           ", where no receiver listens: traces sent there are refused",
                       "set " + in_quotes(endpoint) + " to 0.0.0.0:" + number +
                           (port.is_of_chart ? "" : ", or remove the port")}
+                  .with(outage_if(is_cut_off_))
                   .about({endpoint}),
               report_);
   }
@@ -359,6 +398,7 @@ class PortCheck {
   std::set<std::string_view> cluster_ip_names_;  // of the Services of distributors
   bool is_udp_unasked_ = false;
   bool knows_receivers_ = true;
+  bool is_cut_off_ = false;
 };
 
 }  // namespace

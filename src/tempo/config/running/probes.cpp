@@ -12,6 +12,8 @@
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/quoting.hpp"
+#include "tempo/findings/report.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -117,9 +119,12 @@ void check_probes(const StartReport& report) {
   }
   for (const auto& [cause, containers] : found) {
     const auto& [key, lack, hint] = cause;
+    const bool is_of_kubelet = is_one_of(key, {"livenessProbe", "readinessProbe", "startupProbe"});
     report_at(
         code::manifest_health_check, key,
-        {in_quotes(key) + ' ' + lack + ": it always fails in " + first_and_more(containers), hint},
+        Message{in_quotes(key) + ' ' + lack + ": it always fails in " + first_and_more(containers),
+                hint}
+            .with(outage_if(is_of_kubelet)),
         report);
   }
 }

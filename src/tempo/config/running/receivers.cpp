@@ -120,6 +120,7 @@ class ReceiverReader {
     // A name may follow the type of a receiver: "otlp/2".
     const auto name = block == Shape::receivers ? key.substr(0, key.find('/')) : key;
     const auto* field = find_receiver_field(block, name);
+    found_.reads_kafka |= block == Shape::receivers && name == "kafka";
     // To confmap, "a::b" is the field b of the block a.
     if (has_env_syntax(entry.key) || key.find("::") != std::string_view::npos)
       found_.is_whole = false;
@@ -157,15 +158,15 @@ class ReceiverReader {
     const BlockFields fields(entry.value);
     if (!found_.is_whole || !fields.keys("protocols").empty()) return;
     const bool is_otlp = field.shape == Shape::otlp;
-    const auto message = in_quotes(field.name) + " has no protocols";
-    const auto hint = std::string("write protocols: {grpc: {endpoint: 0.0.0.0:") +
-                      (is_otlp ? "4317" : "14250") + "}} in it";
+    const std::uint16_t grpc_port = is_otlp ? 4317 : 14250;
+    const Listener empty{path.text(), entry.key, {}, grpc_port};
     constexpr auto refuses_empty_jaeger = VersionSet::before(Version::v2_9_3);
-    if (!is_otlp && fields.keys().empty() && refuses_empty_jaeger.contains(reading_.version()))
-      return refuse(code::config_invalid_receiver, entry.key, path,
-                    [&] { return Message{message + std::string(no_distributor), hint}; });
-    reading_.report().add(code::config_unreachable_receiver, position_of(entry.key), path,
-                          [&] { return Message{message + ", so it receives no traces", hint}; });
+    if (is_otlp || !fields.keys().empty() || !refuses_empty_jaeger.contains(reading_.version()))
+      return found_.without_protocols.push_back(empty);
+    refuse(code::config_invalid_receiver, entry.key, path, [&] {
+      return Message{"'jaeger' has no protocols" + std::string(no_distributor),
+                     advice_on_protocols(empty)};
+    });
   }
 
   // If only some patches of a minor version lack the field, that is a warning.
@@ -232,6 +233,11 @@ class ReceiverReader {
 };
 
 }  // namespace
+
+std::string advice_on_protocols(const Listener& empty) {
+  return "write protocols: {grpc: {endpoint: 0.0.0.0:" + std::to_string(empty.default_port) +
+         "}} in it";
+}
 
 Receivers read_receivers(const ConfigReading& reading) {
   const Path path{.name = "distributor.receivers"};

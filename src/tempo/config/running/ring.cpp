@@ -26,7 +26,8 @@ namespace {
 constexpr std::string_view join_members = "memberlist.join_members";
 
 // dskit's dns/resolver.go: a lookup of A records gives no port, so the name needs one.
-void check_member(yaml::GoNode member, const Path& path, const ConfigReading& reading) {
+void check_member(yaml::GoNode member, const Path& path, Impact impact,
+                  const ConfigReading& reading) {
   const auto name = member.as_string();
   if (!name.starts_with("dns+") || name.find_first_of(":,$") != std::string_view::npos) return;
   reading.report().add(code::config_broken_ring, position_of(member), path, [&] {
@@ -34,6 +35,7 @@ void check_member(yaml::GoNode member, const Path& path, const ConfigReading& re
     const auto suffix = ':' + std::to_string(port.value_or(7946));
     Message words{"'dns+' needs a port: the pods do not find each other, and traces are refused",
                   "add " + suffix + " to the name"};
+    words.impact = impact;
     if (port) words.fix = {std::string(name), quoted_if_needed(std::string(name) + suffix), true};
     return words;
   });
@@ -43,11 +45,13 @@ void check_members(const StartReport& report) {
   const auto& reading = report.reading();
   const auto members = reading.node(join_members);
   const Path path{.name = join_members};
+  const Impact of_only_member = outage_if(knows_all_parts(reading));
   if (members && members.kind() == yaml::NodeKind::scalar)
-    return check_member(members, path, reading);
+    return check_member(members, path, of_only_member, reading);
   if (members && members.size() > 0) {
     for (std::size_t i = 0; i < members.size(); ++i)
-      check_member(members.item(i), path.at(i), reading);
+      check_member(members.item(i), path.at(i),
+                   members.size() == 1 ? of_only_member : Impact::ordinary, reading);
     return;
   }
   const auto store =
@@ -93,13 +97,15 @@ void check_single_binary(const StartReport& report) {
   const auto& reading = report.reading();
   for (const TempoContainer& container : reading.settings().containers)
     if (target_of(container, reading) == "all" && container.replicas > 1)
-      report_at(code::config_broken_ring, "target",
-                {std::to_string(*container.replicas) + " replicas of " + container.name +
-                     " run the target 'all' and do not know each other: a query misses the recent "
-                     "traces of the other pods",
-                 "run one replica, or Tempo's components apart, as tempo-distributed does; with "
-                 "local storage, the traces of a removed pod stay on its volume"},
-                report);
+      report_at(
+          code::config_broken_ring, "target",
+          Message{std::to_string(*container.replicas) + " replicas of " + container.name +
+                      " run the target 'all' and do not know each other: a query misses the recent "
+                      "traces of the other pods",
+                  "run one replica, or Tempo's components apart, as tempo-distributed does; with "
+                  "local storage, the traces of a removed pod stay on its volume"}
+              .with(Impact::ordinary),
+          report);
 }
 
 // The files do not show whether there were more live-stores once, whose partitions still get
@@ -142,7 +148,8 @@ void check_builder_has_partitions(const StartReport& report) {
           "the block-builder has no partitions: it would not start, and no trace would reach "
           "the storage",
           "set " + in_quotes(per_instance) + " to 1, and run a block-builder for each live-store"}
-          .about({per_instance}),
+          .about({per_instance})
+          .with(Impact::outage),
       report);
 }
 

@@ -32,7 +32,12 @@ struct Listener {
 struct Receivers {
   std::vector<Listener> listeners;
   bool is_whole = true;  // false: errors or variables may hide other listeners
+  std::vector<Listener> without_protocols = {};  // each with the port of its gRPC protocol
+  bool reads_kafka = false;
 };
+
+// The hint for one of `without_protocols`.
+[[nodiscard]] std::string advice_on_protocols(const Listener& empty);
 
 // Reports what the Collector's decoder refuses below distributor.receivers.
 [[nodiscard]] Receivers read_receivers(const ConfigReading& reading);
