@@ -15,6 +15,7 @@ add_room(policy
     answer/hidden_values.cpp
     answer/refusal_note.cpp
     answer/sentences.cpp
+    answer/shared_causes.cpp
     answer/writer_warnings.cpp
     assumptions.cpp
     change/confirmations.cpp

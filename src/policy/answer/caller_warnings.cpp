@@ -10,6 +10,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/shared_causes.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -61,6 +62,11 @@ class WarningText {
   WarningText(const Finding& finding, std::string_view object_name, std::string_view outcome = {})
       : finding_(finding), object_name_(object_name), outcome_(outcome) {}
 
+  WarningText(const SharedCause& cause, std::string_view object_name)
+      : WarningText(*cause.first, object_name) {
+    other_tenants_ = cause.other_tenants.size();
+  }
+
   [[nodiscard]] std::string text() const { return kube::clean_warning(fullest() + code_); }
 
  private:
@@ -104,7 +110,9 @@ class WarningText {
     return named(shortened(object_name_, max_name_characters), with_short_place(statement));
   }
 
-  [[nodiscard]] std::string named(std::string_view name, const Statement& statement) const {
+  [[nodiscard]] std::string named(std::string_view name, Statement statement) const {
+    // The count takes the room of the first tenant's place, and not that of the hint.
+    if (other_tenants_ > 0) statement.place = "like " + counted(other_tenants_, "more tenant");
     std::string text(prefix(finding_));
     const bool names_service = finding_.key.empty() && has_word(statement.message, name);
     if (!name.empty() && !names_service) text.append(name).append(outcome_) += ": ";
@@ -114,17 +122,19 @@ class WarningText {
   const Finding& finding_;
   std::string_view object_name_;
   std::string_view outcome_;
+  std::size_t other_tenants_ = 0;
   std::string code_ = finding_.key.empty() ? "" : " [" + finding_.what.code + "]";
   std::size_t room_ = max_warning_bytes - std::min(code_.size(), max_warning_bytes / 2);
 };
 
-void add(const Finding& finding, std::string_view object_name, std::vector<std::string>& warnings,
+void add(const SharedCause& cause, std::string_view object_name, std::vector<std::string>& warnings,
          std::size_t& more) {
   if (warnings.size() == max_warnings) {
     ++more;
     return;
   }
-  auto text = WarningText(finding, object_name).text();
+  const Finding& finding = *cause.first;
+  auto text = WarningText(cause, object_name).text();
   // The API server drops duplicates anyway; dropping them here leaves room for others.
   if (std::find(warnings.begin(), warnings.end(), text) != warnings.end()) return;
   warnings.push_back(std::move(text));
@@ -186,12 +196,13 @@ Finding about_versions(Finding first) {
   return first;
 }
 
-// Losses come first, and then what would be denied, so that they are not cut.
-enum class Rank : std::uint8_t { loss, error, warning };
+// Losses come first, then what would be denied, and then outages, so that they are not cut.
+enum class Rank : std::uint8_t { loss, error, outage, warning };
 
 Rank rank_of(const Diagnostic& what) {
   if (what.code == code::change_loses_traces.code) return Rank::loss;
-  return what.severity == Severity::error ? Rank::error : Rank::warning;
+  if (what.severity == Severity::error) return Rank::error;
+  return what.impact == Impact::outage ? Rank::outage : Rank::warning;
 }
 
 bool is_warned_of(const Finding& finding) {
@@ -203,7 +214,7 @@ bool is_tolerated(const Finding& finding) {
 }
 
 bool is_violation_of_tenant(const Finding& finding) {
-  return !finding.what.stops_tempo() && !shown_tenant(finding.what).empty();
+  return !finding.what.counts_as_stopping() && !shown_tenant(finding.what).empty();
 }
 
 // The writer is rarely the one to fix these, so they get no details and no advice.
@@ -235,10 +246,20 @@ const Finding* worst_tolerated(const std::vector<Finding>& findings) {
   const Finding* worst = nullptr;
   for (const Finding& one : findings) {
     if (!is_tolerated(one)) continue;
-    if (one.what.stops_tempo()) return &one;
+    if (one.what.counts_as_stopping()) return &one;
     if (worst == nullptr) worst = &one;
   }
   return worst;
+}
+
+// Old findings and those of some versions are left to the summaries.
+std::vector<SharedCause> new_causes(const std::vector<Finding>& findings, Rank rank) {
+  std::vector<const Finding*> shown;
+  for (const Finding& finding : findings)
+    if (is_warned_of(finding) && rank_of(finding.what) == rank && !is_from_before(finding) &&
+        !finding.what.is_of_some_versions)
+      shown.push_back(&finding);
+  return by_cause(shown);
 }
 
 // Adds the lines that stand for several findings. `more` did not fit.
@@ -247,12 +268,15 @@ void add_summaries(const std::vector<Finding>& findings, std::string_view object
   const auto of_versions = std::ranges::find_if(findings, [](const Finding& one) {
     return is_warned_of(one) && !is_from_before(one) && one.what.is_of_some_versions;
   });
-  if (of_versions != findings.end()) add(about_versions(*of_versions), object_name, warnings, more);
+  if (of_versions != findings.end()) {
+    const Finding summary = about_versions(*of_versions);
+    add({&summary}, object_name, warnings, more);
+  }
   if (const Finding* tolerated = worst_tolerated(findings)) {
     if (is_violation_of_tenant(*tolerated))
       warnings.push_back(line_of_old_violations(findings, object_name));
     else
-      add(*tolerated, object_name, warnings, more);
+      add({tolerated}, object_name, warnings, more);
   }
   const bool is_cut = std::ranges::any_of(findings, [](const Finding& one) {
     return one.omitted && is_warned_of(one) && !is_from_before(one);
@@ -305,15 +329,15 @@ std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
                                          std::string_view object_name) {
   std::vector<std::string> warnings;
   std::size_t more = 0;
-  for (const auto rank : {Rank::loss, Rank::error, Rank::warning}) {
+  for (const auto rank : {Rank::loss, Rank::error, Rank::outage, Rank::warning}) {
     std::set<Mode> with_line;  // of missing annotations
-    for (const auto& finding : findings) {
-      if (!is_warned_of(finding) || rank_of(finding.what) != rank) continue;
-      if (is_from_before(finding) || finding.what.is_of_some_versions) continue;
-      if (finding.missing.empty())
-        add(finding, object_name, warnings, more);
-      else if (with_line.insert(finding.mode).second)
-        add(all_missing(finding, findings, object_name), object_name, warnings, more);
+    for (const SharedCause& cause : new_causes(findings, rank)) {
+      if (cause.first->missing.empty()) {
+        add(cause, object_name, warnings, more);
+      } else if (with_line.insert(cause.first->mode).second) {
+        const Finding line = all_missing(*cause.first, findings, object_name);
+        add({&line}, object_name, warnings, more);
+      }
     }
   }
   add_summaries(findings, object_name, more, warnings);

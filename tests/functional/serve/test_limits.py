@@ -214,7 +214,8 @@ tenants:
 
 
 def test_warnings(usual):
-    tenants = "".join(f"  {'t' * 200}{index}: {{ingestion: {{rate_limit_bytes: 1}}}}\n" for index in range(50))
+    processors = ", ".join(f"unknown-{index}" for index in range(50))
+    tenants = f"  {'t' * 200}: {{metrics_generator: {{processors: [{processors}]}}}}\n"
     warnings = usual.post("validate", review(overrides("overrides:\n" + tenants))).review["warnings"]
     assert len(warnings) == 11
     assert " more findings. " in warnings[10]

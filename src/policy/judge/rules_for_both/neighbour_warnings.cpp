@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -97,8 +98,12 @@ void keep_neighbour_warnings(Diagnostics warnings, const TempoFile& written,
                              ConfigMapUnderRule& config_map) {
   constexpr std::size_t max_neighbour_warnings = 20;
   std::size_t kept = 0;
+  std::set<std::tuple<std::string, Detail, bool>> told;
   for (Diagnostic& warning : warnings) {
     if (config_map.findings.collector().suppresses(warning)) continue;
+    // Without their tenants and fields, the warnings of one kind would differ only in their lines.
+    const bool is_repeat = !told.emplace(warning.code, warning.detail, warning.is_old).second;
+    if (is_repeat && !has_config_elsewhere(config_map.review)) continue;
     if (kept++ == max_neighbour_warnings) return;
     hide_neighbour(config_map.review, warning);
     // Advice never refuses a write, whatever the rule's mode is.
