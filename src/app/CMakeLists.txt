@@ -45,6 +45,7 @@ add_room(app
     provision/provision_output.cpp
     report/code_quality_report.cpp
     report/endpoint_table.cpp
+    report/fewer_findings.cpp
     report/html/html_report.cpp
     report/html/limit_bars.cpp
     report/html/violations.cpp
@@ -59,6 +60,7 @@ add_room(app
     report/scan_json.cpp
     report/scan_report.cpp
     report/table.cpp
+    report/tempo_verdict.cpp
     report/text_report.cpp
     report/upgrade_report.cpp
     report/verdict.cpp

@@ -299,6 +299,7 @@ int report_changes(const CheckCommand& command, const policy::Policy& policy, co
 }
 
 int run_with_base(CheckCommand command, const policy::Policy& policy) {
+  command.lists_only_new = true;
   command.options.tempo.max_findings = tempo::no_findings_cap;  // counts cannot be compared
   const auto tree = BaseTree::open(command);
   if (!tree) return end_before_judging(command, {tree.error().message});

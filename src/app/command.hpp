@@ -70,6 +70,7 @@ struct ReportCommand {
   bool plans_upgrade = false;    // print what breaks and changes instead of the report
   tempo::ParsedVersion upgrade_to;
   std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range
+  bool lists_only_new = false;                   // the findings of a base are left out
 };
 
 // What flags or variables have set, which wins over a repository's settings.

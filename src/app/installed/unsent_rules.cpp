@@ -36,6 +36,7 @@ struct ListedConfiguration {
   bool is_listed = false;  // otherwise nothing is known
   bool exists = false;
   std::vector<policy::Webhook> webhooks;
+  std::set<std::string> names;  // of all its webhooks that have rules
   std::string ca_fault;
 };
 
@@ -48,6 +49,8 @@ ListedConfiguration registered_as(std::string_view resource, client::ApiServer& 
     if (one.name() != installed.registration) return {};
     found.exists = true;
     found.webhooks = webhooks_of(one.json());
+    for (const auto& [index, webhook] : one.json()["webhooks"])
+      if (webhook["rules"].size_hint() > 0) found.names.emplace(webhook["name"].string_or_empty());
     found.ca_fault = fault_of_ca_bundles(one, now_in_seconds());
     return {};
   };
@@ -95,7 +98,11 @@ UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installe
   UnsentRules unsent;
   unsent.registered = webhooks_for(policy);
   if (mutating.is_listed) unsent.registered.mutating = mutating.webhooks;
-  if (validating.is_listed) unsent.registered.validating = validating.webhooks;
+  if (validating.is_listed) {
+    unsent.registered.validating = validating.webhooks;
+    unsent.missing_for_rollouts = missing_rollout_webhooks(
+        policy, {.webhooks = {}, .own_namespace = {}, .names = validating.names});
+  }
   unsent.is_complete = mutating.is_listed && validating.is_listed;
   unsent.lacks_mutating = mutating.is_listed && !mutating.exists;
   unsent.ca_fault = validating.ca_fault.empty() ? mutating.ca_fault : validating.ca_fault;

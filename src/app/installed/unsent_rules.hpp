@@ -26,6 +26,7 @@ struct UnsentRules {
   bool is_complete = true;      // false: a configuration could not be listed
   bool lacks_mutating = false;  // the cluster is known to have no mutating configuration
   std::string ca_fault;         // of either configuration; see fault_of_ca_bundles()
+  std::vector<std::string> missing_for_rollouts;  // as of missing_rollout_webhooks()
 };
 
 // What the selectors of all webhooks leave out is left out on purpose, and does not count.

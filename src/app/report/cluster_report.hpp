@@ -44,8 +44,10 @@ struct ClusterReport {
   std::optional<RecentWrites> recent_writes = {};  // nullopt: they were not asked for
   std::vector<check::BoundedTable> limits = {};    // only for HTML
   std::vector<policy::PolicyException> exceptions = {};
-  bool has_own_exceptions = false;  // beside the namespaces that are always exempt
-  bool is_partial = false;          // only some namespaces were scanned
+  bool has_own_exceptions = false;      // beside the namespaces that are always exempt
+  std::vector<std::string> scope = {};  // the scanned namespaces; empty for the whole cluster
+
+  [[nodiscard]] bool is_partial() const { return !scope.empty(); }
 };
 
 [[nodiscard]] inline bool is_of_whole_cluster(const ScanCommand& command) {

@@ -42,23 +42,26 @@ OrderedJson json_edits(const ReportedFinding& reported) {
 OrderedJson to_json(const CheckResult& result, const ReportedFinding& reported) {
   const policy::Finding& finding = reported.finding;
   const Position in_file = reported.in_file.value_or(Position{});
-  return {{"rule", finding.rule},
-          {"code", finding.what.code},
-          {"severity", finding.what.severity == Severity::error ? "error" : "warning"},
-          {"mode", to_string(finding.mode)},
-          {"message", finding.what.message},
-          {"key", finding.key},
-          {"path", finding.what.path},
-          {"line", or_null(finding.what.position.line)},
-          {"column", or_null(finding.what.position.column)},
-          {"file", file_of(result, reported)},
-          {"fileLine", or_null(in_file.line)},
-          {"fileColumn", or_null(in_file.column)},
-          {"installations", reported.installations},
-          {"hint", hint_of(finding)},
-          {"edits", json_edits(reported)},
-          {"tempoRejects", finding.what.tempo_rejects},
-          {"tempoFatal", or_null(to_string(finding.what.tempo_fatal))}};
+  return {
+      {"rule", finding.rule},
+      {"code", finding.what.code},
+      {"severity", finding.what.severity == Severity::error ? "error" : "warning"},
+      {"mode", to_string(finding.mode)},
+      {"message", finding.what.message},
+      {"key", finding.key},
+      {"path", finding.what.path},
+      {"line", or_null(finding.what.position.line)},
+      {"column", or_null(finding.what.position.column)},
+      {"file", file_of(result, reported)},
+      {"fileLine", or_null(in_file.line)},
+      {"fileColumn", or_null(in_file.column)},
+      {"installations", reported.installations},
+      {"hint", hint_of(finding)},
+      {"edits", json_edits(reported)},
+      {"tempoRejects", finding.what.tempo_rejects},
+      {"tempoFatal", or_null(to_string(finding.what.tempo_fatal))},
+      {"impact",
+       or_null(finding.what.severity == Severity::warning ? to_string(finding.what.impact) : "")}};
 }
 
 // Null unless several versions may run.

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/report/fewer_findings.hpp"
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
 #include "app/report/verdict.hpp"
@@ -62,22 +63,18 @@ class MarkdownWriter : public ReportWriter {
         unannotated_ += std::erase_if(result.findings, is_told_by_release);
     installations_ += part.installations.size();
     has_objects_ |= std::ranges::count(part.results, Written::object, &CheckResult::written) > 0;
-    for (const CheckResult& result : part.results)
-      for (const ReportedFinding& reported : result.findings)
-        if (++findings_ <= max_findings)
-          (policy::is_about_loss(reported.finding.what) ? losses_ : lines_) +=
-              line_of(result, reported);
+    outages_.add(part);
+    for (CheckResult& result : part.results) add_rows(result);
     return {};
   }
 
   std::string end() override {
     std::string text;
     const std::string head = "| where | | what | code |\n| --- | --- | --- | --- |\n";
-    if (!obstacles_.empty() && listed_ != Listed::of_cluster)  // A scan's verdict has said it.
-      text += "**" + markdown_text(cannot_restart_line(obstacles_)) + "**\n\n";
+    if (listed_ != Listed::of_cluster) text += headlines();  // A scan's verdict has them.
     if (!losses_.empty())
       text += "**This change may lose stored traces.**\n\n" + head + losses_ + '\n';
-    if (!lines_.empty()) text += head + lines_ + '\n';
+    if (!lines_.empty() || !minor_.empty()) text += head + lines_ + minor_ + '\n';
     if (findings_ > max_findings) text += std::to_string(findings_ - max_findings) + " more.\n\n";
     if (!unselected_.empty())
       text += "The rules leave out these Services:\n\n| Service | why |\n| --- | --- |\n" +
@@ -91,6 +88,24 @@ class MarkdownWriter : public ReportWriter {
   }
 
  private:
+  void add_rows(CheckResult& result) {
+    merge_causes(result, listed_);
+    for (const ReportedFinding& reported : result.findings) {
+      const Diagnostic& problem = reported.finding.what;
+      std::string& rows = problem.is_minor() ? minor_ : lines_;
+      if (++findings_ <= max_findings)
+        (policy::is_about_loss(problem) ? losses_ : rows) += line_of(result, reported);
+    }
+  }
+
+  [[nodiscard]] std::string headlines() const {
+    auto lines = outages_.lines();
+    if (!obstacles_.empty()) lines.insert(lines.begin(), cannot_restart_line(obstacles_));
+    std::string text;
+    for (const std::string& line : lines) text += "**" + markdown_text(line) + "**\n\n";
+    return text;
+  }
+
   // Only an object can be denied or patched.
   [[nodiscard]] std::string counts() const {
     if (listed_ == Listed::of_cluster) return counts_of_findings(summary_, unannotated_);
@@ -112,8 +127,10 @@ class MarkdownWriter : public ReportWriter {
   std::vector<std::string> obstacles_;   // to a restart of Tempo
   Summary summary_;
   std::size_t findings_ = 0;
-  std::string losses_;  // these two have the rows of the first max_findings
+  std::string losses_;  // these three have the rows of the first max_findings
   std::string lines_;
+  std::string minor_;
+  Outages outages_;
 };
 
 }  // namespace

@@ -23,7 +23,7 @@ constexpr std::size_t max_idle_rules_in_verdict = 5;
 // An incomplete scan may have missed the very objects of a rule.
 std::string where_scanned(const ClusterReport& report) {
   if (!report.scan.failures.empty()) return " in what could be scanned";
-  return report.is_partial ? " in the scanned namespaces" : "";
+  return report.is_partial() ? " in the scanned namespaces" : "";
 }
 
 std::string counts_of_reach(const policy::Reach& reach) {
@@ -51,7 +51,7 @@ std::set<std::string> exempt_namespaces_in_scan(const ReadyPolicy& ready,
 
 void list_exceptions(const ReadyPolicy& ready, const ScanCommand& command, ClusterReport& report) {
   std::erase_if(report.scan.reach, [&](const policy::Reach& reach) {
-    return report.is_partial && reach.exception && !reach.why_nothing.empty();
+    return report.is_partial() && reach.exception && !reach.why_nothing.empty();
   });
   auto& exceptions = report.exceptions;
   for (const std::string& user : exempt_users(ready.policy))

@@ -134,7 +134,9 @@ std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed lis
     case ReportFormat::text:
       break;
   }
-  return text_writer(command.colour.value_or(colour_for_standard_output()), listed);
+  const bool wants_minor = command.fail_on.has(FailCause::warning) || command.lists_only_new;
+  return text_writer(command.colour.value_or(colour_for_standard_output()), listed,
+                     wants_minor ? MinorFindings::in_full : MinorFindings::in_one_note);
 }
 
 }  // namespace tempo_admission::app

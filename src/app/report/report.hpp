@@ -145,7 +145,9 @@ class ReportWriter {
 // says otherwise, text is coloured if standard output is a terminal and NO_COLOR is not set.
 [[nodiscard]] std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed);
 [[nodiscard]] Colour colour_for_standard_output();
-[[nodiscard]] std::unique_ptr<ReportWriter> text_writer(Colour colour, Listed listed);
+enum class MinorFindings : std::uint8_t { in_one_note, in_full };
+[[nodiscard]] std::unique_ptr<ReportWriter> text_writer(
+    Colour colour, Listed listed, MinorFindings minor = MinorFindings::in_one_note);
 [[nodiscard]] std::unique_ptr<ReportWriter> json_writer();
 // Static Analysis Results Interchange Format 2.1.0, for code scanning.
 [[nodiscard]] std::unique_ptr<ReportWriter> sarif_writer(FailOn fail_on);

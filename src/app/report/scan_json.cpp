@@ -58,7 +58,7 @@ nlohmann::ordered_json reach_json(const ClusterReport& report) {
                     {"tenants", reach.tenants},
                     {"defaults", reach.defaults},
                     {"whyNothing", or_null(reach.why_nothing)}});
-  return {{"partial", report.is_partial || !report.scan.failures.empty()}, {"rules", rows}};
+  return {{"partial", report.is_partial() || !report.scan.failures.empty()}, {"rules", rows}};
 }
 
 nlohmann::ordered_json exceptions_json(const ClusterReport& report) {

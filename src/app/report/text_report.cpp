@@ -13,7 +13,9 @@
 #include <vector>
 
 #include "app/report/denial_recap.hpp"
+#include "app/report/fewer_findings.hpp"
 #include "app/report/report.hpp"
+#include "app/report/tempo_verdict.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -122,6 +124,10 @@ void put_finding(TerminalText& text, const CheckResult& result, const ReportedFi
     text.put("       = " + from, Style::dim).end_line();
 }
 
+void put_note(TerminalText& text, const MinorNote& note) {
+  if (!note.empty()) text.put("  " + note.text(), Style::dim).end_line();
+}
+
 void put_patch(TerminalText& text, const CheckResult& result) {
   for (const auto& [key, value] : check::annotations_in(result.patch))
     text.put("  ").put("+ " + key + ": " + in_quotes(value, '"'), Style::green).end_line();
@@ -202,55 +208,6 @@ void put_counts(TerminalText& text, const std::string& subject, const Summary& s
   text.end_line();
 }
 
-bool only_some_load(const CheckResult& result) {
-  return !result.loaded_by.empty() && result.loaded_by != tempo::VersionSet::all();
-}
-
-// "Tempo 2.8 to 3.0 load it".
-std::string loaders_of(const CheckResult& result) {
-  const auto list = list_of(result.loaded_by);
-  return "Tempo " + list + (list.find(' ') == list.npos ? " loads it" : " load it");
-}
-
-std::string open_verdict(const CheckResult& result) {
-  const auto has = [&result](const auto&... kinds) {
-    return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
-      return ((found.finding.what.code == kinds.code) || ...);
-    });
-  };
-  if (result.is_partial) return "no verdict: its installation is partial";
-  if (has(code::yaml_too_large, code::yaml_too_many_nodes, code::yaml_too_deep,
-          code::yaml_too_costly))
-    return "not read to the end";
-  if (has(code::overrides_older_field, code::config_older_field))
-    return "no verdict: this Tempo is older than " + result.tempo_version +
-           ", and its fields are not known here";
-  if (has(code::overrides_newer_field, code::config_newer_field, code::config_leaving_field))
-    return "no verdict: this Tempo may have fields that are not known here";
-  if (result.tempo_version_from == policy::VersionSource::unknown && only_some_load(result))
-    return "not every version of Tempo loads it; " + loaders_of(result);
-  return "cannot tell whether Tempo loads it";
-}
-
-std::string tempo_verdict(const CheckResult& result) {
-  if (!result.tempo_accepts) return open_verdict(result);
-  if (only_some_load(result))
-    return loaders_of(result) + (result.tempo_runs == false ? ", but none runs with it" : "");
-  const std::string& version = result.judged_as.empty() ? result.tempo_version : result.judged_as;
-  const bool is_from_chart =
-      result.tempo_version_from == policy::VersionSource::label && !result.becomes.empty();
-  const std::string source(is_from_chart ? "chart" : to_string(result.tempo_version_from));
-  const std::string tempo = result.tempo_version_from == policy::VersionSource::unknown
-                                ? "every known Tempo"
-                                : "Tempo " + version + " (" + source + ")";
-  if (!*result.tempo_accepts) return tempo + " rejects it";
-  if (result.tempo_runs != false) return tempo + " loads it";
-  const bool starts = std::ranges::none_of(result.findings, [](const ReportedFinding& found) {
-    return found.finding.what.tempo_fatal == Fatal::start;
-  });
-  return tempo + (starts ? " loads it and crashes later" : " loads it but does not start");
-}
-
 // "allowed" alone would say that every key was judged.
 void put_what_is_allowed(TerminalText& text, const CheckResult& result) {
   if (!result.keys.empty()) text.put(" (" + joined(result.keys) + ')');
@@ -301,7 +258,6 @@ void put_result(TerminalText& text, const CheckResult& result) {
         .end_line();
   for (const ReportedFinding& reported : result.findings)
     put_finding(text, result, reported, is_object ? Rule::named : Rule::left_out);
-  text.end_line();
 }
 
 // "8 tenants violate the policy", or "" if none does.
@@ -369,7 +325,6 @@ void put_stored_result(TerminalText& text, const CheckResult& result) {
       put_hint(text, hint);
     put_concerned(text, reported.installations);
   }
-  text.end_line();
 }
 
 std::string answers_of(const Summary& summary) {
@@ -387,7 +342,8 @@ std::string answers_of(const Summary& summary) {
 // Lists each object with its verdict.
 class TextWriter : public ReportWriter {
  public:
-  TextWriter(Colour colour, Listed listed) : colour_(colour), listed_(listed) {}
+  TextWriter(Colour colour, Listed listed, MinorFindings minor)
+      : colour_(colour), listed_(listed), minor_(minor) {}
 
   std::string add(CheckReport part) override {
     summary_ += part;
@@ -400,8 +356,7 @@ class TextWriter : public ReportWriter {
     for (CheckResult& result : part.results) {
       has_objects_ = has_objects_ || result.written == Written::object;
       if (listed_ == Listed::of_cluster) std::erase_if(result.findings, is_told_by_release);
-      if (listed_ == Listed::all || !result.findings.empty())
-        (listed_ == Listed::of_cluster ? put_stored_result : put_result)(text, result);
+      if (listed_ == Listed::all || !result.findings.empty()) put_shortened(text, result);
       recap_.add(result);
     }
     if (listed_ == Listed::of_cluster)
@@ -425,8 +380,18 @@ class TextWriter : public ReportWriter {
   }
 
  private:
+  void put_shortened(TerminalText& text, CheckResult& result) const {
+    MinorNote note;
+    if (minor_ == MinorFindings::in_one_note) note.take_from(result);
+    merge_causes(result, listed_);
+    (listed_ == Listed::of_cluster ? put_stored_result : put_result)(text, result);
+    put_note(text, note);
+    text.end_line();
+  }
+
   Colour colour_;
   Listed listed_;
+  MinorFindings minor_;
   Summary summary_;
   DenialRecap recap_;
   bool has_objects_ = false;
@@ -438,14 +403,17 @@ class TextWriter : public ReportWriter {
 // What is said of one installation.
 struct Section {
   std::string text;
+  MinorNote note;
   std::size_t findings = 0;
+  bool has_outage = false;
   Fatal fatal = Fatal::never;   // the earliest end of Tempo
   std::string judged_as;        // the version, if a flag or the policy has decided it
   std::set<std::string> hosts;  // other installations below which some of its findings are
 
   void count(const Diagnostic& what) {
     ++findings;
-    if (what.severity != Severity::error || !what.stops_tempo()) return;
+    has_outage |= what.impact == Impact::outage;
+    if (what.severity != Severity::error || !what.counts_as_stopping()) return;
     const bool starts = what.tempo_fatal == Fatal::later && fatal != Fatal::start;
     fatal = starts ? Fatal::later : Fatal::start;
   }
@@ -466,13 +434,13 @@ std::string_view way_to_verdict(discovery::Tool tool) {
 // Lists each installation, then its findings.
 class SearchWriter : public ReportWriter {
  public:
-  explicit SearchWriter(Colour colour) : colour_(colour) {}
+  SearchWriter(Colour colour, MinorFindings minor) : colour_(colour), minor_(minor) {}
 
   std::string add(CheckReport part) override {
     summary_ += part;
     std::ranges::move(part.installations, std::back_inserter(installations_));
     std::ranges::move(part.unselected, std::back_inserter(unselected_));
-    for (const CheckResult& result : part.results) add_result(result);
+    for (CheckResult& result : part.results) add_result(result);
     for (NotJudgedObject& object : part.not_judged) {
       TerminalText text(colour_);
       put_not_judged(text, object);
@@ -491,8 +459,11 @@ class SearchWriter : public ReportWriter {
     std::string report;
     for (const auto& installation : installations_) report += text_of(installation);
     std::string others;
-    for (const auto& [place, section] : sections_) others += section.text;
     TerminalText text(colour_);
+    for (const auto& [place, section] : sections_) {
+      put_note(text, section.note);
+      others += section.text + text.take();
+    }
     if (!others.empty())
       report += text.put("Other files:", Style::bold).end_line().take() + others + '\n';
     put_unselected(text, unselected_);
@@ -505,8 +476,9 @@ class SearchWriter : public ReportWriter {
 
  private:
   // A finding that several installations share is printed once, and counts for each.
-  void add_result(const CheckResult& result) {
+  void add_result(CheckResult& result) {
     recap_.add(result);
+    merge_causes(result, Listed::by_installation);
     Section& own = sections_[result.installation];
     if (!result.judged_as.empty()) own.judged_as = result.judged_as;
     TerminalText text(colour_);
@@ -516,17 +488,27 @@ class SearchWriter : public ReportWriter {
       put_patch(text.put(" lacks these annotations; check --fix writes them").end_line(), result);
       own.text += text.take();
     }
-    for (ReportedFinding found : result.findings) {
-      const auto places =
-          found.installations.empty() ? std::vector{result.installation} : found.installations;
-      if (places.size() == 1) found.installations.clear();  // the heading names it
-      put_finding(text, result, found, Rule::left_out);
-      sections_[places.front()].text += text.take();
-      for (const std::string& place : places) {
-        sections_[place].count(found.finding.what);
-        if (place != places.front()) sections_[place].hosts.insert(places.front());
-      }
+    for (const ReportedFinding& found : result.findings) add_finding(result, found);
+  }
+
+  // A note has no place of its own, so it needs the heading of an installation.
+  void add_finding(const CheckResult& result, ReportedFinding found) {
+    const auto places =
+        found.installations.empty() ? std::vector{result.installation} : found.installations;
+    const bool is_noted = minor_ == MinorFindings::in_one_note && found.finding.what.is_minor() &&
+                          !places.front().empty();
+    for (const std::string& place : places) {
+      sections_[place].count(found.finding.what);
+      if (is_noted)
+        sections_[place].note.add(found);
+      else if (place != places.front())
+        sections_[place].hosts.insert(places.front());
     }
+    if (is_noted) return;
+    if (places.size() == 1) found.installations.clear();  // the heading names it
+    TerminalText text(colour_);
+    put_finding(text, result, found, Rule::left_out);
+    sections_[places.front()].text += text.take();
   }
 
   // Takes the text out of the section, so that installations at one place do not repeat it.
@@ -537,6 +519,8 @@ class SearchWriter : public ReportWriter {
     text.put(section.judged_as.empty() ? ": " : ", judged as " + section.judged_as + ": ");
     if (section.fatal != Fatal::never)
       text.put(section.fatal == Fatal::start ? "does not start" : "crashes later", Style::red);
+    else if (section.has_outage)
+      text.put(counted(section.findings, "finding") + ", with an outage", Style::red);
     else if (section.findings > 0)
       text.put(counted(section.findings, "finding"), Style::yellow);
     else if (summary_.old > 0U)
@@ -545,12 +529,14 @@ class SearchWriter : public ReportWriter {
       text.put(installation.is_complete ? "no findings" : "no findings in what was judged");
     const std::string start = text.end_line().take() + std::exchange(section.text, {});
     if (!installation.is_complete) put_hint(text, way_to_verdict(installation.tool));
+    put_note(text, std::exchange(section.note, {}));
     for (const std::string& host : section.hosts)
       text.put("  shares findings with " + host + ", where they are listed").end_line();
     return start + text.end_line().take();
   }
 
   Colour colour_;
+  MinorFindings minor_;
   Summary summary_;
   DenialRecap recap_;
   std::vector<check::ListedInstallation> installations_;
@@ -561,9 +547,9 @@ class SearchWriter : public ReportWriter {
 
 }  // namespace
 
-std::unique_ptr<ReportWriter> text_writer(Colour colour, Listed listed) {
-  if (listed == Listed::by_installation) return std::make_unique<SearchWriter>(colour);
-  return std::make_unique<TextWriter>(colour, listed);
+std::unique_ptr<ReportWriter> text_writer(Colour colour, Listed listed, MinorFindings minor) {
+  if (listed == Listed::by_installation) return std::make_unique<SearchWriter>(colour, minor);
+  return std::make_unique<TextWriter>(colour, listed, minor);
 }
 
 }  // namespace tempo_admission::app

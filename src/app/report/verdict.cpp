@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "app/installed/webhook_probe.hpp"
 #include "app/installed/webhook_state.hpp"
@@ -14,9 +15,11 @@
 #include "app/report/cluster_report.hpp"
 #include "app/report/policy_tables.hpp"
 #include "app/report/report.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
@@ -27,6 +30,7 @@ constexpr std::size_t max_names_in_reason = 3;
 // The reasons of a verdict, by what they mean for it.
 struct Observations {
   Lines faults;
+  Lines outages;
   Lines unknowns;
   Lines good;
 };
@@ -93,7 +97,26 @@ void observe_faults_of_namespaces(const check::StoredReport& scan, Observations&
   if (others > 0) seen.faults.push_back("Not ready in " + counted(others, "more namespace") + '.');
 }
 
-void observe_namespaces(const check::StoredReport& scan, Observations& seen) {
+// These may be intended, so they change no answer.
+Lines what_was_not_seen(const ClusterReport& report) {
+  Lines lines;
+  if (report.is_partial())
+    lines.push_back("Only " + first_few(report.scope, 2 * max_names_in_reason) +
+                    (report.scope.size() == 1 ? " was" : " were") +
+                    " scanned, so this says nothing of the rest of the cluster.");
+  if (report.webhook && !report.webhook->unsent.missing_for_rollouts.empty())
+    lines.push_back("Some workloads are not checked, because their webhooks are missing: " +
+                    first_few(report.webhook->unsent.missing_for_rollouts, 1) +
+                    ". Upgrade the release to register them.");
+  return lines;
+}
+
+std::string name_of_source(const CheckResult& result, const ReportedFinding& found) {
+  return result.written == Written::object ? title_of(result) : file_of(result, found);
+}
+
+void observe_namespaces(const ClusterReport& report, Observations& seen) {
+  const check::StoredReport& scan = report.scan;
   observe_faults_of_namespaces(scan, seen);
   bool are_all_ready = true;
   bool is_any_exempt = false;
@@ -107,9 +130,9 @@ void observe_namespaces(const check::StoredReport& scan, Observations& seen) {
     seen.unknowns.emplace_back("The scan is incomplete.");
   else if (scan.namespaces.empty())
     seen.good.emplace_back("The scan found no object of Tempo.");
-  else if (are_all_ready)
-    seen.good.emplace_back(is_any_exempt ? "Every namespace is ready or exempt."
-                                         : "Every namespace is ready.");
+  else if (are_all_ready && seen.outages.empty())
+    seen.good.push_back(std::string(report.is_partial() ? "Every scanned" : "Every") +
+                        " namespace is ready" + (is_any_exempt ? " or exempt." : "."));
   if (unread_secrets > 0)
     seen.good.push_back("The scan did not read " + counted(unread_secrets, "Secret") +
                         " with a tempo.yaml, which a rule checks when it is written.");
@@ -137,17 +160,23 @@ Verdict verdict_of(const ClusterReport& report) {
   if (const Lines obstacles = obstacles_to_restart(report.scan.report); !obstacles.empty())
     seen.faults.push_back(cannot_restart_line(obstacles));
   observe_webhook(report, seen);
-  observe_namespaces(report.scan, seen);
+  Outages outages;
+  outages.add(report.scan.report);
+  seen.outages = outages.lines();
+  observe_namespaces(report, seen);
+  Lines unseen = what_was_not_seen(report);
 
   // Clusters share policies, so a rule that reaches nothing here changes no answer.
   Lines idle_rules = lines_of_idle_rules(report);
 
-  Verdict verdict{enforces_everything(report) ? "Is all well?" : "May I enforce?"};
-  if (!seen.faults.empty())
+  const bool is_enforcing = enforces_everything(report);
+  Verdict verdict{is_enforcing ? "Is all well?" : "May I enforce?"};
+  if (!seen.faults.empty() || (is_enforcing && !seen.outages.empty()))
     verdict.answer = Verdict::Answer::no;
   else if (seen.unknowns.empty())
     verdict.answer = Verdict::Answer::yes;
-  for (Lines* reasons : {&seen.faults, &seen.unknowns, &seen.good, &idle_rules})
+  for (Lines* reasons :
+       {&seen.faults, &seen.outages, &seen.unknowns, &seen.good, &unseen, &idle_rules})
     std::ranges::move(*reasons, std::back_inserter(verdict.reasons));
   return verdict;
 }
@@ -161,13 +190,36 @@ std::string why_not_ready(const check::NamespaceReadiness& row) {
 Lines obstacles_to_restart(const check::CheckReport& report) {
   Lines obstacles;
   for (const CheckResult& result : report.results) {
-    const auto found = std::ranges::find_if(result.findings, check::prevents_restart);
+    const auto found = std::ranges::find_if(result.findings, check::fails_new_pods);
     if (found == result.findings.end()) continue;
-    std::string name =
-        result.written == Written::object ? title_of(result) : file_of(result, *found);
+    std::string name = name_of_source(result, *found);
     if (obstacles.empty() || obstacles.back() != name) obstacles.push_back(std::move(name));
   }
   return obstacles;
+}
+
+void Outages::add(const check::CheckReport& report) {
+  for (const CheckResult& result : report.results) {
+    std::map<std::string, std::vector<const ReportedFinding*>> by_code;
+    for (const ReportedFinding& found : result.findings)
+      if (found.finding.what.impact == Impact::outage && !check::fails_new_pods(found))
+        by_code[found.finding.what.code].push_back(&found);
+    for (const auto& [finding_code, alike] : by_code)
+      causes_.push_back("Outage in " + name_of_source(result, *alike.front()) + ": " +
+                        policy::message_with_tenant(alike.front()->finding.what) +
+                        (alike.size() > 1
+                             ? " (and " + std::to_string(alike.size() - 1) + " more like it)."
+                             : "."));
+  }
+}
+
+Lines Outages::lines() const {
+  Lines lines = causes_;
+  if (lines.size() <= max_names_in_reason) return lines;
+  lines.resize(max_names_in_reason);
+  lines.push_back("The findings have " +
+                  counted(causes_.size() - max_names_in_reason, "more outage") + '.');
+  return lines;
 }
 
 std::string cannot_restart_line(const Lines& obstacles) {

@@ -27,7 +27,7 @@ struct Verdict {
 };
 
 // The answer is yes only if the webhook has answered as it is installed, the scan is complete, and
-// every namespace is ready or exempt.
+// every namespace is ready or exempt. An outage is always named, but is no reason not to enforce.
 [[nodiscard]] Verdict verdict_of(const ClusterReport& report);
 
 // Why the webhook should not enforce in a namespace; empty if it is ready or exempt.
@@ -37,5 +37,16 @@ struct Verdict {
 [[nodiscard]] Lines obstacles_to_restart(const check::CheckReport& report);
 // "Tempo cannot restart with ..."; there must be an obstacle.
 [[nodiscard]] std::string cannot_restart_line(const Lines& obstacles);
+
+// The outages of a report, apart from the obstacles to a restart.
+class Outages {
+ public:
+  void add(const check::CheckReport& report);
+  // A sentence for each of the first few causes, and one for the rest.
+  [[nodiscard]] Lines lines() const;
+
+ private:
+  Lines causes_;
+};
 
 }  // namespace tempo_admission::app

@@ -80,7 +80,7 @@ ClusterReport report_for_reader(check::StoredReport scan, ScanSetup& setup) {
   const ScanCommand& command = setup.command;
   ClusterReport report{std::move(scan), name_of_cluster(command.cluster), now_in_seconds()};
   if (command.plans_upgrade) return report;
-  report.is_partial = !is_of_whole_cluster(command);
+  if (!is_of_whole_cluster(command)) report.scope = command.namespaces;
   list_exceptions(setup.policy, command, report);
   examine_webhook(setup, report);
   if (report.webhook && has_readiness(command.format))

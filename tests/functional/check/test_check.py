@@ -62,7 +62,7 @@ def test_the_json_report_has_the_contracts_shape(manifest):
         for finding in result["findings"]:
             assert list(finding) == ["rule", "code", "severity", "mode", "message", "key", "path", "line", "column",
                                      "file", "fileLine", "fileColumn", "installations", "hint", "edits", "tempoRejects",
-                                     "tempoFatal"]
+                                     "tempoFatal", "impact"]
     assert report["summary"] == {"files": 1, "objects": 2, "selected": 2, "allowed": 1, "denied": 1, "patched": 1,
                                  "errors": 2, "warnings": report["summary"]["warnings"], "suppressed": 0,
                                  "notJudged": 0, "skippedFiles": 0}

@@ -57,7 +57,7 @@ def row_of(api, namespace, *flags):
 def test_an_exempt_namespace_says_so_and_holds_nothing_back(api, policy, rules):
     flags = ("--policy", policy(f"extends: recommended\n{rules}\n"), "-n", "bad", "-n", "good")
     text = api.scan(*flags).stdout.decode()
-    assert " exempt\n" in text and "Every namespace is ready or exempt." in text and row_of(api, "bad", *flags)["exempt"]
+    assert " exempt\n" in text and "Every scanned namespace is ready or exempt." in text and row_of(api, "bad", *flags)["exempt"]
 
 
 @pytest.mark.parametrize(("key", "text", "holds_back"), [

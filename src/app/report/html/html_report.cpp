@@ -17,6 +17,7 @@
 #include "app/output.hpp"
 #include "app/program_version.hpp"
 #include "app/report/cluster_report.hpp"
+#include "app/report/fewer_findings.hpp"
 #include "app/report/html/markup.hpp"
 #include "app/report/html/violations.hpp"
 #include "app/report/policy_tables.hpp"
@@ -83,11 +84,15 @@ Html failures_section(const std::vector<std::string>& messages) {
                         paragraphs);
 }
 
+Html severity_cell(const Diagnostic& problem) {
+  if (problem.severity == Severity::error) return {"td class=bad", "error"};
+  if (problem.impact == Impact::outage) return {"td class=bad", "outage"};
+  return {"td", problem.is_minor() ? "minor" : "warning"};
+}
+
 Html finding_row(const CheckResult& result, const ReportedFinding& found) {
   const Diagnostic& what = found.finding.what;
-  const Html severity =
-      what.severity == Severity::error ? Html("td class=bad", "error") : Html("td", "warning");
-  return {"tr", severity + Html("td", place_of(result, found)) +
+  return {"tr", severity_cell(what) + Html("td", place_of(result, found)) +
                     Html("td", Html(policy::message_with_tenant(what)) +
                                    hint_as_html(hint_of(found.finding))) +
                     Html("td", what.code)};
@@ -110,20 +115,25 @@ Html restart_section(const CheckReport& report) {
 // It lists what no section above it has.
 Html findings_section(const CheckReport& report, const Summary& summary) {
   Html errors;
-  Html warnings;
+  std::map<Impact, Html> warnings;
   std::size_t unannotated = 0;
-  for (const CheckResult& result : report.results)
+  for (CheckResult result : report.results) {
+    merge_causes(result, summary.files == 0 ? Listed::of_cluster : Listed::all);
     for (const ReportedFinding& found : result.findings) {
       if (is_told_by_release(found))
         ++unannotated;
       else if (!prevents_restart(found) && !is_violation_by_tenant(found.finding.what))
-        (found.finding.what.severity == Severity::error ? errors : warnings) +=
+        (found.finding.what.severity == Severity::error ? errors
+                                                        : warnings[found.finding.what.impact]) +=
             finding_row(result, found);
     }
+  }
   const Html content("p", counts_of_findings(summary, unannotated) +
                               (summary.old ? "; " + left_out(*summary.old) : "") + '.');
-  return titled_section("section id=findings", "Other findings",
-                        content + findings_table(errors + warnings));
+  return titled_section(
+      "section id=findings", "Other findings",
+      content + findings_table(errors + warnings[Impact::outage] + warnings[Impact::ordinary] +
+                               warnings[Impact::minor]));
 }
 
 Html row_with_reason(const std::string& place, const std::string& reason, std::string_view hint) {
@@ -256,6 +266,10 @@ class HtmlWriter : public ReportWriter {
     Verdict verdict{"Is all well?", Verdict::Answer::yes};
     if (const auto obstacles = obstacles_to_restart(whole_); !obstacles.empty())
       verdict.reasons.push_back(cannot_restart_line(obstacles));
+    Outages outages;
+    outages.add(whole_);
+    std::ranges::move(outages.lines(), std::back_inserter(verdict.reasons));
+    const bool is_broken = !verdict.reasons.empty() || summary_.errors > 0;
     if (summary_.denied > 0)
       verdict.reasons.push_back("An enforcing webhook would refuse " +
                                 std::to_string(summary_.denied) + " of " +
@@ -267,7 +281,7 @@ class HtmlWriter : public ReportWriter {
                                        : "Nothing of Tempo was found.");
     }
     const bool passes = failures().empty() && exit_code(summary_, command_.fail_on) == exit_ok;
-    if (!passes || summary_.errors > 0) verdict.answer = Verdict::Answer::no;
+    if (!passes || is_broken) verdict.answer = Verdict::Answer::no;
     verdict.reasons.emplace_back(passes ? "The check passes." : "The check fails.");
     return verdict;
   }

@@ -158,7 +158,7 @@ class SectionBuilder {
 }  // namespace
 
 bool is_violation_by_tenant(const Diagnostic& problem) {
-  return problem.severity == Severity::error && !problem.stops_tempo() &&
+  return problem.severity == Severity::error && !problem.counts_as_stopping() &&
          !policy::shown_tenant(problem).empty();
 }
 

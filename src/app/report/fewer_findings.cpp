@@ -1,0 +1,94 @@
+#include "app/report/fewer_findings.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/report/report.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/shared_causes.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+constexpr std::size_t max_merged_names = 20;
+
+const std::string& key_as_written(const ReportedFinding& found) {
+  return found.written_path.empty() ? found.finding.what.path : found.written_path;
+}
+
+bool is_refused_by_other_version(const ReportedFinding& found) {
+  const Diagnostic& problem = found.finding.what;
+  return problem.is_of_some_versions && problem.severity == Severity::warning &&
+         problem.code.starts_with("config/") && catalog_row(problem).stops_tempo();
+}
+
+// Each finding's own advice is to remove a setting that the running Tempo may need.
+void merge_fields_of_tempo_2(CheckResult& result) {
+  const auto tempo_3 = tempo::VersionSet::since(tempo::Version::v3_0);
+  if (result.loaded_by.empty() || !(result.loaded_by & tempo_3).empty()) return;
+  auto& findings = result.findings;
+  const auto first = std::ranges::find_if(findings, is_refused_by_other_version);
+  if (first == findings.end()) return;
+  const auto is_alike = [&](const ReportedFinding& found) {
+    return is_refused_by_other_version(found) && found.installations == first->installations;
+  };
+  std::vector<std::string> fields;
+  for (const ReportedFinding& found : findings)
+    if (is_alike(found)) add_once(fields, in_quotes(key_as_written(found)));
+  Diagnostic& merged = first->finding.what;
+  if (fields.size() > 1)
+    merged.message = "this file is for Tempo " + list_of(result.loaded_by) +
+                     ": other versions refuse " + first_few(fields, max_merged_names);
+  merged.hint = "name your Tempo with --tempo-version; --upgrade 3.0 lists what Tempo 3 needs";
+  findings.erase(std::remove_if(first + 1, findings.end(), is_alike), findings.end());
+}
+
+void merge_tenants(CheckResult& result) {
+  std::vector<const policy::Finding*> all;
+  all.reserve(result.findings.size());
+  for (const ReportedFinding& found : result.findings) all.push_back(&found.finding);
+  std::vector<ReportedFinding> merged;
+  auto found = result.findings.begin();
+  for (const policy::SharedCause& cause : policy::by_cause(all)) {
+    while (&found->finding != cause.first) ++found;
+    Diagnostic& problem = merged.emplace_back(*found).finding.what;
+    if (!cause.other_tenants.empty())
+      problem.message += "; likewise " + first_few(cause.other_tenants, max_merged_names);
+  }
+  result.findings = std::move(merged);
+}
+
+}  // namespace
+
+void merge_causes(CheckResult& result, Listed listed) {
+  merge_fields_of_tempo_2(result);
+  if (listed == Listed::of_cluster) merge_tenants(result);
+}
+
+void MinorNote::add(const ReportedFinding& found) {
+  std::vector<std::string>& keys = keys_by_code_[found.finding.what.code];
+  if (!key_as_written(found).empty()) add_once(keys, key_as_written(found));
+}
+
+void MinorNote::take_from(CheckResult& result) {
+  const auto is_minor = [](const ReportedFinding& found) { return found.finding.what.is_minor(); };
+  for (const ReportedFinding& found : result.findings)
+    if (is_minor(found)) add(found);
+  std::erase_if(result.findings, is_minor);
+}
+
+std::string MinorNote::text() const {
+  std::string line = "note: minor: ";
+  for (const auto& [finding_code, keys] : keys_by_code_)
+    line += first_few(keys, max_merged_names) + (keys.empty() ? "[" : " [") + finding_code + "]; ";
+  return line + "--fail-on warning shows more";
+}
+
+}  // namespace tempo_admission::app
