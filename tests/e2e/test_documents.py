@@ -163,8 +163,7 @@ def rotate_the_ca_in_the_order_of_the_table(cluster, reader, installation):
 
 
 def change_the_policy(cluster, reader, installation):
-    reader.edit(f"{FOLDER}/policy.yaml", "\nmode: enforce\n",
-                "\nmode: enforce\nservices: [{name: component-metrics, annotations: {prometheus.io/path: /other}}]\n")
+    reader.edit(f"{FOLDER}/policy.yaml", "services:", "services:\n- {name: component-metrics, annotations: {prometheus.io/path: /other}}")
     apply_folder(reader, installation)
     installation.sync_and_wait("policy")
     answer = cluster.api.create(service("tempo"), dry_run=True)

@@ -6,6 +6,7 @@
 #include "app/report/report.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/version.hpp"
 

@@ -20,7 +20,6 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/tempo_flags.hpp"
-#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"

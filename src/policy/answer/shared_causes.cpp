@@ -10,6 +10,7 @@
 
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
 namespace {
