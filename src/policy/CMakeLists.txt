@@ -142,6 +142,7 @@ add_room(policy
     tenants/limits_cost.cpp
     tenants/lost_rates.cpp
     tenants/max_change.cpp
+    tenants/quotas.cpp
     tenants/ratchet.cpp
     tenants/revocation.cpp
     tenants/tenant_changes.cpp

@@ -5,11 +5,17 @@
 #include <string>
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
 
 // Returns a key that is equal if the same value of the same field has the same problem.
 std::string identity_across_states(const Diagnostic& problem) {
+  // These are about the whole file, and are placed at whichever tenant comes first.
+  if (is_one_of(problem.code,
+                {code::overrides_legacy_deprecated.code, code::configmap_single_tenant.code}))
+    return problem.code;
   std::string identity =
       problem.code + '\0' + problem.tenant_name + '\0' + problem.offending_value + '\0';
   // The path is appended without its indexes, so "forwarders[12].name" becomes "forwarders[].name".

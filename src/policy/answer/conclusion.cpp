@@ -16,6 +16,7 @@
 #include "policy/model/text_rule.hpp"
 #include "policy/verdict/excuses.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -102,10 +103,15 @@ std::string_view note_on_age(const Finding& finding) {
   if (evidence.has(Evidence::old)) return "it was already present before this change";
   if (finding.excuse == Excuse::improvement) return note_on_improvement;
   if (finding.what.severity != Severity::error) return {};
+  if (evidence.has(Evidence::kept_by_edit) &&
+      is_one_of(finding.what.code,
+                {code::tenants_name_denied.code, code::tenants_name_reserved.code}))
+    return "an edit may only lower this tenant's quotas, until the policy's tenantIds allow its "
+           "name";
   if (evidence.has(Evidence::kept_by_edit))
-    return finding.what.tenant_name.empty()
-               ? ""
-               : "the violation is already present, but this edit of the tenant must fix it";
+    return finding.what.tenant_name.empty() ? ""
+                                            : "the violation is already present, but this edit of "
+                                              "the tenant must fix it, or only lower quotas";
   if (evidence.has(Evidence::just_corrected))
     return "this value was just corrected in the cluster, so change it in Git too";
   return {};

@@ -26,15 +26,12 @@ bool has_same_doubt(const ChosenVersion& a, const ChosenVersion& b) {
   return a.doubt && b.doubt && a.doubt->code == b.doubt->code && a.doubted == b.doubted;
 }
 
-bool has_overrides_api(const ConfigMapUnderRule& config_map) {
+bool has_overrides_api(const ConfigMapUnderRule& config_map, Side side) {
   if (config_map.review.terms.has_overrides_api) return true;
-  TempoFile file = config_map.files.counterpart(config_map, Side::written);
-  if (!file.is_present()) file = config_map.files.in_neighbour(TextFormat::config);
-  const ReadConfig* config = file.config();
-  return config != nullptr && config_map.files.is_one_tempo(*config) &&
-         config->effective(config_map.review.setup.containers)
-             .value("overrides.user_configurable_overrides.enabled")
-             .is_on();
+  const ReadConfig* config = config_map.files.config_for_tenants(config_map, side);
+  return config != nullptr && config->effective(config_map.review.setup.containers)
+                                  .value("overrides.user_configurable_overrides.enabled")
+                                  .is_on();
 }
 
 }  // namespace
@@ -76,9 +73,14 @@ void ConfigMapUnderRule::choose_versions() {
   findings.note(rule.keys.front(), std::move(what), evidence_if(is_old, Evidence::no_worse));
 }
 
+bool ConfigMapUnderRule::had_overrides_api() const {
+  return was_selected && has_overrides_api(*this, Side::stored);
+}
+
 std::vector<Limit> ConfigMapUnderRule::limits_here(std::vector<Limit> limits) const {
   if (rule.format == TextFormat::overrides &&
-      std::ranges::any_of(limits, is_cap_of_generator, &Limit::path) && has_overrides_api(*this))
+      std::ranges::any_of(limits, is_cap_of_generator, &Limit::path) &&
+      has_overrides_api(*this, Side::written))
     for (Limit& limit : limits) limit.may_gain_processors = true;
   return limits_at(review.known_namespace(), review.now, std::move(limits));
 }

@@ -22,6 +22,8 @@ Ratchet::Ratchet(const RatchetView& view) : view_(view) {
 
 bool Ratchet::is_old(const Diagnostic& fault, const tempo::Tenant* tenant) const {
   if (!view_.is_on) return false;
+  if (fault.code == code::overrides_legacy_deprecated.code)  // One tenant has it for all.
+    return std::ranges::count(view_.before.diagnostics, fault.code, &Diagnostic::code) > 0;
   if (!view_.is_same_version && is_caused_by_version(fault, tenant)) return false;
   if (fault.code == code::tenants_too_many.code)
     return view_.after.tenants.size() <= view_.before.tenants.size();

@@ -8,6 +8,7 @@
 #include "policy/judge/files/config_map_text.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/quotas.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -128,11 +129,21 @@ class ConfigJudge {
       if (mode < config_map_.rule.mode) check_limits_in(mode, spare);
   }
 
+  EvidenceSet evidence_of_violation(const Diagnostic& violation, bool was_there) {
+    if (!config_map_.has_ratchet()) return {};
+    if (was_there) return {Evidence::old};
+    return evidence_if(old_ && config_map_.keeps_version() &&
+                           violation.code == code::tenants_above_maximum.code &&
+                           lowers_default_quota(violation.path, stored_config().effective(),
+                                                new_config().effective()),
+                       Evidence::improved);
+  }
+
   void check_limits_in(Mode mode, Effort& effort) {
     // Returns whether there is room for more.
     const auto report = [&](const Diagnostic& what, bool was_there) {
       findings_.note_in_mode(mode, text_->key, Diagnostic(what),
-                             evidence_if(was_there && config_map_.has_ratchet(), Evidence::old));
+                             evidence_of_violation(what, was_there));
       return findings_.wants_more(mode);
     };
     for (const auto& limit : config_map_.limits_in(mode)) {

@@ -169,4 +169,12 @@ std::optional<FileChange> FilesOfWrite::with_neighbour(const FileChange& change)
   return std::nullopt;
 }
 
+const ReadConfig* FilesOfWrite::config_for_tenants(const ConfigMapUnderRule& config_map,
+                                                   Side side) {
+  TempoFile file = counterpart(config_map, side);
+  if (!file.is_present()) file = in_neighbour(TextFormat::config);
+  const ReadConfig* config = file.config();
+  return config != nullptr && is_one_tempo(*config) ? config : nullptr;
+}
+
 }  // namespace tempo_admission::policy

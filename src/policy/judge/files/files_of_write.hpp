@@ -41,6 +41,11 @@ class FilesOfWrite {
   // Returns the file of the other format than the rule's: from the same object, even if no rule
   // selects it there, or else from the setup.
   [[nodiscard]] TempoFile counterpart(const ConfigMapUnderRule& config_map, Side side);
+  // Returns the tempo.yaml that belongs to the rule's tenants: their counterpart, or else the
+  // neighbour's file. Returns null if neither can be read.
+  [[nodiscard]] const ReadConfig* config_for_tenants(const ConfigMapUnderRule& config_map,
+                                                     Side side);
+
   // Returns every file on that side which a rule selects as a tempo.yaml.
   [[nodiscard]] std::vector<const ConfigMapText*> configs(const ConfigMapUnderRule& config_map,
                                                           Side side) const;

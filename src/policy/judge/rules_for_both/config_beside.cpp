@@ -206,6 +206,9 @@ std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_
     old = check_both_files({config_map.findings.collector(), *read,
                             config_map.read_stored(earlier.front()).tenants, key, containers},
                            before.effort());
+  std::erase_if(old, [&](const Diagnostic& problem) {
+    return config_map.findings.collector().suppresses(problem);
+  });
   mark_old(old, is_unchanged, findings);
   return findings;
 }

@@ -21,6 +21,7 @@
 #include "policy/model/limit_value.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/quotas.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
@@ -185,11 +186,7 @@ class DefaultsJudge {
       if (budget.is_spent()) return add(rule_index, finding_for_spent_budget(mode, budget));
       if (!breach) continue;
       reported.emplace(mode, limit.path);
-      EvidenceSet evidence;
-      if (was_stored_before(*breach, limit))
-        evidence = {evidence_of_old_problem(rule)};
-      else if (is_breach_an_error_)
-        evidence = config_map_.evidence_of_undo(rule);
+      const EvidenceSet evidence = evidence_for(*breach, limit, rule);
       add(rule_index, {.mode = mode,
                        .what = std::move(breach->diagnostic),
                        .evidence = evidence,
@@ -205,12 +202,18 @@ class DefaultsJudge {
             .evidence = evidence_if(!is_breach_an_error_, Evidence::advice)};
   }
 
-  // Returns whether the same value already broke the limit before this write.
-  bool was_stored_before(const LimitBreach& breach, const Limit& limit) {
-    if (!stored_) return false;
-    const auto old_breach = breach_to_report(Side::stored, limit, spare_budget_);
-    return old_breach &&
-           old_breach->diagnostic.offending_value == breach.diagnostic.offending_value;
+  // A breach is old if the same value already broke the limit before this write.
+  EvidenceSet evidence_for(const LimitBreach& breach, const Limit& limit, const TextRule& rule) {
+    const auto old_breach =
+        stored_ ? breach_to_report(Side::stored, limit, spare_budget_) : std::nullopt;
+    if (old_breach && old_breach->diagnostic.offending_value == breach.diagnostic.offending_value)
+      return {evidence_of_old_problem(rule)};
+    if (!is_breach_an_error_) return {};
+    const bool is_closer =
+        stored_ && old_breach && limit.listed_values() == 0 &&
+        lowers_default_quota(breach.limit.field, stored_->settings(), written_.settings());
+    if (is_closer && rule.ratchet) return {Evidence::improved};
+    return config_map_.evidence_of_undo(rule);
   }
 
   // Returns how the default breaks the limit, or nullopt if there is nothing to report.

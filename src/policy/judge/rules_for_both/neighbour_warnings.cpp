@@ -54,7 +54,8 @@ Diagnostics findings_of_pair(const FilePair& files, const ConfigMapUnderRule& co
                                            .key = files.overrides.key},
                                           config_map.review.neighbour->effort);
   std::erase_if(warnings, [&](const Diagnostic& warning) {
-    return is_left_to_workload(config_map.review, warning);
+    return is_left_to_workload(config_map.review, warning) ||
+           config_map.findings.collector().suppresses(warning);
   });
   return warnings;
 }
@@ -100,7 +101,6 @@ void keep_neighbour_warnings(Diagnostics warnings, const TempoFile& written,
   std::size_t kept = 0;
   std::set<std::tuple<std::string, Detail, bool>> told;
   for (Diagnostic& warning : warnings) {
-    if (config_map.findings.collector().suppresses(warning)) continue;
     // Without their tenants and fields, the warnings of one kind would differ only in their lines.
     const bool is_repeat = !told.emplace(warning.code, warning.detail, warning.is_old).second;
     if (is_repeat && !has_config_elsewhere(config_map.review)) continue;

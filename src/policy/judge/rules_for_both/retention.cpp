@@ -113,6 +113,13 @@ class RetentionJudge {
     return violation.is_advice && neighbour != nullptr && neighbour->stored.object().present();
   }
 
+  [[nodiscard]] bool is_improved(const RetentionFinding& violation) const {
+    if (improvements_ == nullptr) return false;
+    if (violation.is_closer) return improvements_->only_improves(violation.tenant, limit_.mode);
+    return !violation.is_old && violation.diagnostic.code == code::tenants_above_maximum.code &&
+           improvements_->is_first_throttle(violation.tenant, limit_.mode);
+  }
+
   // The evidence of a finding decides whether it refuses the write. Advice only warns, and so does
   // an old violation if the rule tolerates old errors (its ratchet).
   void add_finding(RetentionFinding violation) {
@@ -127,9 +134,7 @@ class RetentionJudge {
     const auto source = is_short_default ? RetentionFrom::both_files : RetentionFrom::written_file;
     if (!violation.is_old && !violation.is_advice)
       evidence.add(evidence_of_undo(config_map_, violation.diagnostic, source));
-    if (violation.is_closer && improvements_ != nullptr &&
-        improvements_->only_improves(violation.tenant, limit_.mode))
-      evidence.add(Evidence::improved);
+    evidence.add(evidence_if(is_improved(violation), Evidence::improved));
     Finding finding{.mode = limit_.mode,
                     .key = key_,
                     .what = std::move(violation.diagnostic),

@@ -1,17 +1,22 @@
 #include "policy/judge/tenant_rules/improvements.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/tenant_rules/binding_limits.hpp"
 #include "policy/model/limit_value.hpp"
+#include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/quotas.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -20,6 +25,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
@@ -79,13 +85,18 @@ bool ends_unlimited(const EditedField& field) {
          number_or_zero(field.after) <= 0;
 }
 
-bool ends_as_rate_or_burst(const EditedField& field) {
-  return zero_means(field.path) == ZeroMeans::nothing && field.after != nullptr &&
-         number_or_zero(field.after) >= 0;
+// For a field that ends within its limits.
+bool is_harmless_step(const EditedField& field, bool may_lift_throttle) {
+  if (field.after == nullptr) return false;
+  const long double written = number_or_zero(field.after);
+  if (lowers_quota(field.path, number_or_zero(field.before), written)) return true;
+  return is_one_of(field.path, {rate_path, burst_path}) &&
+         (written == 0 || (written > 0 && may_lift_throttle));
 }
 
 bool is_improved_field(const EditedField& field, const TenantPair& entries,
-                       const std::vector<const Limit*>& limits, Effort& budget) {
+                       const std::vector<const Limit*>& limits, bool may_lift_throttle,
+                       Effort& budget) {
   if (std::ranges::any_of(limits, [&](const Limit* limit) { return forbids(*limit, field.path); }))
     return field.after == nullptr;
   if (ends_unlimited(field)) return false;
@@ -96,7 +107,7 @@ bool is_improved_field(const EditedField& field, const TenantPair& entries,
     for (const std::string& breach : codes_of_breaches(*limit, *entries.after, budget))
       if (!approaches_bound(field, breach, old_breaches)) return false;
   }
-  return broke_a_limit || ends_as_rate_or_burst(field);
+  return broke_a_limit || is_harmless_step(field, may_lift_throttle);
 }
 
 // A value that goes from unlimited to a number above the maximum keeps its violation.
@@ -107,6 +118,20 @@ std::pair<std::string, std::string> path_and_code_of(const Diagnostic& violation
 }
 
 }  // namespace
+
+// A tenant that is too fast, or is not wanted at all, must not get more.
+bool Improvements::may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits) {
+  const auto is_refused_as = [&](const FindingInfo& info) {
+    return config_map_.findings.collector().is_error_for(info, entry.name);
+  };
+  const TenantNameRules& names = config_map_.rule.names;
+  if (matches_any(names.deny, entry.name) && is_refused_as(code::tenants_name_denied)) return false;
+  if (is_one_of(entry.name, names.reserved) && is_refused_as(code::tenants_name_reserved))
+    return false;
+  return std::ranges::none_of(limits.of(entry, rate_path).refusing, [&](const Limit* limit) {
+    return is_one_of(code::tenants_above_maximum.code, codes_of_breaches(*limit, entry, budget_));
+  });
+}
 
 Improvements::Edit Improvements::compare_entries(const TenantPair& entries, Mode mode) {
   if (!limits_.contains(mode))
@@ -123,29 +148,70 @@ Improvements::Edit Improvements::compare_entries(const TenantPair& entries, Mode
     edit.old_violations.emplace(path_and_code_of(old), old.offending_value);
     return budget_.spend(steps_of(for_finding), comparing);
   });
+  const bool may_lift = may_lift_throttle(*entries.after, limits.of_all_rules);
   const auto is_improved = [&](const EditedField& field) {
     const auto refusing = limits.of_all_rules.of(*entries.after, field.path).refusing;
-    return is_improved_field(field, entries, refusing, budget_) && !budget_.is_spent();
+    return is_improved_field(field, entries, refusing, may_lift, budget_) && !budget_.is_spent();
   };
   edit.only_improves = has_same_unknowns(*entries.before, *entries.after) &&
                        std::ranges::all_of(edited_fields(entries), is_improved);
   return edit;
 }
 
-const Improvements::Edit* Improvements::edit_of(std::string_view tenant, Mode mode) {
+TenantPair Improvements::entries_of(std::string_view tenant, Mode mode) {
   const bool is_comparable =
       &before_ != &after_ && before_.is_complete && config_map_.keeps_version();
   if (!is_comparable || !config_map_.has_ratchet_in(mode) ||
       config_map_.review.terms.edits_every_tenant || budget_.is_spent())
-    return nullptr;
+    return {};
   if (!entries_) entries_.emplace(by_name(before_.tenants), by_name(after_.tenants));
   const auto before = entries_->first.find(tenant);
   const auto after = entries_->second.find(tenant);
-  if (before == entries_->first.end() || after == entries_->second.end()) return nullptr;
-  const auto [edit, is_new] = edits_.try_emplace({after->first, mode});
-  if (is_new)
-    edit->second = compare_entries({.before = before->second, .after = after->second}, mode);
+  return {.before = before == entries_->first.end() ? nullptr : before->second,
+          .after = after == entries_->second.end() ? nullptr : after->second};
+}
+
+const Improvements::Edit* Improvements::edit_of(std::string_view tenant, Mode mode) {
+  const TenantPair entries = entries_of(tenant, mode);
+  if (entries.before == nullptr || entries.after == nullptr) return nullptr;
+  const auto [edit, is_new] = edits_.try_emplace({entries.after->name, mode});
+  if (is_new) edit->second = compare_entries(entries, mode);
   return &edit->second;
+}
+
+Improvements::Inherited Improvements::read_inherited() const {
+  tempo::ConfigSources sources{.version = config_map_.stored_version.version,
+                               .overrides = &before_};
+  if (const ReadConfig* config = config_map_.files.config_for_tenants(config_map_, Side::stored))
+    sources.layers = {config->layer()};
+  const tempo::EffectiveConfig stored =
+      effective_config(std::move(sources), config_map_.review.setup);
+  const auto wildcard = std::ranges::find(before_.tenants, "*", &tempo::Tenant::name);
+  return {.rate = stored.limit(wildcard == before_.tenants.end() ? nullptr : &*wildcard, rate_path),
+          .retention = stored.retentions().retention_of("*")};
+}
+
+bool Improvements::is_first_throttle(std::string_view tenant, Mode mode) {
+  const TenantPair entries = entries_of(tenant, mode);
+  if (entries.before != nullptr || entries.after == nullptr || entries.after->name_has_placeholder)
+    return false;
+  if (!inherited_) {
+    const auto cost = instructions_for_retentions(&before_, config_map_.review.setup);
+    if (!budget_.spend(steps_of(cost), comparing)) return false;
+    inherited_ = read_inherited();
+  }
+  const auto written = [&](std::string_view path) {
+    const tempo::Field* field = entries.after->field(path);
+    return field == nullptr || field->value.has_placeholder ? std::nullopt
+                                                            : number_in(field->value);
+  };
+  const auto& [rate, retention] = *inherited_;
+  const auto new_rate = written(rate_path);
+  const bool is_stopped = new_rate == 0 || written(burst_path) == 0;
+  const bool is_slowed = new_rate && rate.is_known() &&
+                         lowers_quota(rate_path, static_cast<long double>(rate.number), *new_rate);
+  return (is_stopped || is_slowed) && retention.is_known() &&
+         written(retention_field) == static_cast<long double>(retention.number);
 }
 
 bool Improvements::only_improves(std::string_view tenant, Mode mode) {
@@ -154,6 +220,10 @@ bool Improvements::only_improves(std::string_view tenant, Mode mode) {
 }
 
 EvidenceSet Improvements::evidence_for(const Diagnostic& violation, Mode mode) {
+  const bool keeps_too_long =
+      violation.code == code::tenants_above_maximum.code &&
+      violation.path == violation.tenant_name + '.' + std::string(retention_field);
+  if (keeps_too_long && is_first_throttle(violation.tenant_name, mode)) return {Evidence::improved};
   const Edit* edit = edit_of(violation.tenant_name, mode);
   if (edit == nullptr) return {};
   const bool is_about_name = violation.path == violation.tenant_name;

@@ -19,6 +19,7 @@
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/setting.hpp"
 
 namespace tempo_admission::policy {
 
@@ -33,9 +34,13 @@ class Improvements {
         after_(after),
         budget_(config_map.spare_effort()) {}
 
-  // Returns whether each changed value of the tenant moves toward a limit that it breaks, or is a
-  // rate or a burst that ends within its limits. Limits in a weaker mode than `mode` do not count.
+  // Returns whether each changed value of the tenant lowers a quota, moves toward a limit that it
+  // breaks, or lifts a throttle. Limits in a weaker mode than `mode` do not count.
   [[nodiscard]] bool only_improves(std::string_view tenant, Mode mode);
+
+  // Returns whether the tenant gets its first entry, which keeps the retention that it inherited,
+  // and lowers its rate or stops it.
+  [[nodiscard]] bool is_first_throttle(std::string_view tenant, Mode mode);
 
   // Takes a violation of a limit, or of a demand on names, in an edited tenant. Returns `improved`
   // if it may remain, `kept_by_edit` if it is old but must be fixed now, and nothing if it is new.
@@ -52,15 +57,26 @@ class Improvements {
     std::vector<Limit> of_this_rule;
   };
 
+  // What the tenants without an entry get from the stored files.
+  struct Inherited {
+    tempo::Setting rate;
+    tempo::Setting retention;
+  };
+
+  // Both are null if the ratchet does not apply.
+  TenantPair entries_of(std::string_view tenant, Mode mode);
+  bool may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits);
   // Returns null if the tenant is new, or the ratchet does not apply.
   const Edit* edit_of(std::string_view tenant, Mode mode);
   Edit compare_entries(const TenantPair& entries, Mode mode);
+  [[nodiscard]] Inherited read_inherited() const;
 
   const ConfigMapUnderRule& config_map_;
   const tempo::OverridesJudgement& before_;
   const tempo::OverridesJudgement& after_;
   Effort budget_;
   std::optional<std::pair<TenantsByName, TenantsByName>> entries_;
+  std::optional<Inherited> inherited_;
   std::map<Mode, LimitsOfMode> limits_;
   std::map<std::pair<std::string_view, Mode>, Edit> edits_;
 };

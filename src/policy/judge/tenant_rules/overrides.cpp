@@ -239,6 +239,20 @@ class OverridesJudge {
                                                                           : Evidence::kept_by_edit};
   }
 
+  // Turning on Tempo's API for overrides gives unchanged tenants a new violation.
+  bool is_caused_by_new_api(const Diagnostic& problem) {
+    if (problem.detail != Detail::may_gain_processors) return false;
+    if (!had_overrides_api_.has_value()) had_overrides_api_ = config_map_.had_overrides_api();
+    return !*had_overrides_api_;
+  }
+
+  EvidenceSet evidence_of_age(const Diagnostic& problem, const tempo::Tenant* tenant,
+                              const Ratchet& ratchet, Mode mode) {
+    if (is_caused_by_new_api(problem)) return {};
+    if (ratchet.is_old(problem, tenant)) return {Evidence::old};
+    return tenant == nullptr ? EvidenceSet() : evidence_of_edit(problem, *tenant, ratchet, mode);
+  }
+
   void note_under_ratchet(const ConfigMapText& text, const Ratchet& ratchet, const Diagnostic& what,
                           const tempo::Tenant* tenant) {
     Diagnostic advised = with_way_out(config_map_, what).value_or(what);
@@ -247,10 +261,7 @@ class OverridesJudge {
     const bool loses_rate =
         what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0;
     EvidenceSet evidence = loses_rate ? evidence_of_lost_rate() : EvidenceSet();
-    if (ratchet.is_old(advised, tenant))
-      evidence.add(Evidence::old);
-    else if (tenant != nullptr)
-      evidence.add(evidence_of_edit(advised, *tenant, ratchet, config_map_.rule.mode));
+    evidence.add(evidence_of_age(advised, tenant, ratchet, config_map_.rule.mode));
     findings_.note(text.key, std::move(advised), evidence);
   }
 
@@ -303,9 +314,7 @@ class OverridesJudge {
     for (const tempo::Tenant& tenant : judgement.tenants)
       goes_on = goes_on && check_limits(limits, tenant, effort, [&](Diagnostic what) {
                   what.tenant_name = tenant.name;
-                  const EvidenceSet evidence = ratchet.is_old(what, &tenant)
-                                                   ? EvidenceSet{Evidence::old}
-                                                   : evidence_of_edit(what, tenant, ratchet, mode);
+                  const EvidenceSet evidence = evidence_of_age(what, &tenant, ratchet, mode);
                   if (!spare_operator_entry(config_map_, mode, tenant, what))
                     findings_.note_in_mode(mode, text.key, std::move(what), evidence);
                   return findings_.wants_more(mode, effort, for_finding);
@@ -324,6 +333,7 @@ class OverridesJudge {
   ConfigMapUnderRule& config_map_;
   std::set<const tempo::Tenant*> lost_rates_;  // of the current file, and not reported yet
   std::optional<Improvements> improvements_;   // of the current file
+  std::optional<bool> had_overrides_api_;
   TenantFindings& findings_ = config_map_.findings;
   TempoVerdict& verdict_ = config_map_.verdict;
   Readings& after_ = config_map_.readings.after;
