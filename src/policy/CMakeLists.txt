@@ -59,6 +59,7 @@ add_room(policy
     judge/rules_for_both/default_limits.cpp
     judge/rules_for_both/half_upgrade.cpp
     judge/rules_for_both/inherited_retention.cpp
+    judge/rules_for_both/lifted_caps.cpp
     judge/rules_for_both/lost_traces.cpp
     judge/rules_for_both/neighbour_warnings.cpp
     judge/rules_for_both/retention.cpp

@@ -105,6 +105,8 @@ FINDING(overrides_cut_float, "overrides/cut-float", warning,
         "a fraction that Tempo truncates to a whole number")
 FINDING(overrides_negative_number, "overrides/negative-number", warning,
         "a negative limit, which is undefined")
+FINDING(overrides_tiny_size, "overrides/tiny-size", warning,
+        "a rate, burst or trace size below 1,000 bytes, which hardly a span fits")
 FINDING(overrides_ignored_field, "overrides/ignored-field", warning,
         "a field that has no effect here")
 FINDING(overrides_dangerous_switch, "overrides/dangerous-switch", warning,
@@ -187,6 +189,9 @@ FINDING(config_zero_concurrency, "config/zero-concurrency", warning,
         "a concurrency of 0: Tempo uses its default instead")
 FINDING(config_local_backend, "config/local-backend", warning,
         "the storage is a local disk, which Tempo's components cannot share")
+FINDING(config_unused_bucket, "config/unused-bucket", warning,
+        "a bucket that gets no traces, because the backend is local",
+        .is_about_absence = true, .needs_all_values = true)
 FINDING(config_s3_flush_size, "config/s3-flush-size", warning,
         "a compaction buffer below the 5 MB that S3 needs")
 FINDING(config_v2_setting, "config/v2-setting", warning,
@@ -390,6 +395,9 @@ FINDING(configmap_missing_forwarder, "configmap/missing-forwarder", warning,
         "a tenant's forwarder that `distributor.forwarders` in tempo.yaml does not have")
 FINDING(configmap_defaults_lost, "configmap/defaults-lost", warning,
         "a tenant that lacks limits which the defaults set: tenants do not inherit defaults")
+FINDING(configmap_cap_lifted, "configmap/cap-lifted", warning,
+        "an update that lifts Tempo's cap on a tenant's trace size or live traces by omitting it",
+        .is_about_update = true)
 FINDING(configmap_defaults_above_limit, "configmap/defaults-above-limit", warning,
         "a default for tenants, or a flag, that breaks a limit of the policy")
 FINDING(configmap_plaintext_credential, "configmap/plaintext-credential", warning,

@@ -19,6 +19,7 @@
 #include "policy/judge/rules_for_both/default_limits.hpp"
 #include "policy/judge/rules_for_both/half_upgrade.hpp"
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
+#include "policy/judge/rules_for_both/lifted_caps.hpp"
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
 #include "policy/judge/rules_for_both/retention.hpp"
@@ -139,6 +140,7 @@ std::vector<ConfigMapUnderRule*> with_judged_files(JudgedByRule& by_rule) {
 void apply_rules_for_both_files(const Review& review, FilesOfWrite& files) {
   if (review.request.old_object.present()) note_lost_traces(files);
   note_inherited_retention(files);
+  warn_of_lifted_caps(files);
   if (review.neighbour != nullptr) warn_beside_neighbour(*review.neighbour, files);
 }
 

@@ -135,6 +135,19 @@ void check_number(const FieldSpec& spec, const Reading& reading) {
     check_cut(reading);
 }
 
+// Tempo 3.0.3 answers 429 to a push above the burst. It answers 200 to a trace above its size, and
+// drops the spans.
+void check_size_in_bytes(const Reading& reading) {
+  constexpr std::int64_t smallest_useful_bytes = 1000;
+  const auto* bytes = std::get_if<std::int64_t>(&reading.value.value);
+  if (bytes == nullptr || *bytes <= 0 || *bytes >= smallest_useful_bytes) return;
+  reading.report.add(code::overrides_tiny_size, reading.value.position, reading.path, [&] {
+    const std::string& number = reading.value.text;
+    return Message{"the unit is bytes, so hardly a span fits into " + number,
+                   "write " + number + "000000 if you mean " + number + " MB"};
+  });
+}
+
 const std::vector<FieldRule>& limit_rules() {
   static const std::vector<FieldRule> rules = {
       {"read.unsafe_query_hints", check_query_hints},
@@ -143,6 +156,9 @@ const std::vector<FieldRule>& limit_rules() {
       {"ingestion.rate_strategy", check_rate_strategy},
       {"read.max_condition_groups_per_tag_query", check_condition_groups},
       {"ingestion.max_global_traces_per_user", check_global_traces},
+      {"ingestion.rate_limit_bytes", check_size_in_bytes},
+      {"ingestion.burst_size_bytes", check_size_in_bytes},
+      {"global.max_bytes_per_trace", check_size_in_bytes},
       {"forwarders", check_forwarders},
   };
   return rules;

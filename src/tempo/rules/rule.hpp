@@ -85,6 +85,8 @@ struct FieldRule {
 
 // For any number: reports fatal values, else negative, truncated, or durations without a unit.
 void check_number(const FieldSpec& spec, const Reading& reading);
+// This is the only one of limit_rules() that holds for the defaults too.
+void check_size_in_bytes(const Reading& reading);
 
 // Runs the rules of the field, looked up by its order in the table. Any thread may call it.
 void check_rules(const FieldSpec& spec, const Reading& reading);

@@ -201,13 +201,6 @@ tempo::WrittenKey key_around(const tempo::Tenant& tenant, std::string_view path)
   return around;
 }
 
-bool is_flat(const tempo::Tenant& tenant) {
-  return std::ranges::any_of(tenant.fields, [&tenant](const tempo::Field& field) {
-    const auto section = std::string_view(field.path).substr(0, field.path.find('.'));
-    return key_around(tenant, section).path.empty();
-  });
-}
-
 // Whether a block without a retention keeps traces longer than the defaults do, or may.
 bool may_outlast_defaults(const BothFiles& files) {
   const tempo::EffectiveConfig config = files.config.effective(files.containers);
@@ -313,6 +306,13 @@ std::uint64_t steps_for(const BothFiles& files, std::size_t defaults_set) {
 }
 
 }  // namespace
+
+bool is_flat(const tempo::Tenant& tenant) {
+  return std::ranges::any_of(tenant.fields, [&tenant](const tempo::Field& field) {
+    const auto section = std::string_view(field.path).substr(0, field.path.find('.'));
+    return key_around(tenant, section).path.empty();
+  });
+}
 
 Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
   Diagnostics found;

@@ -36,4 +36,7 @@ struct BothFiles {
                                               std::string_view key,
                                               const std::vector<tempo::Tenant>& tenants);
 
+// Returns whether the entry is written in Tempo's legacy format.
+[[nodiscard]] bool is_flat(const tempo::Tenant& tenant);
+
 }  // namespace tempo_admission::policy

@@ -32,8 +32,10 @@ struct Ruled {
 const std::vector<Ruled>& ruled_limits() {
   static const std::vector<Ruled> limits = [] {
     std::vector<Ruled> found;
+    std::vector<FieldRule> rules = generator_rules();
+    for (const FieldRule& rule : limit_rules())
+      if (rule.check == check_size_in_bytes) rules.push_back(rule);
     for (const auto* spec : Schema::compiled_in().rows()) {
-      const auto& rules = generator_rules();
       const auto rule = std::find_if(rules.begin(), rules.end(),
                                      [&](const FieldRule& one) { return one.path == spec->path; });
       const auto check = rule == rules.end() ? nullptr : rule->check;

@@ -70,11 +70,26 @@ void check_not_zero(const ConfigReading& reading, std::string_view path) {
 
 constexpr std::string_view backend = "storage.trace.backend";
 
+void check_unused_bucket(const ConfigReading& reading) {
+  for (const auto& [kind, bucket] : {std::pair("s3", "storage.trace.s3.bucket"),
+                                     std::pair("gcs", "storage.trace.gcs.bucket_name"),
+                                     std::pair("azure", "storage.trace.azure.container_name")}) {
+    const auto name = reading.node(bucket);
+    if (!name || name.is_null() || name.as_string().empty()) continue;
+    return reading.warn(
+        code::config_unused_bucket, {bucket},
+        Message{"this bucket gets no traces, because the backend is local",
+                "set " + in_quotes(backend) + " to " + kind + ", or remove the bucket"}
+            .about({backend}));
+  }
+}
+
 void check_local_backend(const ConfigReading& reading) {
   const auto targets = reading.targets();
   const auto part = std::find_if(targets.begin(), targets.end(),
                                  [](std::string_view target) { return target != "all"; });
-  if (reading.text(backend) != "local" || part == targets.end()) return;
+  if (reading.text(backend) != "local") return;
+  if (part == targets.end()) return check_unused_bucket(reading);
   reading.warn(code::config_local_backend, {backend},
                Message{"local storage with target " + quoted_or_redacted(*part) +
                            ": traces are not found unless all pods share one disk",

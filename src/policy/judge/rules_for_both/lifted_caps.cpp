@@ -1,0 +1,163 @@
+#include "policy/judge/rules_for_both/lifted_caps.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/files_of_write.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/tempo_file.hpp"
+#include "policy/judge/rules_for_both/both_files.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/quotas.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/mode.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr std::array<std::string_view, 2> built_in_caps = {"global.max_bytes_per_trace",
+                                                           "ingestion.max_traces_per_user"};
+
+bool sets_above_zero(const tempo::Tenant& entry, std::string_view path) {
+  const tempo::Field* field = entry.field(path);
+  const auto* number = field == nullptr ? nullptr : std::get_if<std::int64_t>(&field->value.value);
+  return number != nullptr && *number > 0;
+}
+
+// A variable or a misspelled key may stand for the cap.
+bool takes_spans_as_written(const tempo::Tenant& entry) {
+  return entry.placeholders.empty() && entry.mistaken_paths.empty() &&
+         sets_above_zero(entry, rate_path) && sets_above_zero(entry, burst_path);
+}
+
+class LiftedCaps {
+ public:
+  LiftedCaps(ConfigMapUnderRule& config_map, const TempoFile& stored, const TempoFile& written)
+      : config_map_(config_map), stored_(stored.tenants().tenants), written_(written) {}
+
+  void report() {
+    constexpr std::uint64_t instructions_per_entry = 20'000;
+    Effort effort = config_map_.spare_effort();
+    const std::vector<tempo::Tenant>& entries = written_.tenants().tenants;
+    for (std::size_t index = 0; index < entries.size(); ++index) {
+      const tempo::Tenant& entry = entries[index];
+      const std::vector<std::string_view> caps =
+          omitted_caps(entry, earlier_entry(entry.name, index));
+      if (caps.empty() || !takes_spans_as_written(entry)) continue;
+      if (!effort.spend(steps_for_limits(config_map_.rule.limits, {&entry, 1}) +
+                            steps_of(instructions_per_entry +
+                                     config_map_.findings.collector().instructions()),
+                        "comparing the tenants"))
+        return;
+      warn(entry, caps);
+    }
+  }
+
+ private:
+  // Returns the stored entry that applied to the tenant, or null if the defaults did. Most updates
+  // keep the order of the entries.
+  const tempo::Tenant* earlier_entry(std::string_view name, std::size_t index) {
+    if (index < stored_.size() && stored_[index].name == name) return &stored_[index];
+    if (stored_by_name_.empty())
+      for (const tempo::Tenant& entry : stored_) stored_by_name_.emplace(entry.name, &entry);
+    auto found = stored_by_name_.find(name);
+    if (found == stored_by_name_.end()) found = stored_by_name_.find("*");
+    return found == stored_by_name_.end() ? nullptr : found->second;
+  }
+
+  static std::vector<std::string_view> omitted_caps(const tempo::Tenant& entry,
+                                                    const tempo::Tenant* earlier) {
+    std::vector<std::string_view> caps;
+    for (const std::string_view cap : built_in_caps)
+      if (entry.field(cap) == nullptr && (earlier == nullptr || sets_above_zero(*earlier, cap)))
+        caps.push_back(cap);
+    return caps;
+  }
+
+  // Without a tempo.yaml, Tempo's own defaults are assumed.
+  const tempo::EffectiveConfig& config() {
+    if (config_) return *config_;
+    const ReadConfig* file = config_map_.files.config_for_tenants(config_map_, Side::written);
+    config_.emplace(
+        tempo::ConfigSources{.version = config_map_.new_version.version,
+                             .layers = {file == nullptr ? tempo::ConfigLayer() : file->layer()},
+                             .containers = config_map_.review.setup.containers});
+    has_one_tenant_ = file != nullptr && !config_->multitenancy().may_be_on();
+    limits_ = config_map_.limits_here(config_map_.rule.limits);
+    return *config_;
+  }
+
+  // Such a limit either forbids the cure, or reports the omission itself.
+  [[nodiscard]] bool is_left_to_policy(const tempo::Tenant& entry, std::string_view cap) const {
+    return std::ranges::any_of(limits_, [&](const Limit& limit) {
+      const bool demands_cap =
+          limit.path == cap && limit.mode >= Mode::warn && (limit.max || limit.required);
+      return (demands_cap || forbids(limit, cap)) && is_for(limit, entry);
+    });
+  }
+
+  void warn(const tempo::Tenant& entry, std::span<const std::string_view> caps) {
+    const tempo::EffectiveConfig& settings = config();
+    if (has_one_tenant_ && !is_one_of(entry.name, {"single-tenant", "*"})) return;
+    std::vector<std::string> fields;
+    for (const std::string_view cap : caps) {
+      const tempo::Setting value = settings.limit(nullptr, cap);
+      if (value.origin != tempo::Setting::Origin::builtin || is_left_to_policy(entry, cap))
+        continue;
+      fields.push_back(std::string(is_flat(entry) ? cap.substr(cap.find('.') + 1) : cap) + ": " +
+                       std::to_string(value.number));
+    }
+    if (fields.empty()) return;
+    Diagnostic warning =
+        diagnostic(code::configmap_cap_lifted, entry.position, "omitted caps are unlimited",
+                   "to keep Tempo's, write " + joined(fields, " and "), entry.name);
+    warning.tenant_name = entry.name;
+    config_map_.findings.note(written_.text->key, std::move(warning));
+  }
+
+  ConfigMapUnderRule& config_map_;
+  const std::vector<tempo::Tenant>& stored_;
+  const TempoFile& written_;
+  std::map<std::string_view, const tempo::Tenant*> stored_by_name_;
+  // These three are read when the first tenant needs them.
+  std::optional<tempo::EffectiveConfig> config_;
+  bool has_one_tenant_ = false;
+  std::vector<Limit> limits_;
+};
+
+}  // namespace
+
+void warn_of_lifted_caps(FilesOfWrite& files) {
+  ConfigMapUnderRule* config_map = files.evaluation_of(TextFormat::overrides);
+  if (config_map == nullptr || !config_map->was_selected || !config_map->is_selected ||
+      config_map->review.is_of_copy)
+    return;
+  // The operator's resources cannot give a tenant a trace size that Tempo loads.
+  if (config_map->request.object.labels().find("app.kubernetes.io/managed-by") == "tempo-operator")
+    return;
+  const TempoFile stored = files.in_object(TextFormat::overrides, Side::stored);
+  const TempoFile written = files.in_object(TextFormat::overrides, Side::written);
+  if (written.text == nullptr || stored.has_same_text(written) || !written.is_usable()) return;
+  if (stored.is_unreadable() || stored.is_refused() || stored.tenants().hides_tenants) return;
+  LiftedCaps(*config_map, stored, written).report();
+}
+
+}  // namespace tempo_admission::policy
