@@ -16,13 +16,14 @@
 #include "tempo_admission/kube/managed_fields.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/workload_status.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::admission {
 namespace {
 
 bool is_failing_probe(const MountedFinding& finding) {
-  return finding.detail == Detail::probes_closed_port;
+  return is_probe_that_must_fail(finding.detail);
 }
 
 // Once a pod is down, the update may be a step of the repair. A dry run has not stored the
@@ -52,16 +53,16 @@ void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedV
       has_rolled_with(*config_map, rollout.request.old_object))
     return;
 
-  const std::string repair =
-      "give server.http_listen_port, the probes and the Services the same port, and upgrade again";
   Diagnostic problem =
       diagnostic(code::config_closed_port, Position(),
-                 "the pods would fail after their restart, because a probe asks a port that " +
-                     finding->place() + " does not open",
-                 breaks_stored_workload ? "that file is already stored, and breaks the next "
-                                          "restart of any pod, so roll back now, or " +
-                                              repair
-                                        : repair);
+                 "with " + finding->place() + ", " + std::string(finding->meaning),
+                 std::string(policy::advice_for(finding->detail)) + ", and upgrade again");
+  start_hint_with(
+      problem,
+      breaks_stored_workload
+          ? "that file is already stored, and breaks the next restart of any pod, so roll back now"
+          : "roll back, since Helm may have changed the Services already");
+  end_hint_with(problem, "a workload that was applied before its ConfigMap passes on a retry");
   problem.severity = Severity::error;
   rollout.add(pod_field, std::move(problem), {policy::Evidence::workload});
   std::erase_if(new_verdict.nonfatal, is_failing_probe);

@@ -37,11 +37,20 @@ constexpr std::size_t max_pod_bytes = 64U << 10;
 constexpr std::uint64_t max_pod_steps = 400'000;
 constexpr std::size_t max_containers = 4;
 
+// The pod's annotations may be large, so they are not copied into the manifest.
+bool asks_for_sidecar(const kube::Object& workload) {
+  for (const char* map : {"labels", "annotations"})
+    for (const auto& [key, value] : workload.json()["spec"]["template"]["metadata"][map])
+      if (helm::asks_for_injection(key, value.string_or_empty())) return true;
+  return false;
+}
+
 // Returns whether Tempo would start in the same way in both containers.
 bool run_alike(const Container& a, const Container& b) {
   const auto process_fields = [](const discovery::WorkloadContainer& spec) {
     return std::tie(spec.image, spec.process.arguments, spec.process.directory,
-                    spec.process.file_systems, spec.process.probed_ports);
+                    spec.process.file_systems, spec.process.probed_ports,
+                    spec.process.may_get_sidecar);
   };
   // A mount puts an `object` such as "ConfigMap/tempo" at a `path`. If only one key of the object
   // is mounted, `source` is that key.
@@ -124,6 +133,8 @@ std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object
   if (!manifest) return std::nullopt;
   auto facts = examine_workload_manifest(*manifest);
   if (facts.declared.containers.size() > max_containers) return std::nullopt;
+  for (Container& container : facts.declared.containers)
+    container.reader.process.may_get_sidecar = asks_for_sidecar(object);
   return Workload{std::move(facts)};
 }
 

@@ -62,9 +62,8 @@ bool speaks_for_release(const Workload& workload) {
 // container belongs to a release, no flag moves its HTTP port, and it declares every probed port.
 bool has_standard_probes(const discovery::Container& container) {
   const TempoContainer& process = container.reader.process;
-  const auto is_declared = [&](const ExposedPort& port) { return container.declares(port.number); };
   return !container.release.empty() && !process.may_set(tempo::http_port_flag) &&
-         std::ranges::all_of(process.probed_ports, is_declared);
+         std::ranges::all_of(process.probed_ports, &ProbedPort::is_declared);
 }
 
 // Returns whether a default for tenants, such as their ingestion rate, breaks a limit of the
@@ -176,7 +175,7 @@ class ReleaseWarnings {
 
     // The running pods may still listen on the port of an earlier tempo.yaml. So a probe can work
     // today and fail in the new pods, even if both verdicts have the finding.
-    if (finding.detail == Detail::probes_closed_port) return true;
+    if (is_probe_that_must_fail(finding.detail)) return true;
     return occurs_more_often_now(finding);
   }
 
@@ -184,7 +183,7 @@ class ReleaseWarnings {
   // distributor cannot be relied on to report it.
   [[nodiscard]] bool is_caused_by_own_pod(const MountedFinding& finding) {
     // If standard probes fail, the distributor's probes fail too.
-    if (finding.detail == Detail::probes_closed_port)
+    if (is_probe_that_must_fail(finding.detail))
       return !std::ranges::all_of(workload_.containers(), has_standard_probes);
     if (find_finding(finding.code)->is_about_pod) return true;
     // Only the components that read from Kafka show a mistake in its partitions.

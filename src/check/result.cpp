@@ -35,7 +35,7 @@ bool prevents_restart(const ReportedFinding& found) {
 }
 
 bool is_failing_probe(const Diagnostic& problem) {
-  return problem.impact == Impact::outage && (problem.detail == Detail::probes_closed_port ||
+  return problem.impact == Impact::outage && (is_probe_that_must_fail(problem.detail) ||
                                               problem.code == code::manifest_health_check.code);
 }
 

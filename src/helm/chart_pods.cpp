@@ -215,15 +215,14 @@ void describe_pod(const ChartContainer& container, const Installation& installat
 bool may_have_sidecar(const ChartContainer& container, const Installation& installation) {
   const Value& values = *installation.values;
   return !installation.is_complete || !items_at(values, "extraContainers").empty() ||
-         !items_for(container, installation, "extraContainers").empty() ||
-         asks_for_injection(values);
+         !items_for(container, installation, "extraContainers").empty();
 }
 
-std::vector<ExposedPort> probed_ports_of(const ChartContainer& container,
-                                         const Installation& installation,
-                                         const ChartRelease& release, std::int64_t default_port) {
+std::vector<ProbedPort> probed_ports_of(const ChartContainer& container,
+                                        const Installation& installation,
+                                        const ChartRelease& release, std::int64_t default_port) {
   const Value& values = *installation.values;
-  std::vector<ExposedPort> ports;
+  std::vector<ProbedPort> ports;
   for (const std::string_view key : {"readinessProbe", "livenessProbe"}) {
     const std::string shared = path_below("tempo", key);
     std::string path = path_in_force(key, container, values, release);
@@ -232,10 +231,14 @@ std::vector<ExposedPort> probed_ports_of(const ChartContainer& container,
     const std::string of_chart = std::to_string(default_port);
     const bool keeps_default =
         path == shared && text_over(of_chart, values, path + ".httpGet.port") == of_chart;
-    if (const auto port = keeps_default
-                              ? default_port
-                              : port_of_probe(values, path, {{"http-metrics", default_port}}))
-      ports.push_back({*port, std::string(key)});
+    if (keeps_default)
+      ports.push_back({.number = default_port,
+                       .probe = std::string(key),
+                       .scheme = scheme_at(values, path + ".httpGet"),
+                       .path = text_over("/ready", values, path + ".httpGet.path"),
+                       .is_declared = true});
+    else if (auto port = port_of_probe(values, path, {{"http-metrics", default_port}}))
+      ports.push_back(*std::move(port));
   }
   return ports;
 }

@@ -19,15 +19,15 @@ void add_variables_of_chart(const ChartContainer& container, const Installation&
 void describe_pod(const ChartContainer& container, const Installation& installation,
                   const ChartRelease& release, TempoContainer& tempo);
 
-// Whether the values may give the pod a container that the chart does not have.
+// Whether the values may write a container into the pod that the chart does not have.
 [[nodiscard]] bool may_have_sidecar(const ChartContainer& container,
                                     const Installation& installation);
 
 // The ports that the container's probes ask. The chart's own probes ask `default_port`, whichever
 // port the values give Tempo.
-[[nodiscard]] std::vector<ExposedPort> probed_ports_of(const ChartContainer& container,
-                                                       const Installation& installation,
-                                                       const ChartRelease& release,
-                                                       std::int64_t default_port);
+[[nodiscard]] std::vector<ProbedPort> probed_ports_of(const ChartContainer& container,
+                                                      const Installation& installation,
+                                                      const ChartRelease& release,
+                                                      std::int64_t default_port);
 
 }  // namespace tempo_admission::helm

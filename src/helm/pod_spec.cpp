@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <span>
 #include <string>
 #include <string_view>
@@ -161,15 +162,30 @@ void add_probe(const Value& parent, const std::string& path, std::vector<Probe>&
   if (!probe.words.empty()) probes.push_back(std::move(probe));
 }
 
-std::optional<std::int64_t> port_of_probe(const Value& parent, std::string_view path,
-                                          const std::multimap<std::string, std::int64_t>& names) {
+ProbedPort::Scheme scheme_at(const Value& parent, const std::string& path) {
+  const std::string scheme = text_at(parent, path + ".scheme");
+  if (scheme == "HTTPS") return ProbedPort::Scheme::https;
+  return scheme.empty() || scheme == "HTTP" ? ProbedPort::Scheme::http : ProbedPort::Scheme::none;
+}
+
+std::optional<ProbedPort> port_of_probe(const Value& parent, std::string_view path,
+                                        const std::multimap<std::string, std::int64_t>& names) {
   if (!path.ends_with("Probe")) return std::nullopt;
   for (const Member& action : members_at(parent, path)) {
     const Value* port = find_member(action.value, "port");
     if (port == nullptr || !text_at(action.value, "host").empty()) continue;
-    if (const auto* number = std::get_if<std::int64_t>(&port->scalar)) return *number;
-    if (const auto named = names.find(text_at(*port, "")); named != names.end())
-      return named->second;
+    const auto* number = std::get_if<std::int64_t>(&port->scalar);
+    if (const auto named = names.find(text_at(*port, ""));
+        number == nullptr && named != names.end())
+      number = &named->second;
+    if (number == nullptr) continue;
+    return ProbedPort{.number = *number,
+                      .probe = std::string(path.substr(path.rfind('.') + 1)),
+                      .scheme = action.key == "httpGet"
+                                    ? scheme_at(parent, std::string(path) + ".httpGet")
+                                    : ProbedPort::Scheme::none,
+                      .path = text_at(action.value, "path"),
+                      .is_declared = std::ranges::count(names | std::views::values, *number) > 0};
   }
   return std::nullopt;
 }
@@ -215,9 +231,14 @@ std::string mounted_part(std::string volume, const Value& mount) {
   return "directory " + in_quotes(part) + " of " + volume;
 }
 
+bool asks_for_injection(std::string_view key, std::string_view value) {
+  return key.find("inject") != std::string_view::npos && value != "false" && value != "disabled";
+}
+
 bool asks_for_injection(const yaml::Value& settings) {
   return std::ranges::any_of(settings.members, [](const yaml::Member& member) {
-    return member.key.find("inject") != std::string::npos || asks_for_injection(member.value);
+    return asks_for_injection(member.key, text_at(member.value, "")) ||
+           asks_for_injection(member.value);
   });
 }
 

@@ -135,9 +135,10 @@ TempoContainer described(const ChartContainer& container, const Installation& in
   describe_pod(container, installation, *values.release, tempo);
   const auto http = default_http_port(installation, *values.release);
   if (http && !may_have_sidecar(container, installation)) {
-    tempo.is_alone = true;
+    tempo.may_get_sidecar = asks_for_injection(*installation.values);
+    tempo.is_alone = !tempo.may_get_sidecar;
     tempo.probed_ports = probed_ports_of(container, installation, *values.release, *http);
-    add_own_services(container, installation, tempo.ports);
+    if (tempo.is_alone) add_own_services(container, installation, tempo.ports);
   }
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
   if (installation.label) add_ballast(values, texts, tempo.arguments);

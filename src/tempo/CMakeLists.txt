@@ -27,6 +27,7 @@ add_room(tempo
     config/running/memory_ballast.cpp
     config/running/overrides_mount.cpp
     config/running/ports.cpp
+    config/running/probed_servers.cpp
     config/running/probes.cpp
     config/running/receiver_fields.cpp
     config/running/receivers.cpp

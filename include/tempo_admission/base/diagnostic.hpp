@@ -80,10 +80,19 @@ enum class Detail : std::uint8_t {
   lacks_processors,        // nothing gives the metrics-generator a processor
   may_gain_processors,     // a tenant has none, but Tempo's API for overrides can add one
   probes_closed_port,      // a probe asks a port on which Tempo does not listen
+  probes_wrong_scheme,     // a probe speaks plain HTTP to a port with TLS, or the reverse
+  probes_loopback,         // a probe asks a port that Tempo opens only on localhost
+  probes_prefixed_path,    // a probe asks a path that `http_path_prefix` takes away
+  probes_sidecar,          // only an injected sidecar could answer a probe
   lacks_receivers,         // other pods reach no receiver of a distributor
   lists_supported_fields,  // no known name is near
   escapes_disabled_compaction  // a tenant loses `compaction_disabled` of the defaults
 };
+
+[[nodiscard]] constexpr bool is_probe_that_must_fail(Detail detail) {
+  return detail == Detail::probes_closed_port || detail == Detail::probes_wrong_scheme ||
+         detail == Detail::probes_loopback || detail == Detail::probes_prefixed_path;
+}
 
 // A plain value that owns its strings.
 struct Diagnostic {

@@ -30,6 +30,19 @@ struct ExposedPort {
   friend bool operator==(const ExposedPort&, const ExposedPort&) = default;
 };
 
+// A port that the kubelet asks for a probe.
+struct ProbedPort {
+  enum class Scheme : std::uint8_t { none, http, https };  // A TCP or gRPC probe has none.
+
+  std::int64_t number = 0;
+  std::string probe;  // its key: "readinessProbe"
+  Scheme scheme = Scheme::none;
+  std::string path = {};
+  bool is_declared = false;  // The container lists it among its ports.
+
+  friend bool operator==(const ProbedPort&, const ProbedPort&) = default;
+};
+
 // The root of a container, or what is mounted in it.
 struct FileSystem {
   // `read_only` may hold any directories; `of_keys` is read-only too, and holds only the keys of a
@@ -79,9 +92,10 @@ struct TempoContainer {
   bool has_released_image = false;
   std::optional<std::string> user = {};  // a number or a name; empty: the image's; nullopt: unknown
   std::vector<Probe> probes = {};
-  // The ports that probes ask, unless another container may answer. `by` is the probe's key.
-  std::vector<ExposedPort> probed_ports = {};
-  bool is_alone = false;  // its pod is known to have no other container
+  // The ports that probes ask, unless another container may answer.
+  std::vector<ProbedPort> probed_ports = {};
+  bool may_get_sidecar = false;  // Its pod asks a webhook to inject one.
+  bool is_alone = false;         // its pod is known to have no other container
   // The paths of all that is mounted; nullopt if there may be more.
   std::optional<std::vector<std::string>> mount_paths = {};
   std::optional<double> memory_limit_bytes = {};

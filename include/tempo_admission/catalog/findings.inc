@@ -237,7 +237,7 @@ FINDING(config_invalid_receiver, "config/invalid-receiver", fatal_start,
 FINDING(config_unreachable_receiver, "config/unreachable-receiver", warning,
         "a receiver that other pods cannot reach", .may_disrupt = true)
 FINDING(config_closed_port, "config/closed-port", warning,
-        "a Service, a probe or a published port targets a port that Tempo does not listen on",
+        "a Service, a probe or a published port targets a port where Tempo does not answer it",
         .otherwise = "error if an update makes the probes of ready pods fail",
         .is_only_advice = true, .is_about_pod = true, .may_disrupt = true)
 FINDING(config_idle_generator, "config/idle-generator", warning,

@@ -2,7 +2,6 @@
 // do not borrow from the text. Knows nothing of other files. Pure: any thread may call these.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -111,10 +110,6 @@ struct Container {
   // What a Service sees of it.
   std::multimap<std::string, std::int64_t> ports = {};
   std::vector<helm::DeclaredVariable> variables = {};  // of a pod
-
-  [[nodiscard]] bool declares(std::int64_t port) const {
-    return std::ranges::any_of(ports, [&](const auto& named) { return named.second == port; });
-  }
 };
 
 struct Service {

@@ -65,9 +65,12 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 
 // The port of the pod that the probe at `path` asks. `names` are the container's ports. It is
 // nullopt for a hook, and for a probe that runs a command or asks another host.
-[[nodiscard]] std::optional<std::int64_t> port_of_probe(
+[[nodiscard]] std::optional<ProbedPort> port_of_probe(
     const yaml::Value& parent, std::string_view path,
     const std::multimap<std::string, std::int64_t>& names);
+
+// The scheme of an action `httpGet` at `path`; none if a variable decides.
+[[nodiscard]] ProbedPort::Scheme scheme_at(const yaml::Value& parent, const std::string& path);
 
 // As TempoContainer::has_released_image has it. A registry may mirror Grafana's repository. An
 // empty tag is "latest".
@@ -89,6 +92,8 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 // Whether a key at any depth asks a webhook for more volumes, as vault.hashicorp.com/agent-inject
 // does.
 [[nodiscard]] bool asks_for_injection(const yaml::Value& settings);
+// The same for one label or annotation, which may also decline an injection.
+[[nodiscard]] bool asks_for_injection(std::string_view key, std::string_view value);
 
 // Reads a quantity of Kubernetes, such as "512Mi" or "1e9". Returns nullopt for any other text, and
 // for 0, which sets no limit.

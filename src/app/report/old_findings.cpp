@@ -62,7 +62,7 @@ std::string OldFindings::name_of(const CheckResult& result, const ReportedFindin
   return name_of(file_of(result, found), side,
                  {result.kind, result.namespace_name, result.name, found.finding.key,
                   policy::identity_across_states(what), what.severity == Severity::error ? "!" : "",
-                  what.detail == Detail::probes_closed_port ? "probe" : ""});
+                  is_probe_that_must_fail(what.detail) ? "probe" : ""});
 }
 
 void OldFindings::add(const CheckReport& of_base) {
@@ -138,7 +138,7 @@ bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
 
 // Only a new finding is raised, because pods with an old one cannot have been ready.
 void OldFindings::raise_if_failing_probe(const CheckResult& result, ReportedFinding& found) const {
-  if (found.finding.what.detail != Detail::probes_closed_port) return;
+  if (!is_probe_that_must_fail(found.finding.what.detail)) return;
   for (const std::string& place : installations_with(result, found))
     if (const auto guarded = probes_.find(place); guarded != probes_.end()) {
       found.finding.what.severity = Severity::error;

@@ -160,14 +160,14 @@ bool may_another_answer(std::int64_t port, const Value& owner, const Value& own)
          std::ranges::any_of(items_at(owner, "spec.initContainers"), keeps_answering);
 }
 
-// A port that the container does not declare may be that of any sidecar, also of an injected one.
+// A port that the container does not declare may be that of any other container.
 void add_probed_ports(const Value& written, const Value& owner, Container& container) {
+  TempoContainer& process = container.reader.process;
+  process.may_get_sidecar = helm::asks_for_injection(owner);
   for (const std::string_view key : helm::probe_keys) {
     const auto port = helm::port_of_probe(written, key, container.ports);
-    if (!port || may_another_answer(*port, owner, written)) continue;
-    if (container.declares(*port) ||
-        (container.reader.process.is_alone && !helm::asks_for_injection(owner)))
-      container.reader.process.probed_ports.push_back({*port, std::string(key)});
+    if (!port || may_another_answer(port->number, owner, written)) continue;
+    if (port->is_declared || process.is_alone) process.probed_ports.push_back(*port);
   }
 }
 

@@ -36,6 +36,17 @@ constexpr auto case_words = std::to_array<CaseWords>({
     {Detail::probes_closed_port,
      "a probe asks a port on which Tempo does not listen, so new pods fail",
      "give server.http_listen_port and probes the Services' port"},
+    {Detail::probes_wrong_scheme, "a probe's scheme does not match Tempo's TLS, so new pods fail",
+     "give every probe the scheme HTTPS with TLS, and HTTP without"},
+    {Detail::probes_loopback,
+     "a probe asks a port that is open only on localhost, so new pods fail",
+     "remove http_listen_address"},
+    {Detail::probes_prefixed_path,
+     "a probe's path is not found below http_path_prefix, so new pods fail",
+     "use http_api_prefix instead"},
+    {Detail::probes_sidecar,
+     "Tempo does not answer a probe, so new pods fail unless a sidecar does",
+     "suppress this if one does"},
 });
 
 // A position is always in the new file, so the path of a finding that has one is the copy's.

@@ -25,7 +25,7 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/policy/mode.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/tenant.hpp"

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "tempo/config/rules/config_rule.hpp"
+#include "tempo/config/running/probed_servers.hpp"
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/path.hpp"
@@ -36,9 +37,7 @@ struct Address {
   std::string_view host = {};
   std::int64_t port = 0;
 
-  [[nodiscard]] bool is_loopback() const {
-    return host == "localhost" || host == "[::1]" || host.starts_with("127.");
-  }
+  [[nodiscard]] bool is_loopback() const { return is_loopback_host(host); }
 };
 
 // As Go's net.SplitHostPort reads it. A port may also be the name of a service.
@@ -65,7 +64,7 @@ bool is_udp(const Listener& listener) {
 // Returns all steps that bring Tempo, which listens on `http`, its probes and its Services to
 // `goal`.
 std::string steps_to_port(std::int64_t goal, std::int64_t http, const TempoContainer& container) {
-  const auto is_astray = [&](const ExposedPort& port) {
+  const auto is_astray = [&](const auto& port) {
     return port.number != goal && (port.number == http || is_usual_http_port(port.number));
   };
   const std::string number = std::to_string(goal);
@@ -345,27 +344,26 @@ class PortCheck {
   // with a Service that targets it.
   void check_probed_ports() {
     for (const TempoContainer& container : reading_.settings().containers)
-      for (const ExposedPort& port : container.probed_ports) {
-        if (may_listen_on(port.number, container) || !probed_in_vain_.insert(port.number).second)
-          continue;
-        const auto http = port_of(container, http_port_flag, http_port_path).value_or(0);
-        const auto asked = std::to_string(port.number);
-        const auto exposed = std::ranges::find(container.ports, port.number, &ExposedPort::number);
-        const std::string too = exposed == container.ports.end()
-                                    ? ""
-                                    : "; " + exposed->by + " targets port " + asked + " too";
-        const bool has_flag = container.may_set(http_port_flag);
-        report_at(code::config_closed_port, http_port_path,
-                  Message{.message = "the " + port.by + " of " + container.name + " asks port " +
-                                     asked + ", but Tempo listens on " + std::to_string(http) +
-                                     ": the pod never gets ready, or keeps restarting" + too,
-                          .hint = steps_to_port(fixed_http_port(container).value_or(http), http,
-                                                container),
-                          .detail = Detail::probes_closed_port,
-                          .impact = outage_if(container.replicas != 0)}
-                      .about({has_flag ? "" : http_port_path}),
-                  report_);
-      }
+      for (const ProbedPort& port : container.probed_ports)
+        if (!may_listen_on(port.number, container) && probed_in_vain_.insert(port.number).second)
+          report_closed_port(port, container);
+  }
+
+  void report_closed_port(const ProbedPort& port, const TempoContainer& container) const {
+    const auto http = port_of(container, http_port_flag, http_port_path).value_or(0);
+    const auto asked = std::to_string(port.number);
+    const bool is_tempos = port.is_declared || port.number == 3100 || port.number == 3200;
+    Message words = about_probe(
+        port, container, "asks port " + asked + ", but Tempo listens on " + std::to_string(http),
+        container.may_get_sidecar && !is_tempos ? Detail::probes_sidecar
+                                                : Detail::probes_closed_port);
+    words.hint = steps_to_port(fixed_http_port(container).value_or(http), http, container);
+    const auto exposed = std::ranges::find(container.ports, port.number, &ExposedPort::number);
+    if (exposed != container.ports.end())
+      words.message += "; " + exposed->by + " targets port " + asked + " too";
+    report_at(code::config_closed_port, http_port_path,
+              std::move(words).about({container.may_set(http_port_flag) ? "" : http_port_path}),
+              report_);
   }
 
   [[nodiscard]] bool is_used_otherwise(std::int64_t port) const {
@@ -405,6 +403,7 @@ class PortCheck {
 
 void check_listeners(const Receivers& receivers, const StartReport& report) {
   PortCheck(report).run(receivers);
+  check_probed_servers(report);
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,0 +1,25 @@
+// Finds probes that fail although Tempo listens on their port.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "tempo/config/start/start_rule.hpp"
+#include "tempo/findings/report.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+
+namespace tempo_admission::tempo {
+
+// Reports each cause once, because the components of a release share their probes.
+void check_probed_servers(const StartReport& report);
+
+// Words a probe that Tempo does not answer. `fault` continues "the probe of the container".
+[[nodiscard]] Message about_probe(const ProbedPort& port, const TempoContainer& container,
+                                  const std::string& fault, Detail detail);
+
+[[nodiscard]] inline bool is_loopback_host(std::string_view host) {
+  return host == "localhost" || host == "[::1]" || host == "::1" || host.starts_with("127.");
+}
+
+}  // namespace tempo_admission::tempo
