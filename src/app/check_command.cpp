@@ -30,6 +30,7 @@
 #include "app/settings/apply_settings.hpp"
 #include "app/settings/settings_report.hpp"
 #include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::app {
@@ -93,6 +94,17 @@ void note_unchecked_files(const check::Group& group, CheckRun& run) {
           file + ": nothing in it was checked, because no rule selects any of its objects");
 }
 
+// The cluster may still run an older release.
+std::vector<std::string> notes_on_unpinned_charts(const check::Plan& plan) {
+  std::vector<std::string> notes;
+  for (const auto& tempo : plan.installations)
+    if (tempo.release && helm::is_unpinned_in_former_repository(tempo.release->chart))
+      notes.push_back(tempo.place.text() + ": the chart has no version, so it is read as " +
+                      helm::chosen_release(tempo.release->chart).value_or("") +
+                      ", the last release in its closed repository");
+  return notes;
+}
+
 int show_render(const std::string& place, const check::Plan& plan) {
   for (const auto& [name, one] : plan.rendered) {
     if (one.render.address != place && "./" + one.render.address != place) continue;
@@ -116,6 +128,7 @@ class Output {
         needs_object_(!inputs.is_search && has_only_manifests(inputs.plan)) {
     if (command.policy.source == PolicyChoice().source && !command.is_quiet)
       print_notes(note_on_unused_policies(inputs.possible_policies));
+    if (!command.is_quiet) print_notes(notes_on_unpinned_charts(inputs.plan));
     fail(inputs.failures);
   }
 

@@ -58,6 +58,10 @@ constexpr std::string_view former_repository = "grafana.github.io/helm-charts";
 constexpr std::string_view former_releases_of_distributed = "<=1.61.3";
 constexpr std::string_view former_releases_of_single = "<=1.24.4";
 
+bool is_former_repository(std::string_view address) {
+  return lower_case(address).find(former_repository) != std::string::npos;
+}
+
 // "1.23.0" of "tempo-1.23.0.tgz"; empty if it is not an archive with a version in its name.
 std::string_view archive_version(std::string_view chart) {
   constexpr std::string_view ending = ".tgz";
@@ -69,6 +73,7 @@ std::string_view archive_version(std::string_view chart) {
 std::optional<kube::VersionConstraint> constraint_of(const ChartVersion& chart) {
   if (!is_in_table(base_name(chart.name)) || base_name(chart.name) == tenants_chart)
     return std::nullopt;
+  if (is_unpinned_in_former_repository(chart)) return kube::parse_constraint("*");
   return kube::parse_constraint(chart.version.empty() ? archive_version(chart.name)
                                                       : chart.version);
 }
@@ -91,7 +96,8 @@ std::optional<std::string> newest_allowed(const ChartVersion& chart) {
   if (!wanted) return std::nullopt;
   const auto name = base_name(chart.name);
   const auto former = name == single ? former_releases_of_single : former_releases_of_distributed;
-  const bool is_former = lower_case(chart.repository).find(former_repository) != std::string::npos;
+  const bool is_former =
+      is_former_repository(chart.repository) || is_unpinned_in_former_repository(chart);
   const auto offered = kube::parse_constraint(is_former ? former : "*");
   const auto is_allowed = [&](std::string_view version) {
     return offered && kube::allows(*wanted, version) && kube::allows(*offered, version);
@@ -118,6 +124,13 @@ bool is_in_table(std::string_view name) {
   return name == tenants_chart || std::ranges::any_of(chart_keys, [name](const ChartKey& row) {
            return name_in(row.charts) == name;
          });
+}
+
+bool is_unpinned_in_former_repository(const ChartVersion& chart) {
+  const std::string_view name = base_name(chart.name);
+  return (name == single || name == distributed) && chart.version.empty() &&
+         !chart.name.ends_with(".tgz") &&
+         (is_former_repository(chart.repository) || is_former_repository(chart.address_of_alias));
 }
 
 std::optional<std::string> chosen_release(const ChartVersion& chart) {

@@ -74,7 +74,7 @@ FINDING(overrides_fatal_value, "overrides/fatal-value", fatal_later,
         "a value that crashes Tempo when it is used")
 FINDING(overrides_newer_field, "overrides/newer-field", warning,
         "a field that the version checked does not have, and this Tempo may be newer",
-        .otherwise = "error for 3.1.0 and 3.1.1, if a mistake explains it")
+        .otherwise = "error for 3.1.0 and 3.1.1, if a mistake explains it, or it is a section")
 FINDING(overrides_older_field, "overrides/older-field", warning,
         "a field that no version known here has, and this Tempo is older than those")
 FINDING(overrides_no_rate_limit, "overrides/no-rate-limit", warning,

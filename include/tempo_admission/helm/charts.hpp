@@ -106,4 +106,7 @@ inline constexpr std::string_view or_later = "+or-later";
 // Whether values of tempo-distributed name the Secret with the passwords of declared tokens.
 [[nodiscard]] bool names_tokens_passwords(const yaml::Value& values);
 
+// Grafana's former repository gets no more releases, so Helm installs its last one.
+[[nodiscard]] bool is_unpinned_in_former_repository(const ChartVersion& chart);
+
 }  // namespace tempo_admission::helm

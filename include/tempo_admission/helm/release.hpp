@@ -14,6 +14,7 @@ struct ChartVersion {
   std::string name;  // "tempo-distributed"; a path or an address before it does not count
   std::string version;
   std::string repository = {};  // "https://grafana.github.io/helm-charts"; empty if it is not known
+  std::string address_of_alias = {};  // what "grafana" stands for in the name "grafana/tempo"
 };
 
 // A Service that is written beside a release, and may select its pods.

@@ -95,7 +95,8 @@ void describe_chart(Installation& installation) {
                                 [](auto& layer) { return layer.parameter.empty(); });
   if (release.is_chart_unknown) return;
   const helm::ChartVersion& chart = release.chart;
-  installation.chart = {std::string(helm::base_name(chart.name)), chart.version, chart.repository};
+  installation.chart = chart;
+  installation.chart.name = helm::base_name(chart.name);
   if (!chart.version.empty() && installation.chart.name != helm::tenants_chart &&
       installs_tempo(chart.name) && !helm::chosen_release(chart))
     installation.gaps.push_back({.place = installation.place,

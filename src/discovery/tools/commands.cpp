@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -207,6 +208,23 @@ bool is_helm(std::string_view word) {
                                : is_listed(name_of(word), "helm helm3 microk8s.helm3");
 }
 
+// Reads each `helm repo add NAME URL`.
+void resolve_aliases(std::span<const ShellCommand> commands, const Variables& variables,
+                     std::vector<ReleaseReference>& releases) {
+  std::map<std::string, std::string> addresses;
+  for (const ShellCommand& command : commands) {
+    std::vector<std::string> words(std::ranges::find_if(command.words, is_helm),
+                                   command.words.end());
+    std::erase(words, "--force-update");
+    if (words.size() >= 5 && words[1] == "repo" && words[2] == "add")
+      addresses[expand(words[3], variables).text + '/'] = expand(words[4], variables).text;
+  }
+  for (ReleaseReference& release : releases) {
+    const std::string& name = release.chart.name;
+    release.chart.address_of_alias = addresses[name.substr(0, name.find('/') + 1)];
+  }
+}
+
 // make hands "$$" to the shell as "$".
 std::string as_for_shell(std::string_view text) {
   std::string result;
@@ -243,6 +261,7 @@ std::vector<ReleaseReference> releases_in_script(const std::string& file, std::s
             HelmCommand({file, line}, variables, directory).read({helm + 1, words.end()}))
       releases.push_back(*std::move(release));
   }
+  resolve_aliases(commands, *variables, releases);
   return releases;
 }
 

@@ -155,6 +155,9 @@ class ReferenceReader {
     release.chart = {{}, text_of(mapping, row.version), text_of(mapping, row.repository)};
     release.directory = name.find('/') == name.npos ? text_at(mapping, "chartPath") : name;
     set_chart_name(name, release);
+    for (const Value& alias : items_at(*object_.tree, "repositories"))
+      if (name.starts_with(text_at(alias, "name") + '/'))
+        release.chart.address_of_alias = text_at(alias, "url");
     const auto reference = [&](const std::string& key, const std::string& kind) {
       const auto object = text_at(mapping, key + ".name");
       return object.empty() ? "" : text_or(mapping, key + ".kind", kind) + '/' + object;

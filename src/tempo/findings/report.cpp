@@ -91,7 +91,7 @@ FindingInfo Report::weighed(const FindingInfo& code) const {
 
 void Report::word_for_later(const FindingInfo& code, Entry& entry) const {
   const bool is_newer = is_newer_field(code.code);
-  if (entry.what.is_named_mistake) return add_way_past_refusal(entry.what);
+  if (is_newer && code.effect == Effect::error) return add_way_past_refusal(entry.what);
   if (is_newer && entry.repair.is_unexplained)
     entry.what.message += "; it may be new in your Tempo";
   else if (is_newer && entry.what.detail == Detail::advises_removal)
@@ -156,22 +156,24 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
   entry.what.hint_paths = std::move(entry.repair.hint_paths);
   entry.what.detail = entry.repair.detail;
   entry.what.impact = entry.repair.impact.value_or(code.impact);
-  entry.what.is_named_mistake = is_newer_field(code.code) && code.effect == Effect::error;
+  entry.what.is_named_mistake =
+      is_newer_field(code.code) && code.effect == Effect::error && !entry.repair.is_unexplained;
   word_for_later(code, entry);
   keep(std::move(entry));
 }
 
 // The words decide the severity, so they are made even for a finding beyond the cap.
 bool Report::add_unknown_field(FindingInfo code, Position position, const Path& path,
-                               const std::function<Message()>& make_message) {
+                               const std::function<Message()>& make_message, FieldLevel level) {
   if (!is_newer_field(code.code) || judged_as_) {
     add(code, position, path, make_message);
     return false;
   }
   Message words = make_message();
-  if (!words.is_unexplained) code.effect = Effect::error;
+  const bool is_named_mistake = !words.is_unexplained;
+  if (is_named_mistake || level == FieldLevel::section_of_tenant) code.effect = Effect::error;
   add(code, position, path, [&] { return std::move(words); });
-  return code.effect == Effect::error;
+  return is_named_mistake;
 }
 
 void Report::add(Diagnostic diagnostic) {

@@ -28,6 +28,8 @@
 
 namespace tempo_admission::tempo {
 
+enum class FieldLevel : bool { other, section_of_tenant };
+
 // What is wrong, and how to fix it.
 struct Message {
   std::string message;
@@ -89,9 +91,11 @@ class Report {
   }
   // As add(). The records of a release that is known only from before its tag lack few fields. For
   // such a release, a `newer-field` that a mistake explains is an error, which a policy may lower.
-  // Returns whether the field is such a named mistake.
+  // So is any section of a tenant, since those are rarely added. Returns whether the field is a
+  // named mistake.
   bool add_unknown_field(FindingInfo code, Position position, const Path& path,
-                         const std::function<Message()>& make_message);
+                         const std::function<Message()>& make_message,
+                         FieldLevel level = FieldLevel::other);
   // The two steps of add(). If admit() returns false, it has noted the finding as unlisted.
   [[nodiscard]] bool admit(const FindingInfo& code, Position position);
   void keep(const FindingInfo& code, Position position, std::string path, Message words);

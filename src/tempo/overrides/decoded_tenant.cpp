@@ -139,11 +139,15 @@ void DecodedTenant::refuse_name(const FieldSpec& section, const Fault& fault, co
       may_be_new_field(objection_to(unknown_key, unknown), settings_))
     info = &code::overrides_newer_field;
   if (settings_.is_older && unknown.versions.empty()) info = &code::overrides_older_field;
-  const bool is_mistake = report_.add_unknown_field(*info, position_of(entry.key), path, [&] {
+  const auto words = [&] {
     const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
     return effort.spend(steps_of(cost), doing) ? unknown.words()
                                                : unexplained_field("unknown field");
-  });
+  };
+  const bool is_section = format == Format::scoped && section.path.empty();
+  const bool is_mistake =
+      report_.add_unknown_field(*info, position_of(entry.key), path, words,
+                                is_section ? FieldLevel::section_of_tenant : FieldLevel::other);
   if (!info->stops_tempo()) note_unknown(section, entry, is_mistake);
 }
 
