@@ -38,6 +38,7 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
   policy::Finding all = std::ranges::max(findings, {}, [](const policy::Finding& finding) {
     return finding.what.severity == Severity::error;
   });
+  all.what.reasons.clear();  // Nothing may follow the command.
   all.what.path = "metadata.annotations";
   all.missing = joined(annotations, ", ");
   all.what.message = "missing annotations: " + all.missing;

@@ -126,7 +126,7 @@ struct Diagnostic {
   bool is_tolerated = false;  // it is an error that only the ratchet lets pass
   Detail detail = Detail::none;
   bool is_of_some_versions = false;  // the version is not known, and not all that may run have it
-  // What the policy's author says about the broken rule or limit. The hint may include it.
+  // What the policy's author says about the broken rule or limit.
   std::vector<std::string> reasons = {};
   Impact impact = Impact::ordinary;
   // It is an unknown field that a mistake explains, for a Tempo whose records may lack a few
@@ -149,11 +149,17 @@ inline void end_hint_with(Diagnostic& diagnostic, std::string_view clause) {
   diagnostic.hint.append(diagnostic.hint.empty() ? "" : "; ").append(clause);
 }
 
-// Adds a reason of the policy's author, which is also the hint's next clause. It may be empty.
+// Adds a reason of the policy's author, unless it is empty.
 inline void add_reason(Diagnostic& diagnostic, const std::string& reason) {
-  if (reason.empty()) return;
-  end_hint_with(diagnostic, reason);
-  diagnostic.reasons.push_back(reason);
+  if (!reason.empty()) diagnostic.reasons.push_back(reason);
+}
+
+// A report prints the reasons as the last clauses of the hint.
+[[nodiscard]] inline std::string hint_with_reasons(const Diagnostic& diagnostic) {
+  std::string hint = diagnostic.hint;
+  for (const std::string& reason : diagnostic.reasons)
+    hint.append(hint.empty() ? "" : "; ").append(reason);
+  return hint;
 }
 
 // The clause goes in front, because a hint may end in YAML to paste.

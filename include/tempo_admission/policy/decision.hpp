@@ -75,6 +75,9 @@ struct Finding {
   std::vector<std::string> losing_tenants = {};
   // Why this violation is only a warning. FindingCollector::weigh() sets it.
   Excuse excuse = Excuse::none;
+  // Every error has this for the webhook's answer. For a report, only one has it in `what.reasons`.
+  std::string reason_of_rule = {};
+  std::vector<std::string> keys_to_remove = {};  // of a Service's leftover annotations
 };
 
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
@@ -87,7 +90,7 @@ inline constexpr std::string_view pod_template_key = "spec.template";
 
 // As a report prints it: a rule or a confirmation follows in a line of its own.
 [[nodiscard]] inline std::string hint_of(const Finding& finding) {
-  const std::string& hint = finding.what.hint;
+  std::string hint = hint_with_reasons(finding.what);
   if (!finding.rule_to_add.empty()) return hint + ":\n" + finding.rule_to_add;
   if (hint.empty() || finding.confirmation.empty()) return hint;
   return hint + or_confirm + ":\n" + finding.confirmation;

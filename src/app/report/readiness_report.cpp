@@ -67,8 +67,9 @@ std::string reason_cell(const check::BlockedEdit& edit) {
   const Diagnostic& reason = edit.reason;
   const std::string message =
       edit.tenant.empty() ? policy::message_with_tenant(reason) : reason.message;
-  const bool has_short_hint = !reason.hint.empty() && reason.hint.find('\n') == std::string::npos;
-  return has_short_hint ? message + " (" + reason.hint + ')' : message;
+  const std::string hint = hint_with_reasons(reason);
+  const bool has_short_hint = !hint.empty() && hint.find('\n') == std::string::npos;
+  return has_short_hint ? message + " (" + hint + ')' : message;
 }
 
 }  // namespace

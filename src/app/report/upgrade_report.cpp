@@ -82,7 +82,8 @@ void put_items(std::string& text, const char* title, const std::vector<Item>& it
   text += std::string(title) + "\n\n";
   for (const Item found : items) {
     const auto& what = found->finding.what;
-    auto hint = what.hint.substr(0, what.hint.find('\n'));
+    std::string hint = hint_with_reasons(what);
+    hint = hint.substr(0, hint.find('\n'));
     if (hint.ends_with(':')) hint.pop_back();  // more lines follow
     std::string line = place_of(result, *found) + ": " + what.message;
     if (result.kind == "Secret" && !what.path.empty()) line += ": " + what.path;

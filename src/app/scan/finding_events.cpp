@@ -51,8 +51,9 @@ std::string event_message(const check::CheckResult& result) {
   std::string text = at_least_if(summary.is_cut) + counted(summary.errors, "error") + ", " +
                      counted(summary.warnings, "warning") + ": ";
   if (what.position.known()) text += first.key + ':' + std::to_string(what.position.line) + ": ";
+  const std::string hint = hint_with_reasons(what);
   text += policy::message_with_tenant(what) + " [" + what.code + ']' +
-          (what.hint.empty() ? "" : "; " + what.hint);
+          (hint.empty() ? "" : "; " + hint);
   tempo::redact(text);
   std::ranges::replace(text, '\n', ' ');
   return kube::clean_text(text, event_message_limit_bytes);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "policy/answer/finding_text.hpp"
+#include "policy/answer/sentences.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
@@ -29,12 +30,6 @@ std::string_view prefix(const Finding& finding) {
   return finding.evidence.has(Evidence::unlabelled)
              ? "[warn] error, not enforced (no Tempo label): "
              : "[warn] would be denied: ";
-}
-
-// "Service a lacks b" has the word "a"; "in tempo.yaml" does not have "tempo".
-bool has_word(const std::string& text, std::string_view word) {
-  const std::string start = ' ' + std::string(word);
-  return text.find(start + ' ') != text.npos || text.find(start + ':') != text.npos;
 }
 
 // Such a hint gets a warning of its own.
@@ -74,8 +69,8 @@ class WarningText {
   [[nodiscard]] std::string fullest() const {
     Statement statement = statement_of(finding_);
     if (is_command(finding_)) statement.advice.clear();
-    if (!finding_.what.reasons.empty())
-      if (auto text = fitting(statement, ' ' + (before_reason + finding_.what.reasons.front())))
+    if (const auto reasons = reasons_of(finding_); !reasons.empty())
+      if (auto text = fitting(statement, ' ' + (before_reason + std::string(reasons.front()))))
         return *text;
     if (auto text = fitting(statement)) return *text;
     statement.advice.clear();
@@ -114,7 +109,8 @@ class WarningText {
     // The count takes the room of the first tenant's place, and not that of the hint.
     if (other_tenants_ > 0) statement.place = "like " + counted(other_tenants_, "more tenant");
     std::string text(prefix(finding_));
-    const bool names_service = finding_.key.empty() && has_word(statement.message, name);
+    const bool names_service =
+        finding_.key.empty() && mentions(statement.message, "Service " + std::string(name));
     if (!name.empty() && !names_service) text.append(name).append(outcome_) += ": ";
     return text + in_sentences(statement, finding_);
   }
@@ -159,6 +155,7 @@ Finding all_missing(const Finding& first, const std::vector<Finding>& findings,
   line.what.message = "Service " + std::string(service) + (would_get ? " would get " : " lacks ");
   line.what.hint.clear();
   line.what.reasons.clear();
+  line.reason_of_rule.clear();
   std::string_view last_rule = first.rule;
   std::string_view last_prefix;
   std::size_t left_out = 0;

@@ -82,8 +82,8 @@ void give_reason(const auto& rule, std::vector<Finding>& findings) {
   bool is_in_a_hint = false;
   for (Finding& finding : findings) {
     if (finding.what.severity != Severity::error || finding.rule != rule.name) continue;
-    finding.what.reasons.push_back(rule.reason);
-    is_in_a_hint |= finding.what.hint.ends_with(rule.reason);
+    finding.reason_of_rule = rule.reason;
+    is_in_a_hint |= is_one_of(rule.reason, finding.what.reasons);
     if (breaks_a_demand(finding) && (first_demand == nullptr || finding.mode > first_demand->mode))
       first_demand = &finding;
   }
@@ -133,8 +133,9 @@ void say_if_undo(Finding& finding) {
 // Removes credentials, because denials, warnings, the audit record, the log and reports all repeat
 // these texts.
 void redact(Finding& finding) {
-  for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
-                     &finding.missing, &finding.confirmation, &finding.owners_entry})
+  for (auto* text :
+       {&finding.what.message, &finding.what.path, &finding.what.hint, &finding.missing,
+        &finding.confirmation, &finding.owners_entry, &finding.reason_of_rule})
     tempo::redact(*text);
   for (std::string& reason : finding.what.reasons) tempo::redact(reason);
 }

@@ -81,7 +81,8 @@ Statement refusal_of(const Denying& denying, std::size_t index, const Decision& 
   Statement statement = statement_of(finding);
   const auto stops_tempo = [](const Finding* other) { return other->what.stops_tempo(); };
   const bool is_read_by_tempo = decision.tempo_accepts == false || decision.tempo_runs == false;
-  if (is_read_by_tempo && what.stops_tempo() && !mentions(what.message, "would") &&
+  if (is_read_by_tempo && what.stops_tempo() &&
+      !mentions(without_quoted_text(what.message), "would") &&
       std::ranges::none_of(std::span(denying).first(index), stops_tempo))
     statement.advice.insert(0, what.tempo_fatal == Fatal::later
                                    ? "Tempo would crash; "
@@ -118,7 +119,7 @@ std::string ending_of(const Denying& denying, const Decision& decision, const st
   ending += note;
   std::vector<std::string_view> said;
   for (const Finding* finding : denying)
-    for (const std::string& reason : finding->what.reasons) {
+    for (const std::string_view reason : reasons_of(*finding)) {
       if (said.size() == max_lines || is_one_of(reason, said)) continue;
       ending.append(ending.ends_with('\n') ? "  " : "\n  ")
           .append(said.empty() ? before_reason : "It also says: ")
@@ -128,27 +129,37 @@ std::string ending_of(const Denying& denying, const Decision& decision, const st
   return ending;
 }
 
-std::string message_of(const Denying& denying, const Decision& decision,
-                       const kube::AdmissionRequest& request) {
-  // Every stored workload of a release repeats this, and the client names the workload itself.
-  if (const Finding& first = *denying.front(); first.evidence.has(Evidence::awaits_config_map) &&
-                                               request.operation == kube::Operation::update)
-    return line_of(statement_of(first), first);
-  std::size_t errors = denying.size();
+// Counts the errors after the first `shown`, with those that the rules have not listed.
+std::string count_of_errors(const Denying& denying, const Decision& decision, std::size_t shown,
+                            std::string_view noun) {
+  std::size_t errors = denying.size() - shown;
   std::string at_least;
   for (const Finding& finding : decision.findings) {
     if (!finding.omitted || finding.mode != Mode::enforce) continue;
     errors += finding.omitted->errors;
     if (finding.omitted->is_cut) at_least = "at least ";
   }
-  std::string message = headline(at_least + counted(errors, "error"), denying, decision, request);
+  return at_least + counted(errors, noun);
+}
+
+std::string line_of_rest(const Denying& denying, const Decision& decision, std::size_t shown) {
+  if (denying.size() <= shown) return {};
+  return "\n  ... and " + count_of_errors(denying, decision, shown, "more error");
+}
+
+std::string message_of(const Denying& denying, const Decision& decision,
+                       const kube::AdmissionRequest& request) {
+  // Every stored workload of a release repeats this, and the client names the workload itself.
+  if (const Finding& first = *denying.front(); first.evidence.has(Evidence::awaits_config_map) &&
+                                               request.operation == kube::Operation::update)
+    return line_of(statement_of(first), first);
+  std::string message =
+      headline(count_of_errors(denying, decision, 0, "error"), denying, decision, request);
   for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i) {
     message += "\n  " + line_of(refusal_of(denying, i, decision), *denying[i]);
     add_confirmation(*denying[i], message);
   }
-  if (denying.size() > max_lines)
-    message += "\n  ... and " + at_least + std::to_string(errors - max_lines) + " more";
-  return message;
+  return message + line_of_rest(denying, decision, max_lines);
 }
 
 // With `force: true`, Flux deletes an object if the error has one of these phrases, whatever its
@@ -192,7 +203,8 @@ std::optional<kube::Status> denial_of(const Decision& decision,
     std::string text =
         line_of(after_field(refusal_of(denying, i, decision), field, finding.what), finding);
     if (causes_replace_message) add_confirmation(finding, text);
-    if (causes_replace_message && i + 1 == count) text += ending;
+    if (causes_replace_message && i + 1 == count)
+      text += line_of_rest(denying, decision, count) + ending;
     status.causes.push_back({cause_reasons.at(static_cast<std::size_t>(finding.what.cause)),
                              without_deleting_phrases(std::move(text)),
                              without_deleting_phrases(field)});

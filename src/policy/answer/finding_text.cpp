@@ -18,13 +18,10 @@ std::string place(const Finding& finding) {
   return finding.key + ":" + std::to_string(position.line) + ":" + std::to_string(position.column);
 }
 
-std::string hint_without_reasons(const Diagnostic& what) {
-  if (what.reasons.empty()) return what.hint;
-  std::string clauses = "; " + what.hint + "; ";
-  for (const std::string& reason : what.reasons)
-    if (const auto start = clauses.find("; " + reason + "; "); start != clauses.npos)
-      clauses.erase(start, reason.size() + 2);
-  return clauses.size() > 4 ? clauses.substr(2, clauses.size() - 4) : "";
+std::string naming_tenant(std::string_view tenant, const std::string& message,
+                          const std::string& noun) {
+  if (tenant.empty() || message.find(in_quotes(tenant)) != std::string::npos) return message;
+  return noun + ' ' + in_quotes(tenant) + ": " + message;
 }
 
 }  // namespace
@@ -67,7 +64,8 @@ std::string describe(const Finding& finding, std::size_t max_bytes) {
   std::string text = place(finding);
   if (!finding.key.empty() && !what.path.empty()) text += " " + what.path;
   text += (text.empty() ? "" : ": ") + what.message;
-  if (!what.hint.empty()) text += "; " + hint_in_one_line(what.hint);
+  if (const std::string hint = hint_with_reasons(what); !hint.empty())
+    text += "; " + hint_in_one_line(hint);
   if (!finding.confirmation.empty()) text += or_confirm;
   return line_with_code(text, what, max_bytes);
 }
@@ -87,13 +85,23 @@ std::string_view unsaid_path(const Diagnostic& what) {
   return path;
 }
 
+std::string message_with_tenant(const Diagnostic& what) {
+  return naming_tenant(shown_tenant(what), what.message, "tenant");
+}
+
+std::vector<std::string_view> reasons_of(const Finding& finding) {
+  std::vector<std::string_view> reasons(finding.what.reasons.begin(), finding.what.reasons.end());
+  if (!finding.reason_of_rule.empty()) reasons.emplace_back(finding.reason_of_rule);
+  return reasons;
+}
+
 Statement statement_of(const Finding& finding) {
   const Diagnostic& what = finding.what;
   Statement statement{.tenant = std::string(shown_tenant(what)),
                       .message = what.message,
                       .place = {},
                       .path = std::string(finding.key.empty() ? "" : unsaid_path(what)),
-                      .advice = hint_in_one_line(hint_without_reasons(what))};
+                      .advice = hint_in_one_line(what.hint)};
   // After "the policy allows at most 5", a bare name of a file would read as the policy's own.
   const bool has_place =
       what.position.known() || (!what.from_policy && finding.key != pod_template_key);
@@ -109,8 +117,7 @@ std::string in_sentences(const Statement& statement, const Finding& finding) {
   std::vector<std::string> clauses = clauses_of(statement.message);
   if (clauses.empty()) clauses.emplace_back();
   std::string& point = clauses.front();
-  if (!statement.tenant.empty() && point.find(in_quotes(statement.tenant)) == point.npos)
-    point.insert(0, "Tenant " + in_quotes(statement.tenant) + ": ");
+  point = naming_tenant(statement.tenant, point, "Tenant");
   if (point.size() > max_point_characters) point = shortened(point, max_point_characters);
   std::string where = statement.place;
   if (!statement.path.empty()) where += (where.empty() ? "in " : ", in ") + statement.path;

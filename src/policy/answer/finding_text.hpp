@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tempo_admission/policy/decision.hpp"
 
@@ -29,6 +30,8 @@ struct Statement {
 
 // A reason follows this as it was written, because it may be an address or a name.
 inline constexpr const char* before_reason = "The policy says: ";
+// All that the policy's author says about the finding: the limit's reason, and then the rule's.
+[[nodiscard]] std::vector<std::string_view> reasons_of(const Finding& finding);
 
 // A hint of several lines ends in YAML to paste, for which this refers to `check`.
 [[nodiscard]] std::string hint_in_one_line(std::string_view hint);

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
@@ -58,6 +57,7 @@ void say_only_the_code(std::string_view original, Finding& finding) {
   what.hint = "to see the values, apply the change to '" + std::string(original) +
               "' with kubectl apply --dry-run=server";
   finding.omitted.reset();
+  finding.reason_of_rule.clear();
 }
 
 }  // namespace
@@ -80,13 +80,6 @@ std::string_view shown_tenant(const Diagnostic& what) {
   return is_in_path ? what.tenant_name : std::string_view();
 }
 
-std::string message_with_tenant(const Diagnostic& what) {
-  const std::string_view tenant = shown_tenant(what);
-  if (tenant.empty() || what.message.find(in_quotes(tenant)) != std::string::npos)
-    return what.message;
-  return "tenant " + in_quotes(tenant) + ": " + what.message;
-}
-
 void forget_values(Diagnostic& what) {
   what.path = tempo::without_unknown_names(what.path);
   what.message = meaning_of(what);
@@ -101,6 +94,7 @@ void forget_secret(Decision& decision) {
   for (auto& finding : decision.findings) {
     forget_values(finding.what);
     finding.confirmation.clear();
+    finding.reason_of_rule.clear();
     finding.losing_tenants.clear();
   }
   for (auto& suppressed : decision.suppressed) forget_values(suppressed.finding.what);

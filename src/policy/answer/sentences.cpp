@@ -27,7 +27,9 @@ std::size_t end_of_enclosure(std::string_view text, std::size_t start) {
   if (is_inside_word(text, start - 1)) return start;
   const std::size_t kind = opening.find(text[start]);
   if (kind == std::string_view::npos) return start;
-  const std::size_t end = text.find(closing[kind], start + 1);
+  std::size_t end = text.find(closing[kind], start + 1);
+  while (end != std::string_view::npos && text[end] == '\'' && is_inside_word(text, end + 1))
+    end = text.find('\'', end + 1);
   return end == std::string_view::npos ? start : end;
 }
 
@@ -64,6 +66,13 @@ bool mentions(std::string_view text, std::string_view name) {
        at = text.find(name, at + name.size()))
     if (!is_inside_word(text, at - 1) && !is_inside_word(text, at + name.size())) return true;
   return false;
+}
+
+std::string without_quoted_text(std::string_view text) {
+  std::string own_words;
+  for (std::size_t index = 0; index < text.size(); index = end_of_enclosure(text, index) + 1)
+    own_words += text[index];
+  return own_words;
 }
 
 std::string as_sentences(std::span<const std::string> clauses, std::string_view path) {

@@ -16,6 +16,9 @@ namespace tempo_admission::policy {
 // Returns whether the text has the name, and not merely as a part of a longer word.
 [[nodiscard]] bool mentions(std::string_view text, std::string_view name);
 
+// Drops all that is in quotes or brackets, where a message has the text of a user.
+[[nodiscard]] std::string without_quoted_text(std::string_view text);
+
 // A first word keeps its case if it is a name: if it has more than letters, or occurs in `path`.
 // The last sentence gets no full stop if it may end in something to paste.
 [[nodiscard]] std::string as_sentences(std::span<const std::string> clauses, std::string_view path);

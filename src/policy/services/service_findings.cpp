@@ -11,6 +11,7 @@
 #include "policy/services/annotation_plan.hpp"
 #include "policy/services/service_write.hpp"
 #include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -42,6 +43,11 @@ Finding claim_finding(const Claim& claim, const FindingInfo& info, std::string m
                             std::move(hint));
 }
 
+Finding with_reason(Finding finding, const Claim& claim) {
+  add_reason(finding.what, claim.rule->reason);
+  return finding;
+}
+
 // A value that the rule reads from a file may be secret, so no hint shows it.
 bool has_value_from_file(const Claim& claim) {
   return std::holds_alternative<InjectedValue>(claim.annotation->value);
@@ -66,6 +72,7 @@ ShellCommand annotation_repair_command(const ServiceWrite& write, const Claim& c
 // Replaces the finding's hint with advice on how to repair the value, with a command if possible.
 Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& claim,
                     const std::string& wanted) {
+  finding.what.reasons.clear();  // Nothing may follow a command.
   std::string& hint = finding.what.hint;
   // A cloud may replace or expose an existing load balancer whose annotations change.
   if (write.is_live_load_balancer()) {
@@ -111,16 +118,16 @@ std::string way_to_exact_value(ServiceWrite& write, const Deviation& deviation) 
                        : "ask the owner of the policy for that value";
 }
 
-// Returns the finding that the Service's value is not the rule's. The hint is the reason that the
-// policy's author has given for the rule, if any.
+// Returns the finding that the Service's value is not the rule's.
 Finding deviation_finding(const ServiceWrite& write, const Deviation& deviation) {
   const Claim& claim = deviation.claim;
   const std::string complaint =
       deviation.template_failed()
           ? " cannot have the value of the rule: " + deviation.wanted.error().message
           : " is not " + shown_value(claim, *deviation.wanted) + ", the value of the rule";
-  return claim_finding(claim, code::service_different_value,
-                       service_and_key(write, claim) + complaint, claim.rule->reason);
+  return with_reason(claim_finding(claim, code::service_different_value,
+                                   service_and_key(write, claim) + complaint),
+                     claim);
 }
 
 }  // namespace
@@ -151,8 +158,7 @@ Finding different_value(ServiceWrite& write, const Deviation& deviation) {
 // Words a different value for which the write is refused.
 Finding refused_value(ServiceWrite& write, const Deviation& deviation) {
   Finding finding = deviation_finding(write, deviation);
-  std::string& hint = finding.what.hint;
-  hint += (hint.empty() ? "" : "; ") + way_to_exact_value(write, deviation);
+  finding.what.hint = way_to_exact_value(write, deviation);
   return finding;
 }
 
@@ -187,8 +193,8 @@ Finding unapplied_addition(ServiceWrite& write, const Addition& addition, const 
     return with_repair(std::move(finding), write, claim, addition.value);
   }
   const char* complaint = claim.is_enforced() ? " is missing" : " is missing and would be added";
-  Finding finding = claim_finding(claim, info, "annotation " + key + ": " + shown + complaint,
-                                  claim.rule->reason);
+  Finding finding = with_reason(
+      claim_finding(claim, info, "annotation " + key + ": " + shown + complaint), claim);
   finding.evidence = evidence;
   finding.missing = key + "=" + redacted_value(claim, addition.value);
   return finding;
@@ -201,8 +207,9 @@ Finding missing_without_addition(ServiceWrite& write, const Claim& claim) {
       wanted.has_value()
           ? " is missing and is not added in this write; set it to " + shown_value(claim, *wanted)
           : " is missing and cannot be added: " + wanted.error().message;
-  return claim_finding(claim, code::service_missing_annotation,
-                       service_and_key(write, claim) + complaint, claim.rule->reason);
+  return with_reason(claim_finding(claim, code::service_missing_annotation,
+                                   service_and_key(write, claim) + complaint),
+                     claim);
 }
 
 }  // namespace tempo_admission::policy

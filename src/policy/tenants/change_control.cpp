@@ -157,8 +157,9 @@ bool is_being_taken_down(const kube::AdmissionRequest& request) {
          !request.old_object.deletion_timestamp().empty();
 }
 
-std::string reason_or(const TextRule& rule, const std::string& advice) {
-  return rule.reason.empty() ? advice + " in the policy's rule '" + rule.name + "'" : rule.reason;
+// The rule's reason takes the place of this advice.
+std::string unless_reason(const TextRule& rule, const std::string& advice) {
+  return rule.reason.empty() ? advice + " in the policy's rule '" + rule.name + "'" : "";
 }
 
 // Only the API server knows who writes the ConfigMap. It always says so, but a review that was
@@ -269,7 +270,7 @@ Diagnostics check_deletion(const TextRule& rule, const std::vector<std::string>&
       code::tenants_delete_protected,
       "the policy protects this ConfigMap, because it contains tenants: " + name_list(tenants),
       rule.changes.removal_annotation.empty()
-          ? reason_or(rule, "turn off deleteProtection")
+          ? unless_reason(rule, "turn off deleteProtection")
           : "list all of them in the annotation " + rule.changes.removal_annotation + " first")};
 }
 
@@ -313,7 +314,7 @@ Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& re
   return {caller_fault(
       code::tenants_changer_not_allowed,
       "the policy does not let '" + std::string(request.username) + "' change these tenants",
-      reason_or(rule, "ask one of the allowedChangers"))};
+      unless_reason(rule, "ask one of the allowedChangers"))};
 }
 
 void check_changes(const TextRule& rule, const FileDiff& diff,

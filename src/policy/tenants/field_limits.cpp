@@ -109,12 +109,22 @@ const std::vector<std::string>* list_in(const tempo::FieldValue& value) {
   return std::get_if<std::vector<std::string>>(&value.value);
 }
 
-// "contains x, y": the items of the list that are not good; empty if all are.
+std::string quoted_whole(std::string_view text) {
+  return in_quotes(text, text.find('\'') == std::string_view::npos ? '\'' : '"');
+}
+
+// Numbers, switches and the placeholder for a secret need no quotation marks.
+std::string shown(const tempo::FieldValue& value) {
+  const auto* text = std::get_if<std::string>(&value.value);
+  return text != nullptr && *text == value.text && !value.secret ? quoted_whole(*text) : value.text;
+}
+
+// "contains 'x', 'y'": the items of the list that are not good; empty if all are.
 template <class IsGood>
 std::string bad_items(const tempo::FieldValue& list, const IsGood& is_good) {
   std::string bad;
   for (const auto& item : *list_in(list))
-    if (!is_good(item)) bad += (bad.empty() ? "contains " : ", ") + item;
+    if (!is_good(item)) bad += (bad.empty() ? "contains " : ", ") + quoted_whole(item);
   return bad.empty() || !list.secret ? bad : "is " + list.text;
 }
 
@@ -129,7 +139,7 @@ void check_listed_values(const Limit& limit, const tempo::FieldValue& value, Com
     if (list_in(value))
       wrong = bad_items(value, is_good_item);
     else if (!list.admits([&](const auto& listed) { return compare(listed, value) == 0; }))
-      wrong = "is " + value.text;
+      wrong = "is " + shown(value);
     if (!wrong.empty())
       out.emplace_back(&code::tenants_value_not_allowed, wrong + ", but " + list.demand());
   }
@@ -142,10 +152,11 @@ void check_pattern(const re2::RE2& pattern, const tempo::FieldValue& value, Comp
   if (list_in(value))
     wrong = bad_items(value, fits);
   else if (!fits(text ? *text : value.text))
-    wrong = value.has_placeholder && !value.secret ? "has ${...}" : "is " + value.text;
+    wrong = value.has_placeholder && !value.secret ? "has ${...}" : "is " + shown(value);
   if (!wrong.empty())
-    out.emplace_back(&code::tenants_pattern_mismatch,
-                     wrong + ", which does not match the policy's pattern " + pattern.pattern());
+    out.emplace_back(
+        &code::tenants_pattern_mismatch,
+        wrong + ", which does not match the policy's pattern " + quoted_whole(pattern.pattern()));
 }
 
 // No bound holds for a value from the environment; a pattern is about the text as written. A 0 that

@@ -143,7 +143,7 @@ Revocation::Revocation(const JudgedDeclaration& before, const JudgedDeclaration&
     : before_(before), after_(after) {
   for (const auto& finding : before.judgement.diagnostics) {
     --growth_by_code_[finding.code];
-    stored_findings_.emplace(finding.code, finding.message);
+    stored_findings_.emplace(finding.code, finding.offending_value);
   }
   for (const auto& finding : before.judgement.unlisted) --growth_by_code_[finding.code];
   for (const auto& finding : after.judgement.diagnostics) ++growth_by_code_[finding.code];
@@ -159,8 +159,8 @@ bool Revocation::may_inherit_code(std::string_view finding_code) const {
   return growth != growth_by_code_.end() && growth->second <= 0;
 }
 
-// Returns whether a finding about a credential in clear text is inherited. All such findings have
-// the same message, so this looks for the text of the finding's line in the stored declaration.
+// Returns whether a finding about a credential in clear text is inherited. Such a finding does not
+// keep the credential, so this looks for the text of the finding's line in the stored declaration.
 bool Revocation::is_credential_already_stored(const Diagnostic& finding) const {
   if (finding.part >= after_.parts.size() || !may_inherit_code(finding.code)) return false;
   std::string_view rest = after_.parts[finding.part].text;
@@ -178,11 +178,11 @@ bool Revocation::is_credential_already_stored(const Diagnostic& finding) const {
 bool Revocation::inherits(const Diagnostic& finding) const {
   if (finding.code == code::declared_secret_in_clear.code)
     return is_credential_already_stored(finding);
-  // If some stored findings have no message to compare, the count for the code decides alone. It
-  // also does for a message with a token's tenants, because a revocation may take some away.
+  // If some stored findings have no value to compare, the count for the code decides alone. It
+  // also does for a finding about a token, whose expiration a revocation may bring forward.
   return may_inherit_code(finding.code) &&
          (!before_.judgement.unlisted.empty() || tempo::names_its_token(finding) ||
-          stored_findings_.contains({finding.code, finding.message}));
+          stored_findings_.contains({finding.code, finding.offending_value}));
 }
 
 bool Revocation::inherits(const tempo::UnlistedFinding& finding) const {

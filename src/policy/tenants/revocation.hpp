@@ -58,7 +58,7 @@ class Revocation {
   JudgedDeclaration after_;
   // The new declaration has this many more findings with each code than the stored one.
   std::map<std::string_view, int> growth_by_code_;
-  // Each pair has the code and the message of a finding of the stored declaration.
+  // Each pair has the code of a stored finding, and the value or the name that it is about.
   std::set<std::pair<std::string_view, std::string_view>> stored_findings_;
   // Each token's value is kept in a Secret, and the policy can restrict the namespaces of the
   // Secrets. This is true if the update changes a Secret's namespace, or declares a new, inactive

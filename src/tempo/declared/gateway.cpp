@@ -22,7 +22,8 @@ constexpr std::size_t max_grafana_user_bytes = 255;
 
 void check_enforceable(const DeclaredAccessPolicy& policy, DeclaredReport& report) {
   const auto refuse = [&](const LocatedText& at, const char* message, const char* hint) {
-    report.add(code::declared_unenforceable, at.location, message, hint);
+    report.add(code::declared_unenforceable,
+               at.location.about(policy.name ? policy.name->text : ""), message, hint);
   };
   for (const auto& scope : policy.scopes)
     if (scope.text == "admin")

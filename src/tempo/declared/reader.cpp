@@ -166,7 +166,7 @@ class PartReader {
     }
     if (!report_.admits(code::declared_unknown_field)) return;
     const auto hint = unknown_field_hint(name, names);
-    report_.add(code::declared_unknown_field, location(entry.key.written_at(), path),
+    report_.add(code::declared_unknown_field, location(entry.key.written_at(), path).about(name),
                 "unknown field " + quoted_or_redacted(name),
                 hint.value_or("supported fields: " + joined(names)),
                 rename_of(name, names, siblings),
@@ -217,12 +217,12 @@ class PartReader {
       return std::nullopt;
     }
     if (!is_text(node)) {
-      report_.add(code::declared_wrong_type, where,
+      report_.add(code::declared_wrong_type, where.about(node.text()),
                   "YAML does not read " + quoted_or_redacted(node.text()) + " as a string",
                   "quote it", in_quotes(node.text()));
       return std::nullopt;
     }
-    return LocatedText{node.text(), where};
+    return LocatedText{node.text(), where.about(node.text())};
   }
 
   std::optional<LocatedText> text(const Block& block, std::string_view name) {
@@ -238,7 +238,7 @@ class PartReader {
   void report_missing(const Block& block, std::string_view name) {
     if (!block.node || !has_fields(block.node)) return;
     report_.add(code::declared_missing_field,
-                location(block.node.written_at(), block.path.below(name)),
+                location(block.node.written_at(), block.path.below(name)).about(name),
                 "required field '" + std::string(name) + "' is missing or empty");
   }
 
@@ -246,7 +246,8 @@ class PartReader {
 
   bool expect(NodeKind kind, Node node, const Path& path) {
     if (node.kind() == kind) return true;
-    report_.add(code::declared_wrong_type, location(node.written_at(), path),
+    report_.add(code::declared_wrong_type,
+                location(node.written_at(), path).about(in_words(kind).name),
                 "expected " + in_words(kind).name + ", found " + in_words(node.kind()).name,
                 in_words(kind).hint);
     return false;

@@ -24,7 +24,8 @@ void DeclaredReport::add(const FindingInfo& code, const Location& location, std:
                  {.message = std::move(message),
                   .hint = std::move(hint),
                   .fix = std::move(fix),
-                  .detail = detail});
+                  .detail = detail,
+                  .offending_value = std::string(location.subject)});
   }
   report_.set_tenant(no_tenant);
 }

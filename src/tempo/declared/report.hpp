@@ -23,6 +23,10 @@ struct Location {
   std::size_t part = 0;
   std::string path;
   Position position;
+  // The value or name that a finding here is about. It tells an old finding from a new one.
+  std::string_view subject = {};
+
+  [[nodiscard]] Location about(std::string_view text) const { return {part, path, position, text}; }
 };
 
 // An item of one of the declaration's lists: its part, and its path, such as "tokens[2]".

@@ -149,7 +149,7 @@ class DeclaredRules {
     if (realm.tenant && realm.tenant->text != "*")
       check_reference(*realm.tenant, tenants, code::declared_unknown_tenant, NamedThing::tenant);
     else if (realm.tenant && !is_one_of(policy, settings_.allowed_wildcard_policies))
-      report_.add(code::declared_wildcard_realm, realm.tenant->location,
+      report_.add(code::declared_wildcard_realm, realm.tenant->location.about(policy),
                   "access policy " + quoted_or_redacted(policy) + " applies to every tenant",
                   "list the tenants; only access policies in wildcardPolicies may have \"*\"");
     for (const auto& selector : realm.selectors)
@@ -183,7 +183,7 @@ class DeclaredRules {
                   nearest_declared_fix(scope.text, {"traces:read", "traces:write"}));
     } else if (scope.text == "admin" && !is_one_of(policy, settings_.allowed_admin_policies)) {
       report_.add(
-          code::declared_admin_scope, scope.location,
+          code::declared_admin_scope, scope.location.about(policy),
           "access policy " + quoted_or_redacted(policy) +
               " has the scope admin: it may do anything, in every tenant",
           "use traces:read or traces:write; only access policies in adminPolicies may have admin");
@@ -216,7 +216,7 @@ class DeclaredRules {
   // A time that has passed is no finding, because the rotation stays in the declaration.
   void check_rotation(const LocatedText& until) {
     if (checked_time(until) && settings_.backend == admin_api_backend)
-      report_.add(code::declared_unknown_field, until.location,
+      report_.add(code::declared_unknown_field, until.location.about("rotation"),
                   "rotation is not supported with the admin API",
                   "declare a token with another name, and give this one an expiration");
   }

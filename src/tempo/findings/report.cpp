@@ -154,6 +154,7 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
               .code = code.code,
               .repair = std::move(words)};
   entry.what.hint_paths = std::move(entry.repair.hint_paths);
+  entry.what.offending_value = std::move(entry.repair.offending_value);
   entry.what.detail = entry.repair.detail;
   entry.what.impact = entry.repair.impact.value_or(code.impact);
   entry.what.is_named_mistake =
@@ -240,7 +241,7 @@ void Report::edit_entries(const LineIndex& lines, const std::vector<Entry*>& ent
   std::size_t moves = 0;
   for (Entry* entry : entries) {
     const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry, paths, detail,
-                 is_unexplained, impact] = entry->repair;
+                 is_unexplained, impact, offending_value] = entry->repair;
     if (!entry->repair.edits_entries()) continue;
     if (!blocks) blocks.emplace(lines);
     Diagnostic& found = entry->what;

@@ -47,6 +47,7 @@ struct Message {
   // Of an unknown field: no misspelling, other place or other product explains it.
   bool is_unexplained = false;
   std::optional<Impact> impact = std::nullopt;  // in place of that in the code's row
+  std::string offending_value = {};             // as in Diagnostic
 
   // For a hint that quotes these fields of tempo.yaml with their whole paths. An empty path is
   // none.

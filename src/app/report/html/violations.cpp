@@ -59,7 +59,7 @@ void add_violators(const CheckResult& result, Violators& violators) {
       Violator& violator = violators[name_to_show(error)];
       violator.*state = true;
       if (!violator.listed.contains({error.code, error.path}))
-        violator.list(error, error.hint, result.file);
+        violator.list(error, hint_with_reasons(error), result.file);
     }
   };
   mark(result.blocked_edits, &Violator::is_blocked);
