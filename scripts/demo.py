@@ -131,7 +131,7 @@ def show_patch(response):
 
 def show_denial(response):
     status = response["status"]
-    print("   " + ink.red(f"denied: {status['code']} {status['reason']}"))
+    print("   " + ink.red(f"refused: {status['code']} {status['reason']}"))
     for line in status["message"].splitlines():
         print(textwrap.fill(line, 110, initial_indent="   ", subsequent_indent="     ", break_on_hyphens=False))
 

@@ -203,7 +203,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: tempo-admission}
       exp_annotations:
-        summary: tempo-admission rejected requests because of their size or their number.
+        summary: tempo-admission refused requests because of their size or their number.
         runbook: docs/alerts.md#tempoadmissionoverloaded
 - name: a bug in the program
   interval: 1m

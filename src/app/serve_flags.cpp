@@ -60,7 +60,7 @@ void add_limit_flags(NumberFlags numbers, server::Limits& limits) {
   numbers.count("--max-connections-per-peer", limits.connections_per_peer, {1, 1'000'000},
                 "Maximum number of open connections from one address");
   numbers.bytes("--linger-bytes", limits.linger_bytes, {0, 64 * gib},
-                "Bytes to read of a rejected body, so that the client can read the answer");
+                "Bytes to read of a refused body, so that the client can read the answer");
 }
 
 void add_json_flags(NumberFlags numbers, kube::JsonLimits& limits) {
@@ -82,7 +82,7 @@ void add_timeout_flags(NumberFlags numbers, server::Limits& limits) {
   add("--idle-timeout", limits.idle_timeout,
       "Time limit between two requests; must be longer than the API server's 90s");
   numbers.duration("--linger-timeout", limits.linger_timeout, wait_range,
-                   "Time limit for reading a rejected body");
+                   "Time limit for reading a refused body");
 }
 
 void add_lifecycle_flags(CLI::App& sub, ServeCommand& serve) {

@@ -72,7 +72,6 @@ Summary& Summary::operator+=(const CheckResult& result) {
   is_preview = is_preview || result.is_preview;
   ++(result.allowed() ? allowed : denied);
   if (!result.patch.empty()) ++patched;
-  blocked_tenants += check::blocked_tenants(result).size();
   suppressed += result.suppressed_count;
   if (has_tempo_verdict(result)) ++tempo_verdicts;
   for (const ReportedFinding& reported : result.findings) {

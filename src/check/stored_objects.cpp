@@ -435,7 +435,8 @@ void StoredObjects::note_missing(const Gap& gap, Namespace& objects) {
                   objects);
 }
 
-void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespace& objects) {
+void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespace& objects,
+                                    std::vector<std::string> keys_to_remove) {
   const NotJudgedObject at = unseen_file({place, {}});
   auto& results = stored_.report.results;
   if (stored_.references.emplace(at.file, objects[at.file].reference).second) {
@@ -444,7 +445,10 @@ void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespa
         std::tie(at.file, objects[at.file].kind->kind, at.namespace_name, at.name);
   }
   policy::FindingCollector(policy_.model(), options_.now)
-      .add({{"scan", policy::Mode::audit, {}, std::move(what)}},
+      .add({{.rule = "scan",
+             .mode = policy::Mode::audit,
+             .what = std::move(what),
+             .keys_to_remove = std::move(keys_to_remove)}},
            *std::ranges::find(results.rbegin(), results.rend(), at.file, &CheckResult::file));
 }
 
@@ -472,7 +476,9 @@ void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& obj
 
 void StoredObjects::note_kept_findings(Namespace& objects) {
   for (const auto& [file, kept] : objects) {
-    if (kept.leftovers) note_for_object(place_of_stored(file), *kept.leftovers, objects);
+    if (kept.leftovers)
+      note_for_object(place_of_stored(file), kept.leftovers->what, objects,
+                      kept.leftovers->keys_to_remove);
     if (kept.unguarded) note_for_object(place_of_stored(file), *kept.unguarded, objects);
     if (kept.unlabelled) stored_.report.unselected.emplace_back(*kept.unlabelled).file = file;
   }

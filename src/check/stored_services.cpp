@@ -10,6 +10,7 @@
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -50,8 +51,8 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
 }
 
 // The webhook writes its record again if it still needs one.
-std::optional<Diagnostic> check_leftovers(const policy::Policy& policy,
-                                          const policy::Question& service) {
+std::optional<policy::Finding> check_leftovers(const policy::Policy& policy,
+                                               const policy::Question& service) {
   const kube::AdmissionRequest& request = service.request;
   std::vector<std::string> keys = leftover_annotations(policy, service);
   if (keys.empty()) return std::nullopt;
@@ -59,14 +60,26 @@ std::optional<Diagnostic> check_leftovers(const policy::Policy& policy,
       "a webhook added annotations that no rule sets any more: " + joined(keys, ", ");
   if (request.object.annotations().contains(policy::added_annotation))
     keys.emplace_back(policy::added_annotation);
-  ShellCommand removal = service.terms.kubectl.with(
-      {"-n", request.namespace_name, "annotate", "service", request.name});
-  for (const std::string& key : keys) removal.add({key + '-'});
-  return diagnostic(code::scan_leftover_annotation, {}, message,
-                    policy::is_load_balancer(request.object)
-                        ? "a live load balancer may depend on them, so write them in the Service, "
-                          "or restore the rule"
-                        : "remove them with:\n" + removal.text());
+  policy::Finding finding{.what = diagnostic(code::scan_leftover_annotation, {}, message)};
+  if (policy::is_load_balancer(request.object)) {
+    finding.what.hint =
+        "a live load balancer may depend on them, so write them in the Service, or restore the "
+        "rule";
+    return finding;
+  }
+  const ShellCommand kubectl = service.terms.kubectl.with({"-n", request.namespace_name});
+  finding.what.hint = "remove them with:\n" +
+                      removal_of_annotations(kubectl, {std::string(request.name)}, keys).text();
+  finding.keys_to_remove = keys;
+  return finding;
+}
+
+ShellCommand removal_of_annotations(ShellCommand kubectl, const std::vector<std::string>& services,
+                                    const std::vector<std::string>& keys) {
+  kubectl.add({"annotate", "service"});
+  for (const std::string& name : services) kubectl.add({name});
+  for (const std::string& key : keys) kubectl.add({key + '-'});
+  return kubectl;
 }
 
 }  // namespace tempo_admission::check

@@ -4,7 +4,6 @@
 #include <optional>
 #include <vector>
 
-#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -22,7 +21,7 @@ namespace tempo_admission::check {
     const ShellCommand& kubectl);
 
 // scan/leftover-annotation. The Service must have its managedFields.
-[[nodiscard]] std::optional<Diagnostic> check_leftovers(const policy::Policy& policy,
-                                                        const policy::Question& service);
+[[nodiscard]] std::optional<policy::Finding> check_leftovers(const policy::Policy& policy,
+                                                             const policy::Question& service);
 
 }  // namespace tempo_admission::check

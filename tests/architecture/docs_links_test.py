@@ -7,7 +7,7 @@ import unittest
 from rooms import ROOT
 
 LINK = re.compile(r"\]\(([^)\s]+)\)")
-PAGES = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md", "examples/README.md",
+PAGES = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md", "examples/README.md", "tests/README.md",
          "charts/tempo-admission/README.md", "charts/tempo-tenants/README.md",
          *(str(p.relative_to(ROOT)) for p in sorted((ROOT / "docs").rglob("*.md")))]
 PRINTED = [line for line in (ROOT / "tests/architecture/printed_links.txt").read_text(encoding="utf-8").splitlines()

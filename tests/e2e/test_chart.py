@@ -185,9 +185,9 @@ def test_a_secret_that_helm_deletes_cannot_be_ones_own(suffix):
 
 @pytest.mark.parametrize("mode,does", [
     ("off", "checks no object and reports nothing."),
-    ("audit", "changes nothing and rejects nothing."),
-    ("warn", "changes nothing and rejects nothing, but warns the user of each violation."),
-    ("enforce", "adds missing annotations to Services and rejects bad tenant ConfigMaps."),
+    ("audit", "changes nothing and refuses nothing."),
+    ("warn", "changes nothing and refuses nothing, but warns the user of each violation."),
+    ("enforce", "adds missing annotations to Services and refuses bad tenant ConfigMaps."),
 ])
 def test_the_notes_say_what_the_mode_does(mode, does):
     paragraphs = notes("--set", f"mode={mode}").strip().split("\n\n")

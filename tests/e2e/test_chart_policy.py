@@ -90,14 +90,14 @@ def test_a_mistake_fails_the_rendering(policy, why):
 def test_a_file_that_extends_needs_no_webhooks_either():
     text = yaml.safe_dump({**HEAD, "extends": "default", "mode": "audit", **CHANGES["limit"]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
-    assert "It changes nothing and rejects nothing. No rule of your policy is in enforce mode." in said and "extends" not in said
+    assert "It changes nothing and refuses nothing. No rule of your policy is in enforce mode." in said and "extends" not in said
 
 
 def test_the_notes_say_what_a_file_that_stands_alone_leaves_out():
     rule = {"name": "mine", "selector": TEMPO, "key": "overrides.yaml", "format": "overrides"}
     text = yaml.safe_dump({**HEAD, "exempt": {"namespaces": ["a"]}, "tenants": [rule]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
-    assert "It changes nothing and rejects nothing." in said and "has no `extends`, so none of the preset's rules apply" in said
+    assert "It changes nothing and refuses nothing." in said and "has no `extends`, so none of the preset's rules apply" in said
 
 
 def test_the_notes_name_the_charts_that_are_left():
@@ -127,7 +127,7 @@ def test_the_notes_know_of_a_policy_that_enforces_only_rollouts():
 def test_the_notes_leave_the_reach_of_own_rules_to_the_program():
     said = notes(*values({"preset": "recommended", "recognize": {"charts": ["traces"]}, **CHANGES["narrower"]}), "--set", "mode=enforce")
     assert "It enforces your policy" in said and "tempo-admission scan --policy installed" in said
-    assert "rejects updates" not in said
+    assert "refuses updates" not in said
 
 
 LOSS = "change/loses-traces"
@@ -158,8 +158,8 @@ def test_refuse_losses_is_never_ignored(policy, why):
     assert why in refusal(*GIVEN, *values({**policy, "refuseLosses": True}))
 
 
-@pytest.mark.parametrize("mode, said", [("enforce", "rejects updates that lose stored traces"),
-                                        ("warn", "policy.refuseLosses rejects nothing in warn mode")])
+@pytest.mark.parametrize("mode, said", [("enforce", "refuses updates that lose stored traces"),
+                                        ("warn", "policy.refuseLosses refuses nothing in warn mode")])
 def test_the_notes_say_whether_losses_are_refused(mode, said):
     assert said in notes(*values({"refuseLosses": True}), "--set", f"mode={mode}")
 

@@ -172,12 +172,12 @@ def test_the_notes_of_an_upgrade_say_only_what_changes_or_needs_action(release):
     assert "Keep Tempo out" in "\n".join(paragraphs("--values", CHART / "recommended-values.yaml"))
     assert paragraphs("--set", "replicaCount=3") == []
     enforcing = "\n".join(paragraphs(*TO_ENFORCE))
-    assert "scan --policy installed" in enforcing and "the API server rejects" in enforcing and "kubectl delete" in enforcing
+    assert "scan --policy installed" in enforcing and "the API server refuses" in enforcing and "kubectl delete" in enforcing
     assert "Keep Tempo out" not in enforcing
     limited = "\n".join(paragraphs(*GOOD, checks=1))
     assert "scan --policy installed" in limited and "While the webhook is down" not in limited
-    assert paragraphs("--set", "mode=audit")[-1].startswith("WARNING: an outage still rejects writes")
-    assert [text[:39] for text in paragraphs()] == ["WARNING: an outage still rejects writes"]
+    assert paragraphs("--set", "mode=audit")[-1].startswith("WARNING: an outage still refuses writes")
+    assert [text[:39] for text in paragraphs()] == ["WARNING: an outage still refuses writes"]
     assert paragraphs("--set", "failurePolicy=Ignore") == ["While the webhook is down, the API server now stores every write unchecked."]
 
 

@@ -32,8 +32,8 @@ TYPED = {"1. Build the image", "2. Write your first policy", "3. Install in audi
          "A certificate of your own", "Start the pods", "Add your policy", "Apply each change", "Renew the certificate",
          "Changing the policy", "A policy of your own", "Is the webhook called?", "If the webhook is down"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}
-TYPED_IN_TUTORIAL = {"Try it", "Annotate existing Services", "Why was my Service not patched?", "What the built-in rules reject",
-                     "Read a rejection", "Shorten a retention on purpose"}
+TYPED_IN_TUTORIAL = {"Try it", "Annotate existing Services", "Why was my Service not patched?", "What the built-in rules refuse",
+                     "Read a refusal", "Shorten a retention on purpose"}
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
 TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}
 TYPED_IN_AUDIT_TO_ENFORCE = {"Get the report", "Share the report", "Enforce in some namespaces only"}

@@ -20,7 +20,7 @@ WOULD_DENY = counter("would_deny", mode="warn", phase="validate")
 WOULD_PATCH = counter("would_patch", mode="audit", phase="mutate")
 # For each query of a panel, the alternative lists of series that one event raises.
 COUNTS = {
-    "Who was blocked in the last week, or would have been": [counter("refused_writes", outcome=one) for one in ("would_deny", "denied")],
+    "Who was refused in the last week, or would have been": [counter("refused_writes", outcome=one) for one in ("would_deny", "denied")],
     "Refusals of the last week by code, with dry runs": [counter("refusals", outcome=one) for one in ("would_deny", "denied")],
     "Internal errors": [counter("internal_errors")],
     "Passed unchecked": [FAILED_OPEN],
@@ -31,7 +31,7 @@ COUNTS = {
     "Reviews by outcome": [counter("requests", phase="mutate", outcome="patched")],
     "Refused, by rule": [counter("rule_decisions", phase="validate", outcome="denied")],
     "Calls without an answer": [FAILED_OPEN, FAILED_CLOSED],
-    "Rejected requests": [counter("http_errors", status="408"), counter("malformed_requests"), counter("timeouts", phase="write")],
+    "Refused requests": [counter("http_errors", status="408"), counter("malformed_requests"), counter("timeouts", phase="write")],
     "Reviewed without a verdict": [counter("requests", phase="mutate", outcome="unselected"),
                                    counter("tempo_verdicts", phase="mutate", accepts="unknown"),
                                    counter("suppressed_findings", phase="mutate")],

@@ -41,9 +41,9 @@ def type_and_compare(section, reader):
 def test_the_trial_prints_what_the_pages_show(cluster, reader, installation):
     follow(INSTALL["4. Enforce"], reader, installation)
     type_and_compare(INSTALL["Try it"], reader)
-    show_limits, = shell_blocks(TENANTS["What the built-in rules reject"])
+    show_limits, = shell_blocks(TENANTS["What the built-in rules refuse"])
     assert re.search(r"shop .*15 MB/s", reader.type(f"{show_limits.strip()} --namespace tempo-trial"))
-    type_and_compare(TENANTS["Read a rejection"], reader)
+    type_and_compare(TENANTS["Read a refusal"], reader)
 
     shortening = TENANTS["Shorten a retention on purpose"]
     rejection = type_and_compare(shortening, reader)

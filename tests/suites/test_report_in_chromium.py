@@ -67,7 +67,7 @@ def test_only_the_bars_above_a_cap_pass_its_mark(opened):
 def test_a_name_with_markup_is_text_even_without_the_pages_own_policy(opened):
     name = "<img src=missing.png onerror=alert(1)><script>alert(2)</script>"
     page = opened({name: entry(60)}, bypass_csp=True)
-    assert page.locator("img, script").count() == 0 and f"tenant {name} would be blocked" in page.locator("h4").all_inner_texts()
+    assert page.locator("img, script").count() == 0 and f"tenant {name} edits would be refused" in page.locator("h4").all_inner_texts()
 
 
 def test_a_long_name_does_not_widen_the_page_of_a_phone(opened):

@@ -159,7 +159,7 @@ groups:
         "namespace", "tempo-admission", "namespace", ""))
     labels: {severity: warning}
     annotations:
-      summary: tempo-admission rejected requests because of their size or their number.
+      summary: tempo-admission refused requests because of their size or their number.
       runbook: docs/alerts.md#tempoadmissionoverloaded
   - alert: TempoAdmissionSlow
     expr: |

@@ -68,6 +68,7 @@ struct ReportedFinding {
   bool may_be_rejected = false;  // the same for a finding by which Tempo does not load the file
   // In a scan: its rule enforces, and only the ratchet has lowered the finding's mode.
   bool is_tolerated = false;
+  bool is_told_by_another = false;  // For people, one finding speaks for its whole release.
 
   // False if it has no edits, or if they cannot be written in the file.
   [[nodiscard]] bool is_fixable() const {
@@ -280,7 +281,6 @@ struct Summary {
   std::size_t tempo_verdicts = 0;  // results with has_tempo_verdict()
   bool is_preview = false;         // as for one of its results
   std::optional<std::size_t> old = {};
-  std::size_t blocked_tenants = 0;
 
   Summary& operator+=(const CheckReport& report);
   Summary& operator+=(const CheckResult& result);

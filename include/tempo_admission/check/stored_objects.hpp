@@ -18,6 +18,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -185,7 +186,7 @@ class StoredObjects {
     std::string service_labels = {};              // as JSON; empty for other kinds
     std::string pod_labels = {};                  // the same of a workload's pods
     std::optional<policy::Finding> missing = {};  // the annotations that a Service lacks
-    std::optional<Diagnostic> leftovers = {};
+    std::optional<policy::Finding> leftovers = {};
     std::optional<Diagnostic> unguarded = {};  // of a workload
     std::optional<UnselectedService> unlabelled = {};
     std::string with_managers = {};  // the JSON of a Service, which shows who wrote its annotations
@@ -209,7 +210,8 @@ class StoredObjects {
                                   std::string_view namespace_name) const;
   [[nodiscard]] policy::Question question_about(const Item& item) const;
   void note_not_judged(const Item& item);
-  void note_for_object(const Place& place, Diagnostic what, Namespace& objects);
+  void note_for_object(const Place& place, Diagnostic what, Namespace& objects,
+                       std::vector<std::string> keys_to_remove = {});
   void note_unread_retention(const discovery::Installation& one, Namespace& objects);
   void trust_ready_pods(const discovery::Installation& tempo, Namespace& objects);
   void note_not_restarted(const discovery::Installation& one, Namespace& objects);
@@ -257,5 +259,10 @@ class StoredObjects {
   policy::UsedSuppressions used_suppressions_{policy_, options_.now};
   StoredReport stored_;
 };
+
+// `kubectl` names the namespace already.
+[[nodiscard]] ShellCommand removal_of_annotations(ShellCommand kubectl,
+                                                  const std::vector<std::string>& services,
+                                                  const std::vector<std::string>& keys);
 
 }  // namespace tempo_admission::check

@@ -68,6 +68,8 @@ void merge_tenants(CheckResult& result) {
 }  // namespace
 
 void merge_causes(CheckResult& result, Listed listed) {
+  std::erase_if(result.findings,
+                [](const ReportedFinding& found) { return found.is_told_by_another; });
   merge_fields_of_tempo_2(result);
   if (listed == Listed::of_cluster) merge_tenants(result);
 }

@@ -113,7 +113,7 @@ class MarkdownWriter : public ReportWriter {
       return subject_of_counts(installations_, summary_) + at_least_if(summary_.is_cut) +
              counted(summary_.errors, "error") + ", " + counted(summary_.warnings, "warning");
     return counted(summary_.objects, "object") + ", " + std::to_string(summary_.selected) +
-           " judged: " + std::to_string(summary_.denied) + " denied, " +
+           " judged: " + std::to_string(summary_.denied) + " refused, " +
            std::to_string(summary_.patched) + " patched";
   }
 

@@ -5,9 +5,9 @@
 #include <chrono>
 #include <cstddef>
 #include <functional>
+#include <ranges>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "app/command.hpp"
@@ -21,6 +21,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -70,6 +71,41 @@ std::string reason_cell(const check::BlockedEdit& edit) {
   const std::string hint = hint_with_reasons(reason);
   const bool has_short_hint = !hint.empty() && hint.find('\n') == std::string::npos;
   return has_short_hint ? message + " (" + hint + ')' : message;
+}
+
+struct WriteRow {
+  RecentWrites::Group group;
+  RecentWrites::Tally tally;
+  std::size_t waiting_workloads = 0;
+};
+
+// A workload is refused because its ConfigMap was, so it joins the row that is nearest in time
+// among its writer's ConfigMaps. If that Event has expired, the workloads share a row.
+std::vector<WriteRow> rows_by_cause(const RecentWrites& writes) {
+  const auto waits = [](const RecentWrites::Group& group) {
+    return group.code == code::manifest_config_not_stored.code;
+  };
+  std::vector<WriteRow> rows;
+  for (const auto& [group, tally] : writes.groups)
+    if (!waits(group)) rows.push_back({group, tally});
+  for (const auto& [group, tally] : writes.groups) {
+    if (!waits(group)) continue;
+    const WriteRow workload{group, tally};
+    auto causes = rows | std::views::filter([&](const WriteRow& row) {
+                    return (row.group.kind == "ConfigMap" || waits(row.group)) &&
+                           row.group.namespace_name == workload.group.namespace_name &&
+                           row.group.user == workload.group.user &&
+                           row.group.reason == workload.group.reason;
+                  });
+    const auto cause = std::ranges::min_element(causes, {}, [&](const WriteRow& row) {
+      return std::chrono::abs(row.tally.last - workload.tally.last);
+    });
+    if (cause == causes.end())
+      rows.push_back(workload);
+    else
+      ++cause->waiting_workloads;
+  }
+  return rows;
 }
 
 }  // namespace
@@ -132,10 +168,12 @@ Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
   return lines;
 }
 
-Table readiness_table(const check::StoredReport& scan, Tenants tenants) {
-  Table rows{
-      {"namespace", "mode", "errors", "would refuse", "would patch", "not guarded", "to enforce"}};
-  for (const auto& [name, row] : scan.namespaces)
+Table readiness_table(const ClusterReport& report, Tenants tenants) {
+  const bool enforces = enforces_everything(report);
+  Table rows{{"namespace", "mode", "errors", enforces ? "refuses" : "would refuse",
+              enforces ? "patches" : "would patch", "not guarded",
+              enforces ? "state" : "to enforce"}};
+  for (const auto& [name, row] : report.scan.namespaces)
     rows.push_back({name, std::string(to_string(row.mode)),
                     at_least_if(row.is_cut) + std::to_string(row.errors),
                     refused_cell(row, tenants),
@@ -145,7 +183,7 @@ Table readiness_table(const check::StoredReport& scan, Tenants tenants) {
 }
 
 Table blocked_table(const check::CheckReport& report) {
-  Table rows{{"blocked", "object", "why", "code"}};
+  Table rows{{"refused", "object", "why", "code"}};
   for (const CheckResult& result : report.results) {
     const auto add = [&](const check::BlockedEdit& edit, const char* mark) {
       rows.push_back({(edit.tenant.empty() ? "every edit" : "tenant " + edit.tenant) + mark,
@@ -165,23 +203,23 @@ std::string blocked_line(const check::StoredReport& scan) {
   const bool has_audited = has_any(&check::NamespaceReadiness::audited);
   if (!has_audited && !has_any(&check::NamespaceReadiness::blocked)) return {};
   std::string line =
-      "An enforcing webhook refuses an edit of a blocked tenant, unless the edit fixes the "
-      "violation, only moves values toward their limits, or sets a rate or a burst within them. "
-      "The tenant can still send traces.";
+      "An enforcing webhook refuses an edit of such a tenant, unless the edit fixes the violation, "
+      "lowers quotas, moves values toward their limits, or lifts a throttle. The tenant can still "
+      "send traces.";
   if (has_audited)
-    line += " An audited tenant is blocked only once you enforce that rule or limit.";
+    line += " It refuses that of an audited tenant only once you enforce that rule or limit.";
   return line;
 }
 
 Table recent_writes_table(const RecentWrites& writes) {
   const auto or_dash = [](const std::string& text) { return text.empty() ? "-" : text; };
-  std::vector<std::pair<RecentWrites::Group, RecentWrites::Tally>> groups(writes.groups.begin(),
-                                                                          writes.groups.end());
+  std::vector<WriteRow> groups = rows_by_cause(writes);
   std::ranges::stable_sort(groups, std::greater(),
-                           [](const auto& entry) { return entry.second.last; });
+                           [](const WriteRow& row) { return row.tally.last; });
   Table rows{{"object", "tenant", "code", "user", "outcome", "events", "last seen"}};
-  for (const auto& [group, tally] : groups)
-    rows.push_back({group.kind + ' ' + group.namespace_name + '/' + group.name,
+  for (const auto& [group, tally, waiting] : groups)
+    rows.push_back({group.kind + ' ' + group.namespace_name + '/' + group.name +
+                        (waiting == 0 ? "" : " and " + counted(waiting, "workload")),
                     or_dash(group.tenant), or_dash(group.code), or_dash(group.user),
                     group.reason == refusal_event::refused ? "refused" : "would refuse",
                     std::to_string(tally.events), time_for_people(tally.last)});

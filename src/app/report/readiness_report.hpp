@@ -37,8 +37,7 @@ inline constexpr const char* report_title = "Tempo admission report";
 enum class Tenants : bool { named, counted };
 
 // A row for each namespace.
-[[nodiscard]] Table readiness_table(const check::StoredReport& scan,
-                                    Tenants tenants = Tenants::named);
+[[nodiscard]] Table readiness_table(const ClusterReport& report, Tenants tenants = Tenants::named);
 
 // A row for each reason to refuse the next edit of a tenant or an object.
 [[nodiscard]] Table blocked_table(const check::CheckReport& report);

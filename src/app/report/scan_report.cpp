@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <map>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 #include "app/cluster_access.hpp"
@@ -87,13 +88,41 @@ std::string unannotated_as_text(const check::StoredReport& scan, const ScanComma
 std::string unannotated_as_markdown(const check::StoredReport& scan, const ScanCommand& command) {
   std::string text;
   for (const auto& [start, services] : unannotated_releases(scan, command)) {
-    Table rows{{"Services", "would get"}};
+    Table rows{{"Services", "missing"}};
     for (const auto& [annotations, names] : services.by_annotations)
       rows.push_back({joined(names), annotations});
     text += markdown_text(start) + "\n\n    " + one_terminal_line(services.command()) + "\n\n" +
             table_as_markdown(rows) + '\n';
   }
   return text;
+}
+
+// Gives one command for all Services of a release that have the same leftover annotations.
+void group_leftovers(check::StoredReport& scan, const ScanCommand& command) {
+  struct Services {
+    Diagnostic* first = nullptr;
+    std::vector<std::string> names;
+  };
+  using Keys = std::vector<std::string>;
+  std::map<std::tuple<std::string, std::string, Keys>, Services> groups;
+  for (CheckResult& result : scan.report.results)
+    for (ReportedFinding& found : result.findings) {
+      if (found.finding.keys_to_remove.empty()) continue;
+      Services& services = groups[{result.namespace_name, scan.references.at(result.file).release,
+                                   found.finding.keys_to_remove}];
+      services.names.push_back(result.name);
+      found.is_told_by_another = services.first != nullptr;
+      if (services.first == nullptr) services.first = &found.finding.what;
+    }
+  for (const auto& [group, services] : groups) {
+    if (services.names.size() == 1) continue;
+    const auto& [namespace_name, release, keys] = group;
+    services.first->hint =
+        "remove them from all " + counted(services.names.size(), "Service") + " with:\n" +
+        check::removal_of_annotations(kubectl_for(command.cluster).add({"-n", namespace_name}),
+                                      services.names, keys)
+            .text();
+  }
 }
 
 // A terminal shows the end of a report, so the table of namespaces comes last.
@@ -112,7 +141,7 @@ std::string summary_as_text(const ClusterReport& report, const ScanCommand& comm
   text += '\n';
   for (const std::string& line : status_lines(report, command))
     text += one_terminal_line(line) + '\n';
-  const Table namespaces = readiness_table(report.scan);
+  const Table namespaces = readiness_table(report);
   return has_rows(namespaces) ? text + '\n' + table_as_text(namespaces) : text;
 }
 
@@ -133,9 +162,11 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
   text += "**" + verdict.headline() + "**\n\n";
   for (const std::string& reason : verdict.reasons) text += "- " + markdown_text(reason) + '\n';
   text +=
-      '\n' + introduced_table(joined(status_lines(report, command), " "), readiness_table(scan));
+      '\n' + introduced_table(joined(status_lines(report, command), " "), readiness_table(report));
   if (const Table blocked = blocked_table(scan.report); has_rows(blocked))
-    text += markdown_section("Who would be blocked", introduced_table(blocked_line(scan), blocked));
+    text += markdown_section(
+        enforces_everything(report) ? "Whose edits are refused" : "Whose edits would be refused",
+        introduced_table(blocked_line(scan), blocked));
   if (const auto& writes = report.recent_writes)
     text += markdown_section("Recent writes", introduced_table(recent_writes_line(*writes),
                                                                recent_writes_table(*writes)));
@@ -168,6 +199,7 @@ std::string write_scan(ClusterReport report, const ScanCommand& command) {
   NewerNotices().drop_repeats(scan.report);
   if (command.plans_upgrade || !has_readiness(command.format))
     return findings_report(std::move(scan), command);
+  if (command.format != ReportFormat::json) group_leftovers(scan, command);
   if (command.format == ReportFormat::html) return scan_as_html(report, command);
   if (command.format == ReportFormat::json) {
     const std::string members = scan_members_as_json(report);

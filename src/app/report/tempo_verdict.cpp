@@ -56,7 +56,7 @@ std::string tempo_verdict(const CheckResult& result) {
   const std::string tempo = result.tempo_version_from == policy::VersionSource::unknown
                                 ? "every known Tempo"
                                 : "Tempo " + version + " (" + source + ")";
-  if (!*result.tempo_accepts) return tempo + " rejects it";
+  if (!*result.tempo_accepts) return tempo + " refuses it";
   if (result.tempo_runs != false) return tempo + " loads it";
   const bool starts = std::ranges::none_of(result.findings, [](const ReportedFinding& found) {
     return found.finding.what.tempo_fatal == Fatal::start;

@@ -188,7 +188,8 @@ void put_missed_rules(TerminalText& text, std::vector<std::string> sentences,
 
 // "Tempo 2.9.0 at apps/tempo.yaml:7 (Argo CD, chart tempo 1.24.4)"
 std::string heading_of(const check::ListedInstallation& installation) {
-  const auto& [name, version, repository] = installation.chart;
+  const std::string& name = installation.chart.name;
+  const std::string& version = installation.chart.version;
   const std::string unknown = installation.is_unpinned ? "latest" : "of unknown version";
   return "Tempo " + (installation.tempo_version.empty() ? unknown : installation.tempo_version) +
          " at " + installation.place.text() + " (" + std::string(to_string(installation.tool)) +
@@ -216,7 +217,7 @@ void put_what_is_allowed(TerminalText& text, const CheckResult& result) {
 // What a webhook would answer.
 void put_answer(TerminalText& text, const CheckResult& result) {
   if (!result.allowed())
-    text.put("denied", Style::red);
+    text.put("refused", Style::red);
   else if (result.is_unguarded)
     text.put("unguarded", Style::yellow);
   else
@@ -299,7 +300,7 @@ void put_stored_title(TerminalText& text, const CheckResult& result) {
   std::vector<std::string> verdicts{result.tempo_version.empty() ? "" : tempo_verdict(result),
                                     violating_tenants(result)};
   if (!result.allowed())
-    verdicts.emplace_back("its next write would be denied");
+    verdicts.emplace_back("its next write would be refused");
   else if (result.is_unguarded)
     verdicts.emplace_back("it is unguarded");
   std::erase(verdicts, "");
@@ -329,14 +330,12 @@ void put_stored_result(TerminalText& text, const CheckResult& result) {
 
 std::string answers_of(const Summary& summary) {
   const bool is_of_cluster = summary.files == 0;
-  return (is_of_cluster ? "" : counted(summary.files, "file") + ", ") +
-         counted(summary.objects, "object") + ", " + std::to_string(summary.selected) +
-         " selected by a rule: " + std::to_string(summary.allowed) + " allowed" +
-         (is_of_cluster ? ", " : " (" + std::to_string(summary.patched) + " patched), ") +
-         std::to_string(summary.denied) + " denied" +
-         (summary.blocked_tenants > 0
-              ? ", edits of " + counted(summary.blocked_tenants, "tenant") + " would be denied; "
-              : "; ");
+  if (is_of_cluster) return "Checked " + counted(summary.selected, "object") + ": ";
+  return counted(summary.files, "file") + ", " + counted(summary.objects, "object") + ", " +
+         std::to_string(summary.selected) +
+         " selected by a rule: " + std::to_string(summary.allowed) + " allowed (" +
+         std::to_string(summary.patched) + " patched), " + std::to_string(summary.denied) +
+         " refused; ";
 }
 
 // Lists each object with its verdict.
@@ -371,7 +370,7 @@ class TextWriter : public ReportWriter {
     if (summary_.objects == 1) put_missed_rules(text, missed_rules_, unselected_);
     put_not_judged(text, not_judged_);
     const std::string rest = recap_.printed(text.take());
-    if (listed_ == Listed::all) recap_.put(text, "denied: ");
+    if (listed_ == Listed::all) recap_.put(text, "refused: ");
     const bool has_answers = has_objects_ || listed_ == Listed::of_cluster;
     if (listed_ != Listed::quiet)
       put_counts(text, has_answers ? answers_of(summary_) : counted(summary_.files, "file") + ": ",
@@ -384,6 +383,7 @@ class TextWriter : public ReportWriter {
     MinorNote note;
     if (minor_ == MinorFindings::in_one_note) note.take_from(result);
     merge_causes(result, listed_);
+    if (listed_ == Listed::of_cluster && result.findings.empty() && note.empty()) return;
     (listed_ == Listed::of_cluster ? put_stored_result : put_result)(text, result);
     put_note(text, note);
     text.end_line();

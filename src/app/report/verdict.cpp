@@ -138,6 +138,8 @@ void observe_namespaces(const ClusterReport& report, Observations& seen) {
                         " with a tempo.yaml, which a rule checks when it is written.");
 }
 
+}  // namespace
+
 bool enforces_everything(const ClusterReport& report) {
   const auto is_enforced = [](const auto& entry) {
     const check::NamespaceReadiness& row = entry.second;
@@ -147,8 +149,6 @@ bool enforces_everything(const ClusterReport& report) {
          report.webhook->audited_rules.empty() &&
          std::ranges::all_of(report.scan.namespaces, is_enforced);
 }
-
-}  // namespace
 
 std::string_view Verdict::answer_in_words() const {
   if (answer == Answer::unknown) return "Not known";

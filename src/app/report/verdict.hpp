@@ -26,6 +26,9 @@ struct Verdict {
   }
 };
 
+// Whether the installed webhook enforces every rule and limit in all scanned namespaces.
+[[nodiscard]] bool enforces_everything(const ClusterReport& report);
+
 // The answer is yes only if the webhook has answered as it is installed, the scan is complete, and
 // every namespace is ready or exempt. An outage is always named, but is no reason not to enforce.
 [[nodiscard]] Verdict verdict_of(const ClusterReport& report);

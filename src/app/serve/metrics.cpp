@@ -43,7 +43,7 @@ void collect_requests(MetricsPage& page, const Workers& workers) {
       page.counter("tempo_admission_requests_total", "AdmissionReviews answered, by outcome"),
       workers, &WorkerMetrics::requests);
   add(page.counter("tempo_admission_malformed_requests_total",
-                   "Requests rejected with 400 because the body is not an AdmissionReview"),
+                   "Requests refused with 400 because the body is not an AdmissionReview"),
       {}, sum_of(workers, &WorkerMetrics::malformed));
   add(page.counter("tempo_admission_internal_errors_total",
                    "Requests answered with 500 because of an internal error; never allowed"),
@@ -222,7 +222,7 @@ void Metrics::collect_rules(MetricsPage& page) const {
   auto& would_patch = page.counter("tempo_admission_would_patch_total",
                                    "Objects that a rule in audit or warn would have patched");
   auto& would_deny = page.counter("tempo_admission_would_deny_total",
-                                  "Objects that a rule in audit or warn would have denied");
+                                  "Objects that a rule in audit or warn would have refused");
   for (const auto& [key, count] : sums) {
     const auto& [rule, mode, phase, outcome] = key;
     const auto word = static_cast<Outcome>(outcome);

@@ -29,7 +29,7 @@ std::string_view prefix(const Finding& finding) {
   if (finding.what.severity != Severity::error) return "[warn] ";
   return finding.evidence.has(Evidence::unlabelled)
              ? "[warn] error, not enforced (no Tempo label): "
-             : "[warn] would be denied: ";
+             : "[warn] would be refused: ";
 }
 
 // Such a hint gets a warning of its own.
@@ -217,6 +217,7 @@ bool is_violation_of_tenant(const Finding& finding) {
 // The writer is rarely the one to fix these, so they get no details and no advice.
 std::string line_of_old_violations(const std::vector<Finding>& findings,
                                    std::string_view object_name) {
+  const bool is_refused = std::ranges::any_of(findings, denies);
   constexpr std::size_t max_named = 3;
   constexpr std::size_t max_list_characters = 72;
   std::set<std::string_view> tenants;
@@ -232,7 +233,7 @@ std::string line_of_old_violations(const std::vector<Finding>& findings,
       shortened(object_name, max_name_characters) + (may_be_more ? ": At least " : ": ") +
       counted(tenants.size(), "tenant") +
       (tenants.size() == 1 ? " already violates" : " already violate") + " the policy (";
-  const std::string end = "). That does not block this change." +
+  const std::string end = (is_refused ? ")." : "). That does not block this change.") +
                           (codes.size() == 1 ? " [" + std::string(*codes.begin()) + ']' : "");
   const std::string names = first_few(std::vector(tenants.begin(), tenants.end()), max_named);
   return kube::clean_warning(start + shortened(names, max_list_characters) + end);

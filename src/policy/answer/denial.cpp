@@ -131,7 +131,7 @@ std::string ending_of(const Denying& denying, const Decision& decision, const st
 
 // Counts the errors after the first `shown`, with those that the rules have not listed.
 std::string count_of_errors(const Denying& denying, const Decision& decision, std::size_t shown,
-                            std::string_view noun) {
+                            const std::string& noun) {
   std::size_t errors = denying.size() - shown;
   std::string at_least;
   for (const Finding& finding : decision.findings) {

@@ -130,6 +130,9 @@ std::vector<Finding> worth_a_warning(const Model& model, const Question& questio
     return true;
   });
   drop_unchanged_variables(request, kept);
+  // An error gets no warning, but beside it no warning may say that the write passes.
+  const auto error = std::ranges::find_if(decision.findings, denies);
+  if (!kept.empty() && error != decision.findings.end()) kept.push_back(*error);
   return kept;
 }
 

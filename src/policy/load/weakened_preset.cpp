@@ -11,7 +11,6 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "policy/load/policy_tree.hpp"
@@ -112,7 +111,7 @@ std::string_view checked_file_name(const PolicyTree& rule) {
 
 struct WeakenedSetting {
   const PolicyTree* entry = nullptr;
-  std::string unguarded;
+  std::string message;
   const char* hint = "";
 
   [[nodiscard]] bool audits() const { return entry->value.text() == "audit"; }
@@ -124,7 +123,7 @@ std::vector<WeakenedSetting> with_audits_joined(std::vector<WeakenedSetting> set
   if (count < 2) return settings;
   const PolicyTree* first = std::ranges::find_if(settings, &WeakenedSetting::audits)->entry;
   std::erase_if(settings, [](const WeakenedSetting& setting) { return setting.audits(); });
-  settings.push_back({first, "the writes that " + std::to_string(count) + " checks only audit",
+  settings.push_back({first, std::to_string(count) + " built-in checks only audit",
                       "to enforce them, change each 'audit' to 'enforce'"});
   return settings;
 }
@@ -196,8 +195,9 @@ class PresetComparison {
     }
   }
 
-  void warn(const PolicyTree& entry, std::string unguarded, const char* hint) {
-    weakenings_.push_back({&entry, std::move(unguarded), hint});
+  void warn(const PolicyTree& entry, const std::string& unguarded, const char* hint) {
+    weakenings_.push_back(
+        {&entry, "this weakens the preset, and leaves unguarded: " + unguarded, hint});
   }
 
   const PolicyTree& preset_;
@@ -212,10 +212,9 @@ void warn_of_weakened_preset(const PolicyTree& preset, const PolicyTree& file, L
   comparison.compare_safeguards();
   comparison.compare_recognized_charts();
   for (const char* section : {"tenants", "configs"}) comparison.compare_rules(section);
-  for (const auto& [entry, unguarded, hint] : with_audits_joined(comparison.weakenings()))
+  for (const auto& [entry, message, hint] : with_audits_joined(comparison.weakenings()))
     Location{.node = entry->key, .path = std::string(entry->name()), .report = &report}.warning(
-        code::policy_weakens_preset, "this weakens the preset, and leaves unguarded: " + unguarded,
-        hint);
+        code::policy_weakens_preset, message, hint);
 }
 
 }  // namespace tempo_admission::policy

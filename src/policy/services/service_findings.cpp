@@ -190,7 +190,10 @@ Finding unapplied_addition(ServiceWrite& write, const Addition& addition, const 
         claim.is_enforced() ? " is stale and must be " : " is stale and would become ";
     Finding finding = claim_finding(claim, info, service_and_key(write, claim) + complaint + shown);
     finding.evidence = evidence;
-    return with_repair(std::move(finding), write, claim, addition.value);
+    if (!write.is_only_inspected() || !is_added_in_updates(claim))
+      return with_repair(std::move(finding), write, claim, addition.value);
+    finding.what.hint = "scan --annotate updates it";
+    return finding;
   }
   const char* complaint = claim.is_enforced() ? " is missing" : " is missing and would be added";
   Finding finding = with_reason(

@@ -65,7 +65,7 @@ void check_name(const TenantNameRules& rules, const Globs& allowed, const Tenant
   if (rules.pattern &&
       !re2::RE2::FullMatch(re2::StringPiece(name.data(), name.size()), *rules.pattern))
     note(code::tenants_name_pattern,
-         "does not match the policy's pattern " + rules.pattern->pattern());
+         "does not match the policy's pattern " + in_quotes(rules.pattern->pattern()));
   if (std::find(rules.reserved.begin(), rules.reserved.end(), name) != rules.reserved.end())
     note(code::tenants_name_reserved, "is reserved by the policy");
   if (!allowed.empty() && !matches_any(allowed, name))

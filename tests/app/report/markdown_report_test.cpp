@@ -16,7 +16,7 @@ TEST(MarkdownReport, IsATableInWhichNothingIsMarkup) {
             "| where | | what | code |\n| --- | --- | --- | --- |\n"
             "| a dir/m.yaml:12 | **error** | unknown field \\<b\\><br>did you mean 'c'? "
             "| overrides/unknown-field |\n\n"
-            "5 objects, 1 judged: 1 denied, 0 patched.\n");
+            "5 objects, 1 judged: 1 refused, 0 patched.\n");
 }
 
 TEST(MarkdownReport, FitsOnThePageOfAJob) {

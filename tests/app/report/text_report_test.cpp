@@ -69,7 +69,7 @@ TEST(TextReport, SaysThatTempoDiesOfWhatItLoads) {
   CheckReport report = one_typo();
   report.results[0].tempo_accepts = true;
   EXPECT_THAT(write_text(report, Colour::never),
-              HasSubstr("denied, Tempo 3.0 (label) loads it and crashes later\n"));
+              HasSubstr("refused, Tempo 3.0 (label) loads it and crashes later\n"));
 }
 
 TEST(TextReport, ListsOnlyObjectsWithFindingsOfMany) {

@@ -102,7 +102,7 @@ def test_the_text_report_points_at_the_line(manifest):
     assert f"{manifest}:23:11: error: " in text
     assert "    23 |           rate_limit_byte: 15000000\n       |           ^\n" in text
     assert "\x1b[" not in text
-    assert text.splitlines()[-1].startswith("1 file, 2 objects, 2 selected by a rule: 1 allowed (1 patched), 1 denied;")
+    assert text.splitlines()[-1].startswith("1 file, 2 objects, 2 selected by a rule: 1 allowed (1 patched), 1 refused;")
 
 
 def test_colours_are_for_terminals_without_no_color(manifest):

@@ -14,10 +14,10 @@ def lines_of(folder, target, objects):
 
 def test_a_denial_above_many_services_is_named_before_the_counts(tmp_path):
     lines = lines_of(tmp_path, "all.yaml", [overrides(TYPO), *(service(f"part-{number}") for number in range(8))])
-    assert lines[-2].startswith("denied: ConfigMap tempo/tempo-runtime at all.yaml:1") and lines[-2].endswith("[overrides/unknown-field]")
+    assert lines[-2].startswith("refused: ConfigMap tempo/tempo-runtime at all.yaml:1") and lines[-2].endswith("[overrides/unknown-field]")
 
 
-@pytest.mark.parametrize(("target", "label"), [("all.yaml", "denied: "), (".", "failed: ")])
+@pytest.mark.parametrize(("target", "label"), [("all.yaml", "refused: "), (".", "failed: ")])
 def test_many_denials_fit_on_the_last_screen(tmp_path, target, label):
     lines = lines_of(tmp_path, target, [overrides(TYPO, f"runtime-{number}") for number in range(30)])
     assert sum(line.startswith(label) for line in lines[-13:]) == 11 and label + "20 more" in lines

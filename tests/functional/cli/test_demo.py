@@ -19,7 +19,7 @@ def demo(*flags):
 def test_the_demo_shows_patch_denial_and_how_to_try_it():
     shown = demo()
     for expected in ('+ prometheus.io/scrape: "false"', '+ prometheus.io/port: "3200"', '+ example.com/owner: "tracing"',
-                     "denied: 422 Invalid", "[tenants/above-maximum]", "audit mode; enforcing would refuse", "memberlist",
+                     "refused: 422 Invalid", "[tenants/above-maximum]", "audit mode; enforcing would refuse", "memberlist",
                      "curl --cacert certs/dev/ca.crt"):
         assert expected in shown
     assert "\x1b[" not in shown

@@ -47,7 +47,11 @@ EDITS = {
     "unlimited for a number": (rules(), {"traces": 9}, {}, False),
     "an omitted number": (rules(), {"traces": 9}, {"traces": None}, False),
     "another field": (rules(), {}, {"rate": 2, "days": 50}, False),
-    "another field within its cap": (rules(), {"traces": 2}, {"traces": 1}, False),
+    "another field within its cap": (rules(), {"traces": 2}, {"traces": 1}, True),
+    "a raise of it": (rules(), {"traces": 1}, {"traces": 2}, False),
+    "a raised burst beside a broken rate": (rules(), {"burst": 0}, {"burst": 40}, False),
+    "a lifting for a denied name": (rules(tenantIds={"deny": ["mail"]}), {"rate": 0}, {"rate": 2}, False),
+    "a lifting for a reserved name": (rules(tenantIds={"reserved": ["mail"]}), {"rate": 0}, {"rate": 2}, False),
     "a step past a minimum": (rules(limits=[caps(rate=30)[0] | {"min": "5MB"}]), {}, {"rate": 2}, False),
     "a loss": (rules() | {"retention": [{"max": "20d"}]}, {}, {"days": 30}, False),
     "no ratchet": (rules(ratchet=False), {}, {"rate": 2}, False),
@@ -94,6 +98,9 @@ def test_in_a_series_a_throttle_passes_and_a_corrected_violation_stays_out(certs
     def worsens(new, old):
         return any(new[tenant][name] > max(cap.get(name, math.inf), old[tenant][name]) for tenant in new for name in FIELDS)
 
+    def gains_while_too_fast(new, old):
+        return any(new[tenant]["rate"] > cap.get("rate", math.inf) and new[tenant]["burst"] > old[tenant]["burst"] for tenant in new)
+
     states = [{f"team-{n}": {name: draw.randint(1, 120) for name in FIELDS} for n in range(5)}]
     last_writer = None
     with GuardedCluster(certs, tmp_path, yaml.safe_dump({"extends": "recommended"} | rules(limits=caps(**cap)))) as cluster:
@@ -103,14 +110,14 @@ def test_in_a_series_a_throttle_passes_and_a_corrected_violation_stays_out(certs
             if len(states) > 1 and draw.random() < 0.5:
                 new = draw.choice([states[-2], states[-2], draw.choice(states)])
                 passed = cluster.write(file_of(new), user=user).is_allowed
-                assert passed or worsens(new, now)
+                assert passed or worsens(new, now) or gains_while_too_fast(new, now)
                 assert not (passed and worsens(new, now)) or (user, new) == (last_writer, states[-2])
             else:
                 tenant = draw.choice(sorted(now))
                 changed = draw.choice([["rate"], ["burst"], ["rate", "burst"]])
                 new = now | {tenant: now[tenant] | {name: draw.choice([0, 1, cap.get(name, 200)]) for name in changed}}
                 passed = cluster.write(file_of(new), user=user).is_allowed
-                assert passed
+                assert passed or gains_while_too_fast(new, now)
             if passed and new != now:
                 states.append(new)
                 last_writer = user

@@ -1,4 +1,4 @@
-"""A scan says how the webhook is set up, who would be blocked, and which writes it would have refused."""
+"""A scan says how the webhook is set up, who edits would be refused, and which writes it would have refused."""
 
 import json
 import random
@@ -29,7 +29,7 @@ def test_the_row_names_the_blocked_tenants_and_no_others(api):
     api.store(*audited_cluster())
     text = printed(api)
     assert re.search(r"tempo-prod +audit +2 +tenants mobile, shop +2 Services +none +not ready: edits would be refused\n.* ready\n$", text)
-    assert "edits of 2 tenants would be denied" in text
+    assert "edits of 2 tenants would be refused" in text
 
 
 def test_an_object_is_named_once_and_each_violation_starts_with_its_tenant(api):
@@ -160,7 +160,7 @@ def test_markdown_begins_with_its_context_and_groups_the_services(api):
     api.store(*audited_cluster())
     page = printed(api, "--format=markdown")
     assert re.match(r"# .+\n\nCluster .*127\.0\.0\.1.* \d{4}-\d\d-\d\d .*\n\n\*\*May I enforce\? No.\*\*\n\n- Not ready ", page)
-    assert page.count("kubectl") == 2 and "0 patched" not in page and "0 denied" not in page
+    assert page.count("kubectl") == 2 and "0 patched" not in page and "0 refused" not in page
     warnings = json.loads(printed(api, "--format=json"))["summary"]["warnings"]
     assert f"{warnings} warnings in all, including 4 warnings" in page and page.count("| warning |") == warnings - 4
 

@@ -1,4 +1,4 @@
-"""`config/closed-port` reports a probe or a Service for a port on which Tempo does not listen."""
+"""`config/closed-port` reports a probe or a Service for a port on which Tempo does not answer it."""
 
 import json
 
@@ -91,6 +91,54 @@ def test_a_pull_request_fails_if_its_chart_moves_the_probes(tmp_path, policy, ba
         (tmp_path / folder / "release.yaml").write_text(json.dumps(release))
     _, report = check_json(tmp_path / "today", "--base", tmp_path / "base", "--policy", policy(f"extends: recommended\n{rules}"))
     assert [one["severity"] for result in report["results"] for one in result["findings"] if one["code"] == CLOSED] == severities
+
+
+TLS = {"http_tls_config": {"cert_file": "/pki/cert", "key_file": "/pki/key"}}
+LOOPBACK, PREFIX = {"http_listen_address": "127.0.0.1"}, {"http_path_prefix": "/traces"}
+INTERNAL = {"enable": True, "http_listen_port": 3101}
+TCP = with_container(livenessProbe={"tcpSocket": {"port": 3200}})
+
+
+def injected(answer="true"):
+    return lambda one: one["spec"]["template"]["metadata"].update(annotations={"sidecar.istio.io/inject": answer})
+
+
+# Whether Tempo answers with TLS, an address or a prefix is known from a running 3.0.3.
+@pytest.mark.parametrize(("settings", "modifiers", "outcome"), [
+    ({"server": TLS}, [probing(3200)], "refused"),
+    ({"server": TLS}, [probing(3200), injected()], "refused"),
+    ({"server": TLS}, [probing(3200, scheme="HTTPS")], "silent"),
+    ({"server": TLS | PREFIX}, [TCP], "silent"),
+    ({"server": {"http_tls_config": {"cert_file": "/pki/cert"}}}, [probing(3200)], "silent"),
+    ({"server": {"http_tls_config": {"cert": "${C}", "key": "${K}"}}}, [probing(3200), with_args("-config.expand-env")], "silent"),
+    ({"server": {"http_tls_config": "${TLS}"}}, [probing(3200, scheme="HTTPS"), with_args("-config.expand-env")], "silent"),
+    ({}, [probing(3200, scheme="HTTPS")], "refused"),
+    ({"server": LOOPBACK}, [TCP], "refused"),
+    ({"server": LOOPBACK}, [probing(3200), injected()], "warned"),
+    ({"server": LOOPBACK}, [probing(3200), injected("false")], "refused"),
+    ({"server": PREFIX}, [probing(3200, path="/traces/ready")], "refused"),
+    ({"server": PREFIX}, [probing(3200, path="/traces/metrics")], "silent"),
+    ({"server": TLS | LOOPBACK, "internal_server": INTERNAL}, [probing(3101)], "silent"),
+    ({"internal_server": INTERNAL | TLS}, [probing(3101)], "refused"),
+    ({"internal_server": INTERNAL | PREFIX}, [probing(3101, path="/ready")], "refused"),
+    ({"internal_server": INTERNAL | PREFIX}, [probing(3101, path="/traces/ready")], "silent"),
+    ({}, [probing(15021), injected()], "warned"),
+    ({}, [probing(3100), injected()], "refused"),
+])
+def test_a_probe_can_fail_on_an_open_port(cluster, tmp_path, settings, modifiers, outcome):
+    warnings_of(cluster, CLOSED, config(OTLP), component("all", probing(3200)) | READY, config(OTLP | settings))
+    updated = component("all", *modifiers, RESTART)
+    answer = cluster.write(updated)
+    assert ("refused" if CLOSED in answer.refusal else "warned" if CLOSED in str(answer.warnings) else "silent") == outcome
+    assert answer.is_allowed or all(advice in answer.refusal.lower() for advice in ("roll back", "retry"))
+    (tmp_path / "files").mkdir()
+    assert len(found(tmp_path / "files", CLOSED, config(OTLP | settings), updated)) == (outcome != "silent")
+
+
+@pytest.mark.parametrize(("secured", "warns"), [(["readinessProbe"], True), (["readinessProbe", "livenessProbe"], False)])
+def test_the_charts_probes_do_not_follow_tls(tmp_path, secured, warns):
+    values = {"tempo": {"structuredConfig": {"server": TLS}} | {key: {"httpGet": {"scheme": "HTTPS"}} for key in secured}}
+    assert len(found(tmp_path, CLOSED, flux("3.3.0", values=values))) == warns
 
 
 def test_a_component_is_told_of_its_own_probe(cluster):

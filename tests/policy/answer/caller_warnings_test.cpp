@@ -32,7 +32,7 @@ TEST(CallerWarnings, Case118AreOfWarnAndEnforceOnly) {
 TEST(CallerWarnings, SayWhatWouldBeDenied) {
   EXPECT_THAT(
       caller_warnings({finding(Mode::warn, Severity::error)}),
-      ElementsAre("[warn] would be denied: Is odd (overrides.yaml:2:3, in a). [overrides/x]"));
+      ElementsAre("[warn] would be refused: Is odd (overrides.yaml:2:3, in a). [overrides/x]"));
 }
 
 TEST(CallerWarnings, DoNotRepeatADenial) {
@@ -103,7 +103,7 @@ TEST(CallerWarnings, Case118AreFew) {
 TEST(CallerWarnings, TellFirstWhatWouldBeDenied) {
   const auto warnings = caller_warnings(
       {finding(Mode::warn, Severity::warning), finding(Mode::warn, Severity::error)});
-  EXPECT_THAT(warnings.at(0), testing::HasSubstr("would be denied"));
+  EXPECT_THAT(warnings.at(0), testing::HasSubstr("would be refused"));
 }
 
 TEST(CallerWarnings, AreNotDoubled) {

@@ -261,7 +261,7 @@ TEST(ValidateConfigMap, Case118ToldInWarnAndNotRefused) {
   const auto decision =
       validate(default_policy({.ceiling = Mode::warn}), create(overrides_map(bad)));
   EXPECT_TRUE(decision.allowed);
-  EXPECT_THAT(decision.warnings, Contains(HasSubstr("would be denied")));
+  EXPECT_THAT(decision.warnings, Contains(HasSubstr("would be refused")));
   for (const auto& text : decision.warnings) {
     EXPECT_LE(text.size(), 256);
     EXPECT_EQ(text.find('\n'), text.npos);

@@ -60,7 +60,8 @@ Html plain_table(const Table& table) {
   Html rows;
   for (const auto& row : std::span(table).subspan(1)) {
     Html cells;
-    for (const std::string& cell : row) cells += Html("td", cell);
+    for (std::size_t column = 0; column < row.size(); ++column)
+      cells += Html::cell_below(table.front()[column], row[column]);
     rows += Html("tr", cells);
   }
   return html_table("table", table.front(), rows);
@@ -198,7 +199,7 @@ Html services_section(const CheckReport& report, std::size_t patched) {
     content += Html("p", "Enforcing patches only " + std::to_string(patched) +
                              " of these. The others are not sent to the webhook, or their rules do "
                              "not enforce an update.");
-  return titled_section("section id=services", "Annotations that Services would get", content);
+  return titled_section("section id=services", "Services that lack annotations", content);
 }
 
 Html policy_section(const ClusterReport& report) {
@@ -252,7 +253,7 @@ class HtmlWriter : public ReportWriter {
     const std::string scope = counted(summary_.files, "file") + ", checked against the policy " +
                               command_.policy.source + " on " +
                               time_for_people(command_.options.now.value()) + '.';
-    const TenantSections tenants = tenant_sections(whole_, limits_);
+    const TenantSections tenants = tenant_sections(whole_, limits_, "edits would be refused");
     return whole_page(report_title, scope,
                       verdict_panel(verdict()) + failures_section(messages) +
                           urgent_sections(whole_, tenants) +
@@ -299,13 +300,15 @@ std::string scan_as_html(const ClusterReport& report, const ScanCommand& command
   const Summary summary = summarize(scan.report);
   std::size_t patched = 0;
   for (const auto& [name, row] : scan.namespaces) patched += row.patched.size();
-  const TenantSections tenants = tenant_sections(scan.report, report.limits);
+  const TenantSections tenants =
+      tenant_sections(scan.report, report.limits,
+                      enforces_everything(report) ? "edits are refused" : "edits would be refused");
   Html content = verdict_panel(verdict_of(report));
   content += Html("p id=status", joined(status_lines(report, command), " "));
   content += failures_section(scan.failures);
   content += urgent_sections(scan.report, tenants, blocked_line(scan));
   content += titled_section("section id=namespaces", "Namespaces",
-                            plain_table(readiness_table(scan, Tenants::counted)));
+                            plain_table(readiness_table(report, Tenants::counted)));
   if (const auto& writes = report.recent_writes)
     content += titled_section(
         "section id=writes", "Recent writes",

@@ -83,7 +83,8 @@ Html LimitBars::table_of(const std::vector<const BoundedTenant*>& tenants) const
   for (const BoundedTenant* tenant : tenants) {
     Html cells("th scope=row", tenant->name == "*" ? "* (all others)" : tenant->name);
     for (std::size_t column = 0; column < largest_.size(); ++column)
-      cells += Html("td", value_with_bar(tenant->limits[column], largest_[column]));
+      cells += Html::cell_below(title_of_column(column),
+                                value_with_bar(tenant->limits[column], largest_[column]));
     rows += Html("tr", cells);
   }
   return html_table("table class=limits", headings, rows);

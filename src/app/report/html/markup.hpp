@@ -37,6 +37,14 @@ class Html {
     return bar;
   }
 
+  // On a phone a table's rows become cards, and each cell shows the heading of its column.
+  [[nodiscard]] static Html cell_below(const std::string& heading, const Html& content) {
+    Html cell;
+    cell.markup_ =
+        "<td data-heading=\"" + Html(heading).markup_ + "\">" + content.markup_ + "</td>";
+    return cell;
+  }
+
   Html& operator+=(const Html& more) {
     markup_ += more.markup_;
     return *this;

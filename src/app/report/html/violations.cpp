@@ -66,10 +66,10 @@ void add_violators(const CheckResult& result, Violators& violators) {
   mark(result.audited_edits, &Violator::is_audited);
 }
 
-Html article_of(const std::string& tenant, const Violator& violator) {
+Html article_of(const std::string& tenant, const Violator& violator, const char* refusal_badge) {
   Html heading("tenant " + tenant + ' ');
   if (violator.is_blocked || violator.is_audited)
-    heading += Html("span class=badge", violator.is_blocked ? "would be blocked" : "audited");
+    heading += Html("span class=badge", violator.is_blocked ? refusal_badge : "audited");
   return {"article", Html("h4", heading) + violator.bars + Html("ul", violator.errors)};
 }
 
@@ -91,11 +91,14 @@ std::string title_of_tempo(const check::BoundedTable& table, const CheckReport& 
 
 class SectionBuilder {
  public:
+  explicit SectionBuilder(const char* refusal_badge) : refusal_badge_(refusal_badge) {}
+
   void add_violators(const Html& heading, const Violators& violators) {
     Html first;
     Html more;
     for (const auto& [tenant, violator] : violators)
-      (++violators_ <= max_unfolded_violators ? first : more) += article_of(tenant, violator);
+      (++violators_ <= max_unfolded_violators ? first : more) +=
+          article_of(tenant, violator, refusal_badge_);
     if (!first.empty()) first_violators_ += heading + first;
     if (!more.empty()) more_violators_ += heading + more;
   }
@@ -146,6 +149,7 @@ class SectionBuilder {
     return {"details", Html("summary", summary) + content};
   }
 
+  const char* refusal_badge_;
   Html first_violators_;
   Html more_violators_;
   Html tables_;
@@ -163,7 +167,8 @@ bool is_violation_by_tenant(const Diagnostic& problem) {
 }
 
 TenantSections tenant_sections(const CheckReport& report,
-                               const std::vector<check::BoundedTable>& tables) {
+                               const std::vector<check::BoundedTable>& tables,
+                               const char* refusal_badge) {
   std::map<std::string, Violators> by_tempo;   // by its place
   std::map<std::string, Violators> by_object;  // those of no known Tempo, by the object's title
   for (const check::BoundedTable& table : tables) by_tempo.try_emplace(table.place.text());
@@ -171,7 +176,7 @@ TenantSections tenant_sections(const CheckReport& report,
     const auto tempo = by_tempo.find(result.installation);
     add_violators(result, tempo != by_tempo.end() ? tempo->second : by_object[title_of(result)]);
   }
-  SectionBuilder builder;
+  SectionBuilder builder(refusal_badge);
   for (const check::BoundedTable& table : tables)
     builder.add_tempo(title_of_tempo(table, report), table,
                       std::exchange(by_tempo[table.place.text()], {}));

@@ -21,6 +21,7 @@ struct TenantSections {
 };
 
 [[nodiscard]] TenantSections tenant_sections(const check::CheckReport& report,
-                                             const std::vector<check::BoundedTable>& tables);
+                                             const std::vector<check::BoundedTable>& tables,
+                                             const char* refusal_badge);
 
 }  // namespace tempo_admission::app

@@ -34,7 +34,7 @@ TEST(JudgeConfig, OfTheDefaultPolicyOnlyWarns) {
   EXPECT_TRUE(decision.allowed);
   EXPECT_EQ(decision.tempo_accepts, false);
   EXPECT_THAT(codes_of(decision), ElementsAre("config/unknown-field"));
-  EXPECT_THAT(decision.warnings, ElementsAre(HasSubstr("would be denied: ")));
+  EXPECT_THAT(decision.warnings, ElementsAre(HasSubstr("would be refused: ")));
   EXPECT_THAT(audit_value(decision, "would-deny"), HasSubstr("tempo.yaml:1:1 compactor"));
 }
 

@@ -1,0 +1,116 @@
+"""Beside an old violation, less passes and more does not, whatever the tenants are called."""
+
+import random
+
+import pytest
+import yaml
+from guarded_cluster import GuardedCluster
+from support.draws import draws
+from support.objects import config_map, named, with_labels
+from support.writes import Policy, tenants
+
+RATE, BURST = "ingestion.rate_limit_bytes", "ingestion.burst_size_bytes"
+SERIES, RETENTION = "metrics_generator.max_active_series", "compaction.block_retention"
+CAPS = ["ingestion.max_traces_per_user", "global.max_bytes_per_trace", SERIES]
+RELEASE = with_labels({"app.kubernetes.io/version": "2.10.8", "app.kubernetes.io/instance": "quay"})
+
+
+def entry(values):
+    """A number counts in millions, and None omits the field."""
+    tree = {}
+    for path, value in values.items():
+        section, name = path.split(".")
+        if value is not None:
+            tree.setdefault(section, {})[name] = value * 10**6 if isinstance(value, int) else value
+    return tree
+
+
+def capped(maximums):
+    return {"tenants": [{"name": "overrides", "limits": [{"path": path, "max": most * 10**6} for path, most in maximums.items()]}]}
+
+
+def guarded(certs, folder, policy):
+    return GuardedCluster(certs, folder, yaml.safe_dump({"extends": "recommended"} | policy))
+
+
+def passes(cluster, stored, written):
+    cluster.store(tenants(stored))
+    return cluster.write(tenants(written)).is_allowed
+
+
+def tempo_yaml(**overrides):
+    return yaml.safe_dump({"multitenancy_enabled": True, "storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "spans"}}},
+                           "overrides": {"per_tenant_override_config": "/runtime-config/overrides.yaml", **overrides}})
+
+
+@pytest.mark.parametrize("seed", range(draws(4, 40)))
+def test_a_lower_quota_passes_and_a_tenant_that_is_too_fast_gains_none(certs, tmp_path, seed):
+    draw = random.Random(seed)
+    maximums = {path: draw.randint(20, 60) for path in [RATE, *draw.sample([BURST, *CAPS], 2)]}
+    with guarded(certs, tmp_path, capped(maximums)) as cluster:
+        for _ in range(40):
+            high = {RATE: draw.randint(2, 120), BURST: draw.randint(2, 120)}
+            high |= {path: draw.choice([None, 0, draw.randint(2, 120), draw.randint(2, 120)]) for path in CAPS}
+            low = high | {path: draw.randrange(1, high[path] or 200) for path in draw.sample(sorted(high), draw.randint(1, 3))}
+            assert passes(cluster, {"mail": entry(high)}, {"mail": entry(low)}), (high, low)
+            if high[RATE] > maximums[RATE]:
+                assert not passes(cluster, {"mail": entry(low)}, {"mail": entry(high)}), (low, high)
+
+
+@pytest.mark.parametrize("seed", range(draws(4, 40)))
+def test_permuting_the_names_changes_no_verdict(certs, tmp_path, seed):
+    draw = random.Random(seed)
+    names = ["alpha", "kilo", "mike", "zulu"]
+    raised = dict.fromkeys(["overrides/legacy-deprecated", "overrides/no-rate-limit", "configmap/cap-lifted"][:1 + seed % 3], "error")
+
+    def drawn_entry(is_flat):
+        rate = draw.choice([0, 5, 5, 20, 70])
+        flat = {"ingestion_rate_limit_bytes": rate * 10**6, "ingestion_burst_size_bytes": 10**7}
+        return flat if is_flat else entry({RATE: rate, BURST: 10})
+
+    with guarded(certs, tmp_path, capped({RATE: 30}) | {"severity": raised}) as cluster:
+        for _ in range(20):
+            is_flat = draw.random() < 0.6
+            stored = {index: drawn_entry(is_flat) for index in range(3)}
+            written = {index: stored[index] for index in draw.sample(range(3), draw.randint(2, 3))}
+            written[draw.randrange(4)] = drawn_entry(is_flat)
+            verdicts = set()
+            for _ in range(4):
+                draw.shuffle(names)
+                verdicts.add(passes(cluster, *({names[index]: one for index, one in file.items()} for file in (stored, written))))
+            assert len(verdicts) == 1, (stored, written)
+
+
+@pytest.mark.parametrize(("rate", "is_allowed"), [(45, True), (95, False)])
+def test_a_default_may_approach_its_cap(tmp_path, rate, is_allowed):
+    def with_default(megabytes):
+        return config_map({"tempo.yaml": tempo_yaml(defaults=entry({RATE: megabytes}))}, RELEASE)
+
+    policy = Policy(tmp_path, capped({RATE: 30}) | {"severity": {"configmap/defaults-above-limit": "error"}})
+    assert policy.result(with_default(rate), with_default(90))["allowed"] == is_allowed
+    assert policy.passes_as_pull_request([with_default(rate)], [with_default(90)]) == is_allowed
+
+
+@pytest.mark.parametrize("cap", [
+    {"retention": [{"max": "20d"}]},
+    {"tenants": [{"name": "overrides", "limits": [{"path": RETENTION, "max": "20d"}]}]}], ids=["retention", "limits"])
+@pytest.mark.parametrize(("rate", "retention", "is_allowed"), [
+    (1, "1200h", True), (0, "1200h", True), (8, "1200h", False), (1, "1300h", False), (1, "1100h", False)])
+def test_a_first_entry_may_throttle_with_the_inherited_retention(certs, tmp_path, cap, rate, retention, is_allowed):
+    config = config_map({"tempo.yaml": tempo_yaml(defaults=entry({RATE: 8, RETENTION: "1200h"}))}, RELEASE, named("quay-config"))
+    with guarded(certs, tmp_path, cap) as cluster:
+        cluster.store(config, tenants({}, RELEASE, named("quay-runtime")))
+        answer = cluster.write(tenants({"mail": entry({RATE: rate, BURST: 2, RETENTION: retention})}, RELEASE, named("quay-runtime")))
+    assert answer.is_allowed == is_allowed
+    assert answer.annotations.get("excused", "").startswith("improvement") == is_allowed
+
+
+@pytest.mark.parametrize("was_on", [False, True])
+def test_a_missing_cap_on_series_is_old_only_if_the_api_for_overrides_was_on(tmp_path, was_on):
+    def release(is_on, series):
+        api = {"enabled": is_on, "client": {"backend": "gcs", "gcs": {"bucket_name": "limits"}}}
+        return config_map({"tempo.yaml": tempo_yaml(user_configurable_overrides=api, defaults=entry({SERIES: series})),
+                           "overrides.yaml": yaml.safe_dump({"overrides": {"mail": entry({RATE: 1, BURST: 1})}})}, RELEASE)
+
+    refusals = Policy(tmp_path, capped({SERIES: 2})).refusals(release(True, 1), release(was_on, 2))
+    assert refusals == (set() if was_on else {"tenants/unlimited"})
