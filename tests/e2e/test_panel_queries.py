@@ -82,9 +82,10 @@ def test_a_panel_counts_each_event_once(tmp_path, title, constant):
                       for query, alternatives in zip(queries(title), COUNTS[title], strict=True) for counters in alternatives])
 
 
-def test_the_query_of_the_manual_counts_each_event_once_and_at_once(tmp_path):
+@pytest.mark.parametrize("outcome", ["would_deny", "denied"])
+def test_the_query_of_the_manual_counts_each_event_once_and_at_once(tmp_path, outcome):
     query = re.search(r"(?s)```promql\n(.*?)```", sections("metrics.md")["Counting rare events"])[1]
-    counters, = counter("refused_writes", tenant="shop")
+    counters, = counter("refused_writes", tenant="shop", outcome=outcome)
     verify(tmp_path, [counting(query, counters), scenario("at once", HISTORIES["the first event"].series(counters), expect(query, 91, 1))])
 
 

@@ -72,7 +72,8 @@ def test_a_name_with_markup_is_text_even_without_the_pages_own_policy(opened):
 
 def test_a_long_name_does_not_widen_the_page_of_a_phone(opened):
     page = opened({"w" * 150: entry(60)}, viewport={"width": 400, "height": 800})
-    page.screenshot(path=PICTURES / "phone.png")
+    page.screenshot(path=PICTURES / "phone.png", full_page=True)
+    assert max(page.locator("td").evaluate_all("cells => cells.map(cell => cell.getBoundingClientRect().right)")) <= 400
     assert page.evaluate("document.documentElement.scrollWidth") == 400
     verdict = page.locator("#verdict").bounding_box()
     assert verdict["y"] + verdict["height"] < 800

@@ -314,6 +314,7 @@ class InstallationComparer {
     const policy::Decision of_config =
         decide_update(policy_, options_, *pair.before, pair.after, TextFormat::config);
     note_refusals(pair, TextFormat::config, of_config);
+    if (pair.after != nullptr) note_improvements(pair.after->installation.place.text(), of_config);
     add_losses_beside_broken_config(pair, of_config, result);
     withhold_futile_confirmations(of_config, result);
     return result;

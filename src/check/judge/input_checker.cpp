@@ -89,7 +89,8 @@ bool shares_config_map_with_config(const Subject& subject) {
 std::string advice_on_webhook(const CheckResult& of_tempo, const CheckResult& of_webhook,
                               const policy::Finding& refusal) {
   if (refusal.what.code == code::configmap_defaults_above_limit.code)
-    return "the webhook checks the default even if no tenant gets it; " + refusal.what.hint;
+    return "the webhook checks the default even if no tenant gets it; " +
+           hint_with_reasons(refusal.what);
   if (refusal.what.code == code::overrides_legacy_format.code &&
       of_webhook.tempo_version == of_tempo.tempo_version)
     return "the webhook sees enable_legacy_overrides in another ConfigMap only with "

@@ -18,7 +18,7 @@ namespace {
 using helm::TenantFile;
 
 constexpr std::string_view without_key =
-    "; this version of the chart has no key for it, so write the whole tempo.yaml in 'config'";
+    "this version of the chart has no key for it, so write the whole tempo.yaml in 'config'";
 
 // Whether the path of a finding is one from the top of tempo.yaml, and not a flag or the like.
 bool is_in_config(std::string_view path) {
@@ -60,12 +60,13 @@ void add_own_key(ReportedFinding& found, const TenantFile& file) {
   if (what.code == code::config_closed_port.code || what.code == code::config_unwritable_path.code)
     return;
   const bool needs_other_chart = is_rejection(found) && what.code != code::config_dies_on_null.code;
-  if (what.hint.empty() || needs_other_chart || !is_in_config(what.path) || what.path == "target")
+  if (hint_with_reasons(what).empty() || needs_other_chart || !is_in_config(what.path) ||
+      what.path == "target")
     return;
   const helm::ValuesKey key = key_that_sets(what.path, file);
   if (key.is_switch) return;
-  what.hint += key.path.empty() ? std::string(without_key)
-                                : "; the key in the values is " + in_quotes(key.path);
+  end_hint_with(what, key.path.empty() ? std::string(without_key)
+                                       : "the key in the values is " + in_quotes(key.path));
 }
 
 }  // namespace
@@ -92,7 +93,7 @@ bool name_keys(Diagnostic& what, const TenantFile& file) {
     else
       hint.replace(at, quoted.size(), in_quotes(key.path));
   }
-  if (lacks_key) hint += without_key;
+  if (lacks_key) end_hint_with(what, without_key);
   return has_path;
 }
 

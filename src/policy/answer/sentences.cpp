@@ -38,10 +38,23 @@ bool starts_with_plain_word(std::string_view clause, std::string_view path) {
   return !word.empty() && std::ranges::all_of(word, is_lower) && !mentions(path, word);
 }
 
-// Commands, addresses and YAML have one of these marks.
+// A flag, an assignment, an address or a host.
+bool is_word_to_paste(std::string_view word) {
+  const bool is_host = std::ranges::count(word, '.') > 1 && is_lower(word.back());
+  return is_host || word.starts_with('-') || word.find_first_of(":=/]}") != std::string_view::npos;
+}
+
+// A full stop there would be copied along: after a command, such a word, or the value of a key.
 bool may_end_in_text_to_paste(std::string_view clause) {
-  return !clause.ends_with(')') && (clause.find_first_of(":=/|") != std::string_view::npos ||
-                                    clause.find(" -") != std::string_view::npos);
+  for (const std::string_view mark : {"run: ", "kubectl -", " | "})
+    if (clause.find(mark) != std::string_view::npos) return true;
+  const std::size_t blank = clause.rfind(' ');
+  if (blank == std::string_view::npos || clause.ends_with(')') || clause.ends_with('\''))
+    return false;
+  const std::string_view start = clause.substr(0, blank);
+  const std::string_view word_before = start.substr(start.rfind(' ') + 1);
+  return is_word_to_paste(clause.substr(blank + 1)) || word_before.ends_with(':') ||
+         word_before.starts_with('-');
 }
 
 }  // namespace

@@ -72,7 +72,6 @@ ShellCommand annotation_repair_command(const ServiceWrite& write, const Claim& c
 // Replaces the finding's hint with advice on how to repair the value, with a command if possible.
 Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& claim,
                     const std::string& wanted) {
-  finding.what.reasons.clear();  // Nothing may follow a command.
   std::string& hint = finding.what.hint;
   // A cloud may replace or expose an existing load balancer whose annotations change.
   if (write.is_live_load_balancer()) {
@@ -147,6 +146,7 @@ Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std
 Finding different_value(ServiceWrite& write, const Deviation& deviation) {
   Finding finding = deviation_finding(write, deviation);
   if (deviation.template_failed()) return finding;
+  finding.what.reasons.clear();  // The advice takes its place, and may end in a command.
   if (deviation.claim.annotation->key == kube::scrape_annotation && deviation.wanted == "false" &&
       is_headless(write.service()) && shares_annotations_with_twin(write.service())) {
     finding.what.hint = advice_for_shared_annotations;

@@ -24,7 +24,8 @@ std::string quoted_excerpt(std::string_view text) {
     clean.pop_back();
   if (cut && !clean.empty() && (static_cast<unsigned char>(clean.back()) & 0x80U) != 0)
     clean.pop_back();
-  return "'" + clean + (cut ? "...'" : "'");
+  const char mark = clean.find('\'') == std::string::npos ? '\'' : '"';
+  return mark + clean + (cut ? "..." : "") + mark;
 }
 
 std::string quoted_or_redacted(std::string_view text) {

@@ -600,7 +600,7 @@ def test_a_tempostack_is_described_in_its_own_words(tmp_path):
     file = tmp_path / "stack.yaml"
     file.write_text("apiVersion: tempo.grafana.com/v1alpha1\nkind: TempoStack\n"
                     "metadata: {name: simplest, namespace: tracing}\nspec:\n  limits:\n    perTenant:\n"
-                    "      a: {ingestion: {ingestionRateLimitBytes: 1MB, ingestionBurstSizeBytes: 5}}\n"
+                    "      a: {ingestion: {ingestionRateLimitBytes: 1MB, ingestionBurstSizeBytes: 5000}}\n"
                     "  extraConfig:\n    tempo:\n      server: {http_listen_prt: 3200}\n")
     _, report = check_json(file)
     assert [(result["namespace"], result["line"]) for result in report["results"]] == [("tracing", 1)] * 2

@@ -102,21 +102,21 @@ def test_what_cannot_be_compared_is_an_error(tmp_path, arguments, message):
 
 
 def rates(**by_tenant):
-    blocks = [f"  {name}: {{ingestion: {{rate_limit_bytes: {rate}, burst_size_bytes: 900}}}}\n" for name, rate in by_tenant.items()]
+    blocks = [f"  {name}: {{ingestion: {{rate_limit_bytes: {rate}, burst_size_bytes: 9000}}}}\n" for name, rate in by_tenant.items()]
     return {"overrides.yaml": "overrides:\n" + "".join(blocks)}
 
 
 @pytest.fixture
 def limited(policy):
-    rule = "{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 500}]}"
+    rule = "{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 5000}]}"
     return [".", "--format", "json", "--policy", policy(f"extends: default\ntenants: [{rule}]\n")]
 
 
 @pytest.mark.parametrize("old", [3, 250])
 def test_the_cap_on_a_policys_errors_decides_nothing(check, limited, old):
-    above = dict.fromkeys(MANY[:old], 600)
-    assert counts(check(rates(**above), rates(**above, last=600), *limited)) == (1, 1, old)
-    assert counts(check(rates(**above), rates(**above | {"t0": 400}), *limited)) == (0, 0, old - 1)
+    above = dict.fromkeys(MANY[:old], 6000)
+    assert counts(check(rates(**above), rates(**above, last=6000), *limited)) == (1, 1, old)
+    assert counts(check(rates(**above), rates(**above | {"t0": 4000}), *limited)) == (0, 0, old - 1)
 
 
 def test_a_finding_stays_old_when_only_its_wording_changes(check):
@@ -131,6 +131,6 @@ def test_a_finding_stays_old_when_only_its_wording_changes(check):
     assert ignored(release("1.61.2", replica=2), release("1.61.3", resource=2)) == ["spec.values.querier.resource"]
 
 
-@pytest.mark.parametrize(("before", "after", "new"), [(600, 700, 1), (600, "0x258", 0), ("fast", "slow", 1), ("fast", "'fast'", 0)])
+@pytest.mark.parametrize(("before", "after", "new"), [(6000, 7000, 1), (6000, "0x1770", 0), ("fast", "slow", 1), ("fast", "'fast'", 0)])
 def test_another_wrong_value_is_a_new_finding(check, limited, before, after, new):
     assert counts(check(rates(a=before), rates(a=after), *limited)) == (new, new, 1 - new)

@@ -1,6 +1,7 @@
 """For the releases of 3.1, an unknown field is an error if a mistake explains it."""
 
 import itertools
+import json
 
 import pytest
 from support.objects import with_labels
@@ -19,7 +20,7 @@ MISTAKES = [tenant("compactor: {block_retention: 48h}"), tenant("retention_perio
             ("--config", "server: {listen_port: 3200}"), ("--config", "querier: {http_listen_port: 1}"),
             ("--config", "overrides: {defaults: {ingestion: {burst_size: 9}}}")]
 # The last one is real, and came after the record of 3.1.
-UNEXPLAINED = [tenant("quarantine: true"), ("--config", "server: {quic: true}"),
+UNEXPLAINED = [tenant("read: {quarantine: true}"), ("--config", "server: {quic: true}"),
                ("--config", "live_store_client: {grpc_client_config: {keepalive_time: 20s, keepalive_timeout: 10s}}")]
 
 
@@ -52,13 +53,29 @@ def test_both_ways_that_the_refusal_names_let_the_field_pass(policy, file, code,
 
 
 def test_many_unexplained_fields_do_not_hide_a_mistake():
-    others = "".join(f"  team-{number}: {{{LIMITS}, quarantine: true}}\n" for number in range(150))
+    others = "".join(f"  team-{number}: {{{LIMITS}, read: {{quarantine: true}}}}\n" for number in range(150))
     code, _ = check_json("--overrides", "-", "--tempo-version=3.1.1", stdin=MISTAKES[1][1].replace("  pier", others + "  pier"))
     assert code == 1
 
 
 def stored_as(version, pier, dock):
     return tenants({"pier": pier, "dock": dock}, with_labels({"app.kubernetes.io/version": version}))
+
+
+@pytest.mark.parametrize(("version", "refusals"), [("3.1.1", {"overrides/newer-field"}), ("3.1.2", set())])
+def test_an_invented_section_is_refused_but_holds_back_no_other_tenant(tmp_path, version, refusals):
+    policy, pier = Policy(tmp_path, {}), rate(5, quarantine=True)
+    assert policy.refusals(stored_as(version, pier, 20)) == refusals
+    assert not policy.refusals(stored_as(version, pier, 2), stored_as(version, pier, 20))
+    suppression = {"code": "overrides/newer-field", "path": "quarantine", "reason": "it is new"}
+    assert not Policy(tmp_path, {"suppressions": [suppression]}).refusals(stored_as(version, pier, 20))
+
+
+@pytest.mark.parametrize(("chart", "key", "exit_code"), [
+    ("tempo-distributed@3.30.1", "", 1), ("tempo@3.2.2", "tempo", 1), ("tempo-distributed@3.31.0", "", 0)])
+def test_a_mistake_in_values_fails_up_to_the_last_known_chart(chart, key, exit_code):
+    values = {"per_tenant_overrides": {"pier": rate(5, retention_period="48h")}}
+    assert check_json("--values", "-", "--chart", chart, stdin=json.dumps({key: values} if key else values))[0] == exit_code
 
 
 def test_every_edit_repair_and_rollback_gets_the_verdict_of_3_0(tmp_path):

@@ -11,6 +11,7 @@ from support.writes import Policy, tenants
 
 RATE, BURST = "ingestion.rate_limit_bytes", "ingestion.burst_size_bytes"
 SERIES, RETENTION = "metrics_generator.max_active_series", "compaction.block_retention"
+PROCESSORS = "metrics_generator.processors"
 CAPS = ["ingestion.max_traces_per_user", "global.max_bytes_per_trace", SERIES]
 RELEASE = with_labels({"app.kubernetes.io/version": "2.10.8", "app.kubernetes.io/instance": "quay"})
 
@@ -52,6 +53,8 @@ def test_a_lower_quota_passes_and_a_tenant_that_is_too_fast_gains_none(certs, tm
             high = {RATE: draw.randint(2, 120), BURST: draw.randint(2, 120)}
             high |= {path: draw.choice([None, 0, draw.randint(2, 120), draw.randint(2, 120)]) for path in CAPS}
             low = high | {path: draw.randrange(1, high[path] or 200) for path in draw.sample(sorted(high), draw.randint(1, 3))}
+            if high[SERIES] is None:  # Without processors that is no violation, so a number above the cap would be a new one.
+                high[PROCESSORS] = low[PROCESSORS] = ["span-metrics"]
             assert passes(cluster, {"mail": entry(high)}, {"mail": entry(low)}), (high, low)
             if high[RATE] > maximums[RATE]:
                 assert not passes(cluster, {"mail": entry(low)}, {"mail": entry(high)}), (low, high)

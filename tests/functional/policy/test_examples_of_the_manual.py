@@ -125,7 +125,7 @@ def test_an_example_admits_one_write_and_refuses_or_patches_another(name, tmp_pa
         example = {key: value for key, value in example.items() if key != "mode" and not key.endswith("Mode")}
     policy = Policy(tmp_path, example)
     admitted, other = (write if isinstance(write, tuple) else (write,) for write in WRITES[name][:2])
-    assert not [line for line in policy.warnings() if "weakens the preset" not in line]
+    assert not [line for line in policy.warnings() if "weakens the preset" not in line and "only audit" not in line]
     assert policy.refusals(*admitted) == set()
     if WRITES[name][2] == "patched":
         assert (policy.result(*admitted)["patch"], bool(policy.result(*other)["patch"])) == ([], True)

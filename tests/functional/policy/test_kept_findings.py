@@ -36,7 +36,7 @@ def test_as_an_error_it_lets_only_a_throttle_pass(tmp_path, code):
         return policy.refusals(tenants(stored | {tenant: rate(2, metrics_generator=generator)}), tenants(stored))
 
     assert refusals("mail", {field: value}) == set()
-    assert refusals("mail", {field: value, "max_active_series": 500}) == {code}
+    assert refusals("mail", {field: value, "disable_collection": True}) == {code}
     assert refusals("mail", {field: other_value}) == {code}
     assert refusals("chat", {field: value}) == {code}
 

@@ -121,6 +121,8 @@ OWN_CASES = {
         review(overrides(blocks(names=["c"])), "UPDATE", overrides(blocks(names=[*(f"a{number}" for number in range(150)), "b", "c"]))),
         REMOVAL, ("a*", "b")),
     "configmap/single-tenant": beside({"multitenancy_enabled": False}),
+    "configmap/cap-lifted": Case(review(overrides(blocks({"ingestion": {"rate_limit_bytes": 5000, "burst_size_bytes": 5000}})),
+                                        "UPDATE", overrides("overrides: {}"))),
     "configmap/missing-forwarder": beside({}, LIMITS | {"forwarders": ["archive"]}),
     "configmap/defaults-lost": beside({"overrides": {"defaults": {"compaction": kept("90h")}}}),
     "declared/wrong-type": declared(tenant={"display_name": ["a"]}),

@@ -16,7 +16,7 @@ SUPPRESSION = """suppressions:
 """
 TENANT = """overrides:
   team-a:
-    ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}
+    ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}
     metrics_generator: {remote_write_headers: {X-Scope-OrgID: all}}
 """
 LAST_SECOND, NEXT_DAY = "2027-03-31T23:59:59Z", "2027-04-01T00:00:00Z"

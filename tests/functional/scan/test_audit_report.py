@@ -1,4 +1,4 @@
-"""A scan says how the webhook is set up, who edits would be refused, and which writes it would have refused."""
+"""A scan says how the webhook is set up, whose edits would be refused, and which writes it would have refused."""
 
 import json
 import random
@@ -9,6 +9,7 @@ from audited_cluster import RULES, audited_cluster, entry, overrides_text, refus
 from fake_api_server import FakeApiServer, Scanner, status
 from reviews import review
 from stored_objects import codes, manifest, overrides, report_of, webhook
+from support.objects import named, service, with_labels, with_metadata, with_spec
 from support.program import run
 
 INSTALLED = ("--policy", "installed")
@@ -29,7 +30,7 @@ def test_the_row_names_the_blocked_tenants_and_no_others(api):
     api.store(*audited_cluster())
     text = printed(api)
     assert re.search(r"tempo-prod +audit +2 +tenants mobile, shop +2 Services +none +not ready: edits would be refused\n.* ready\n$", text)
-    assert "edits of 2 tenants would be refused" in text
+    assert re.search(r"Checked \d+ objects: 2 errors", text)
 
 
 def test_an_object_is_named_once_and_each_violation_starts_with_its_tenant(api):
@@ -74,7 +75,7 @@ def test_enforcing_only_the_annotations_gets_one_warning_and_still_names_the_ten
     rules = RULES + "  mode: audit\nconfigs: [{name: config, mode: audit}]\nlossMode: audit\nworkloadMode: audit\n"
     api.store(*webhook("system", rules, []), *tempo("tempo", {"loud": entry(60)}))
     done = api.scan(*INSTALLED)
-    assert done.stderr.count(b"weakens the preset") == 1
+    assert done.stderr.count(b"only audit") == 1
     assert b"audited: tenant loud" in done.stdout and b"these rules only audit: overrides, config" in done.stdout
 
 
@@ -154,6 +155,34 @@ def test_no_recent_writes_come_with_a_reason_and_fail_nothing(api, flags, faults
     api.faults["events"] = list(faults)
     done = api.scan(*INSTALLED)
     assert done.returncode == 0 and note in done.stdout.decode()
+
+
+@pytest.mark.parametrize("has_cause", [True, False])
+def test_a_refused_upgrade_is_one_row_for_each_writer(api, has_cause):
+    waiting = [refusal_event(user, "", "manifest/config-not-stored", f"2027-01-01T09:12:1{number}Z")
+               | {"involvedObject": {"kind": "Deployment", "name": f"part-{number}"}} for user in ("ci", "dana") for number in range(4)]
+    api.store(*webhook("system", ""), *waiting, *[refusal_event("ci", "shop", "tenants/removed")] * has_cause)
+    assert dict(re.findall(r"(?m)^(\w+) tempo-prod/\S+ and (\d) workloads", printed(api))) == (
+        {"Deployment": "3", "ConfigMap": "4"} if has_cause else {"Deployment": "3"})
+    assert printed(api).count("would refuse") == 2
+    assert len(report_of(api, *INSTALLED)["recentWrites"]["groups"]) == 8 + has_cause
+
+
+@pytest.mark.parametrize("form", ["text", "markdown", "html"])
+def test_the_leftovers_of_a_release_share_one_command(api, form):
+    api.store(*webhook("system", ""), *(
+        service(named(release + part), with_labels({"app.kubernetes.io/instance": release}), with_spec(ports=[]),
+                with_metadata(annotations={"prometheus.io/scrape": "true"}, managedFields=[{"fieldsV1": {"f:spec": {}}}]))
+        for release in ("east", "west") for part in "123"))
+    assert re.findall(r"annotate service ([\w ]+) prometheus", printed(api, "--format", form)) == ["east1 east2 east3", "west1 west2 west3"]
+    assert printed(api, "--format=json").count("annotate service") == 6
+
+
+@pytest.mark.parametrize("mode", ["audit", "enforce"])
+def test_only_a_webhook_that_does_not_enforce_has_would_in_its_headings(api, mode):
+    api.store(*webhook("system", RULES, [f"--mode={mode}"]), *tempo("tempo-prod", {"shop": entry(60)}))
+    headings = re.findall(r"<(?:h\d|th)\b.*?</(?:h\d|th)>", printed(api, "--format=html"))
+    assert any("would" in heading for heading in headings) == (mode == "audit")
 
 
 def test_markdown_begins_with_its_context_and_groups_the_services(api):

@@ -104,7 +104,7 @@ def test_markup_stays_text_wherever_it_comes_from(api):
     rules += f"commonAnnotations: {{note: {json.dumps(MARKUP)}}}\n"
     page = scanned(api, *audited_cluster({MARKUP: entry(60)}, rules), refusal_event("user" + MARKUP, MARKUP, MARKUP))
     assert not page.tags & {"img", "script", "link", "a"}
-    assert page.attributes <= {"lang", "charset", "name", "content", "http-equiv", "id", "class", "scope", "style"}
+    assert page.attributes <= {"lang", "charset", "name", "content", "http-equiv", "id", "class", "scope", "style", "data-heading"}
     assert all(start + MARKUP in page.text for start in ("reason", "note=", "user", "tenant "))
 
 

@@ -89,7 +89,7 @@ def test_a_mounted_file_without_labels_is_unguarded_and_not_denied(api):
     api.store(tempo(), config(), runtime(MISSPELT, {}))
     done = api.scan()
     assert done.returncode == 1
-    assert re.search(r"ConfigMap tempo/runtime:.* unguarded", done.stdout.decode()) and b"0 denied" in done.stdout
+    assert re.search(r"ConfigMap tempo/runtime:.* unguarded", done.stdout.decode()) and b"would be refused" not in done.stdout
     assert b"kubectl -n tempo label configmap runtime app.kubernetes.io/name=tempo\n" in done.stdout
 
 

@@ -1,4 +1,7 @@
-"""What the webhook finally says of each finding's bad example in the manual. TEMPO_ADMISSION_UPDATE_CASES=1 renews the record."""
+"""What the webhook finally says of each finding's bad example in the manual.
+
+It says nothing of a finding that only `check` and `scan` can have. TEMPO_ADMISSION_UPDATE_CASES=1 renews the record.
+"""
 
 import contextlib
 import copy
@@ -9,9 +12,24 @@ from datetime import date
 from pathlib import Path
 
 import yaml
+from components import OTLP, component, config
 from guarded_cluster import GuardedCluster
 from reviews import review
-from support.objects import config_map, named, pod_of, tempo_version, with_labels, workload
+from rollouts import review_of
+from support.objects import (
+    TEMPO,
+    config_map,
+    named,
+    pod_of,
+    tempo_stack,
+    tempo_version,
+    with_args,
+    with_container,
+    with_labels,
+    with_pod,
+    with_spec,
+    workload,
+)
 
 ROOT = Path(__file__).parents[3]
 RECORD = ROOT / "tests/messages/webhook.out"
@@ -21,6 +39,11 @@ PAGES = [*KEYS, "annotation", "change", "configmap", "manifest", "service", "tem
 REVIEWED_KINDS = {"ConfigMap", "Secret", "Service", "Deployment", "StatefulSet", "TempoStack", "TempoMonolithic"}
 DATE = re.compile(r"\d{4}-\d\d-\d\d")
 EVERY_FILE = {"name": "example", "selector": {}, "key": "overrides.yaml", "format": "overrides"}
+VOLUMES = [{"name": "conf", "configMap": {"name": "tempo"}}, {"name": "data", "persistentVolumeClaim": {"claimName": "traces"}}]
+MOUNTS = [{"name": "conf", "mountPath": "/conf"}, {"name": "data", "mountPath": "/var/tempo"}]
+# The pod that an option of an example stands for.
+PODS = {"container": [], "volume": [with_pod(volumes=VOLUMES), with_container(volumeMounts=MOUNTS)],
+        "live-stores": [with_args("-target=live-store"), with_spec(replicas=5)]}
 
 
 @dataclass
@@ -45,6 +68,22 @@ class Scene:
     written: list = field(default_factory=list)
 
 
+# The manual's examples of these are for `check`, and the webhook shows them for other writes.
+OWN_SCENES = {
+    "config/closed-port": Scene(written=[config(OTLP), component("all", with_container(readinessProbe={"httpGet": {"port": 3100}}))],
+                                stored=[component("all") | {"status": {"replicas": 1, "readyReplicas": 1}}]),
+    "configmap/not-read": Scene(written=[workload(with_pod(volumes=[{"name": "conf", "secret": {"secretName": "tempo"}}]))]),
+    "manifest/unknown-field": Scene(written=[tempo_stack(with_spec(retension={}))]),
+    "manifest/version-differs": Scene(written=[workload(with_labels({"app.kubernetes.io/version": "2.9.0"}))]),
+    "manifest/user-configurable-limit": Scene(
+        {"extends": "recommended", "tenants": [{"name": "overrides", "limits": [{"path": "forwarders", "forbidden": True}]}]},
+        written=[config_map({"tempo.yaml": "overrides: {user_configurable_overrides: {enabled: true}}"})]),
+    "yaml/duplicate-key": Scene({"mode": "enforce", "tenants": [EVERY_FILE | {"format": "tenants"}]},
+                                written=[config_map({"overrides.yaml": "tenants: [{name: shop, name: mail}]"})]),
+    "yaml/encoding": Scene(written=[config_map({}) | {"binaryData": {"overrides.yaml": "/w=="}}]),
+}
+
+
 def bad_examples():
     for page in sorted(PAGES):
         for section in (ROOT / f"docs/findings/{page}.md").read_text().split("\n### ")[1:]:
@@ -64,8 +103,7 @@ def policy_keys(options):
 
 
 def declared_keys(options):
-    keys = {"backend": options.get("backend"), "secretNamespaces": options.get("secret-namespaces", "").split(),
-            "maxLifetimeDays": int(options.get("max-lifetime-days", 0))}
+    keys = {"secretNamespaces": options.get("secret-namespaces", "").split(), "maxLifetimeDays": int(options.get("max-lifetime-days", 0))}
     return {"declared": {key: value for key, value in keys.items() if value}}
 
 
@@ -92,8 +130,7 @@ def scene_of_file(example):
     if example.page == "declared":
         scene.policy = {"mode": "enforce", "tenants": [EVERY_FILE | {"key": "tenants.yaml", "format": "tenants"}]}
         scene.policy["tenants"][0] |= declared_keys(example.options)
-    if "container" in example.options:
-        scene.written.append(workload(named("pods"), tempo_version("3.0.3")))
+    scene.written += [workload(named("pods"), tempo_version("3.0.3"), *PODS[option]) for option in PODS.keys() & example.options.keys()]
     return scene
 
 
@@ -107,16 +144,32 @@ def earlier_workload(written, options):
     return stored
 
 
+def as_sent(tree):
+    """Returns the object for a review, or None if no webhook gets one."""
+    kind = tree.get("kind") if isinstance(tree, dict) else None
+    if kind == "AdmissionReview":
+        return as_sent({"apiVersion": "v1", "kind": "ConfigMap"} | tree["request"]["object"])
+    if kind == "Pod":
+        return workload(named("pods"), with_spec(template={"metadata": {"labels": TEMPO}, "spec": tree["spec"]}))
+    if kind not in REVIEWED_KINDS or "name" not in tree.get("metadata", {}):
+        return None
+    return tree | {"metadata": {"namespace": "tempo"} | tree["metadata"]}
+
+
 def scene_of_manifests(example):
     scene = Scene()
+    if "mode" in example.options:  # In audit mode, the writer would hear nothing.
+        scene.policy["mode"] = "warn"
     for document in example.documents:
-        tree = yaml.safe_load(document.replace("PADDING", "x" * int(example.options.get("padded-to", 0))))
+        try:
+            tree = yaml.safe_load(document.replace("PADDING", "x" * int(example.options.get("padded-to", 0))))
+        except yaml.YAMLError:  # No client could send it.
+            continue
         if document.startswith("# the rule\n"):
-            scene.policy = {"mode": example.options.get("mode", "enforce"), "services": [{"name": "example", "selector": {}} | tree]}
+            scene.policy = {"mode": "enforce", "services": [{"name": "example", "selector": {}} | tree]}
         elif document.startswith("# the policy\n"):
             scene.policy = {"mode": "enforce"} | tree | ({} if "extends" in tree else {"tenants": [EVERY_FILE]})
-        elif isinstance(tree, dict) and tree.get("kind") in REVIEWED_KINDS and "name" in tree.get("metadata", {}):
-            tree["metadata"].setdefault("namespace", "tempo")
+        elif tree := as_sent(tree):
             (scene.stored if document.startswith("# the object before\n") else scene.written).append(tree)
     if {"stored-checksum", "stored-mount"} & example.options.keys():
         scene.stored.append(earlier_workload(scene.written[-1], example.options))
@@ -130,20 +183,19 @@ def lines_of_answers(cluster, scene, example):
     for one in sorted(scene.written, key=lambda one: one["kind"] != "ConfigMap"):
         old = next((stored for stored in scene.stored if stored["kind"] == one["kind"]), None)
         operation = example.options.get("operation", "UPDATE" if old else "CREATE")
-        request = review(one, operation, old, userInfo={"username": example.options.get("user", "jane@example.com")})
-        group, _, version = one["apiVersion"].rpartition("/")
-        for part in ("kind", "resource"):
-            request["request"][part] |= {"group": group, "version": version}
+        user = {"username": example.options.get("user", "jane@example.com")}
         if operation == "DELETE":
-            request["request"] |= {"object": None, "oldObject": one}
+            request = review(None, operation, one)
+        else:
+            request = review_of(one, old) if "/" in one["apiVersion"] else review(one, operation, old, userInfo=user)
         phase = example.options.get("phase", "mutate" if one["kind"] == "Service" else "validate")
         answer = cluster.server.post(phase, request, cluster.connection).review
         if one["kind"] == "ConfigMap":
             cluster.store(one)
-        mark = "" if example.page in ("service", "annotation") else f"[{example.code}]"  # A Service's warning has no code.
+        mark = "" if example.page in ("service", "annotation") else example.code  # A Service's warning has no code.
         yield from (f"  warns: {line}" for line in answer.get("warnings", []) if mark in line)
         refusal = answer.get("status", {}).get("message", "")
-        yield from (f"  refuses: {line.strip()}" for line in refusal.splitlines() if f"[{example.code}]" in line)
+        yield from (f"  refuses: {line.strip()}" for line in refusal.splitlines() if example.code in line)
 
 
 def test_the_answers_are_as_recorded(certs, tmp_path_factory):
@@ -151,6 +203,7 @@ def test_the_answers_are_as_recorded(certs, tmp_path_factory):
     with contextlib.ExitStack() as servers:
         for example in bad_examples():
             scene = scene_of_file(example) if example.page in KEYS else scene_of_manifests(example)
+            scene = OWN_SCENES.get(example.code, scene)
             policy = yaml.safe_dump(scene.policy | policy_keys(example.options))
             if policy not in clusters:
                 clusters[policy] = servers.enter_context(GuardedCluster(certs, tmp_path_factory.mktemp("server"), policy))

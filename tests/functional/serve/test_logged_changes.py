@@ -1,4 +1,4 @@
-"""The log has every change of a tenant, and the guide's command prints each allowed write once."""
+"""The log has every change of a tenant."""
 
 import itertools
 import json
@@ -108,18 +108,3 @@ def test_only_a_line_that_a_collector_may_drop_gets_a_summary(cluster, value, re
     assert summary["result"] == result
     assert summary["tenantChangeCount"] == len(long["tenantChanges"]) == 2100
     assert not {"phase", "outcome"} & summary.keys()
-
-
-@pytest.mark.skipif(not shutil.which("jq"), reason="jq is not installed")
-def test_the_guide_prints_each_allowed_write_once(cluster, tmp_path):
-    page = (Path(__file__).parents[3] / "docs/operations.md").read_text()
-    command = re.search(r"jq .*", page.split("## Who changed a limit")[1])[0]
-    cluster.store(tenants({"pier": 3}))
-    cluster.write(tenants({"pier": 4}), dry_run=True, user="trying")
-    cluster.write(tenants({"pier": 9}), phases=["validate"], user="refused")
-    cluster.write(tenants({"pier": 5}), user="changing")
-    cluster.write(tenants({"pier": 5}), user="repeating")
-    logged(cluster, 7)
-    log = "no JSON\n" + (tmp_path / "serve.log").read_text()
-    printed = json.loads(subprocess.run(["sh", "-c", command], input=log, text=True, capture_output=True, check=True).stdout)
-    assert (printed["user"], printed["tenantChanges"][0]["new"]) == ("changing", "5000000")

@@ -6,6 +6,7 @@ import re
 import pytest
 import yaml
 from guarded_cluster import GuardedCluster
+from reviews import review
 from support.objects import config_map, with_labels
 from support.sequences.releases import Values, config_of, runtime_of
 
@@ -50,6 +51,32 @@ def test_the_number_in_the_hint_passes(cluster):
     for rate in (5, 9_000_000):
         refusal = cluster.write(tenants({"quay": GOOD | {"rate_limit_bytes": rate}})).refusal
         assert cluster.write(tenants({"quay": GOOD | {"rate_limit_bytes": int(re.search(r"Write (\d+)", refusal)[1])}})).is_allowed
+
+
+@pytest.mark.parametrize("text", ["span; Id", "it's; odd", "a' ; b", "what would"])
+def test_a_users_text_changes_only_itself_in_a_refusal(certs, tmp_path, text):
+    rule = {"name": "overrides", "limits": [{"path": "metrics_generator.trace_id_label_name", "pattern": "[a-z]+"}]}
+
+    def refusal(generator):
+        file = yaml.safe_dump({"overrides": {"quay": {"ingestion": GOOD, "metrics_generator": generator}}})
+        return cluster.write(tenants({}) | {"data": {"overrides.yaml": file}}).refusal.replace('"', "'")
+
+    with GuardedCluster(certs, tmp_path, yaml.safe_dump({"extends": "recommended", "tenants": [rule]})) as cluster:
+        assert refusal({"trace_id_label_name": text}) == refusal({"trace_id_label_name": "Q Q"}).replace("Q Q", text)
+        assert refusal({text: 1}) == refusal({"Q Q": 1}).replace("Q Q", text)
+
+
+def test_the_last_cause_counts_the_rest(cluster):
+    written = tenants({f"team-{number}": GOOD | {"rate_limit_bytes": 9_000_000} for number in range(63)})
+    causes = cluster.server.post("validate", review(written)).review["status"]["details"]["causes"]
+    assert f"{63 - len(causes)} more" in causes[-1]["message"]
+
+
+def test_no_warning_beside_a_refusal_says_that_the_write_passes(cluster):
+    too_fast = GOOD | {"rate_limit_bytes": 9_000_000}
+    cluster.store(tenants({"quay": too_fast, "mill": GOOD}))
+    (warning,) = cluster.write(tenants({"quay": too_fast, "mill": too_fast})).warnings
+    assert "quay" in warning and "this change" not in warning
 
 
 def test_a_lost_rate_names_the_contact(cluster):

@@ -132,7 +132,7 @@ def test_a_common_limit_that_breaks_the_policy_is_reported_and_fixed_once(tmp_pa
 
 
 def test_the_limits_are_judged_with_the_tempo_yaml_of_their_reader(tmp_path):
-    both(tmp_path, TEMPO.replace("overrides: {", "overrides: {defaults: {global: {max_bytes_per_trace: 7}}, "))
+    both(tmp_path, TEMPO.replace("overrides: {", "overrides: {defaults: {global: {max_bytes_per_trace: 7000}}, "))
     assert findings(tmp_path) == [("configmap/defaults-lost", "common:"), ("configmap/defaults-lost", "limits:")]
     assert "limits.common" in run("check", tmp_path).stdout.decode()
 

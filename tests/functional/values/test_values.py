@@ -26,7 +26,7 @@ def test_the_policy_chooses_the_version_for_a_part_of_tempo_yaml(policy, setting
     assert check_json("--values", "--policy", file, *flags, "-", stdin=COMPACTOR)[0] == code
 
 
-def rate(value, burst=", burst_size_bytes: 100"):
+def rate(value, burst=", burst_size_bytes: 9000"):
     return f"per_tenant_overrides:\n  a:\n    ingestion: {{rate_limit_bytes: {value}{burst}}}\n"
 
 
@@ -44,12 +44,12 @@ PORT = "tempo:\n  structuredConfig: {server: {http_listen_port: %s}}\n"
 
 
 @pytest.mark.parametrize(("texts", "hidden"), [
-    ([rate("many"), rate(1)], [(0, 3, "overrides/wrong-type")]),
-    (["per_tenant_overrides:\n  a:\n", rate(1)], [(0, 2, "overrides/null-tenant")]),
-    ([rate(1), rate("many", ""), rate(2)], [(1, 3, "overrides/wrong-type")]),
-    ([rate("many"), rate("more"), rate(2)], [(0, 3, "overrides/wrong-type"), (1, 3, "overrides/wrong-type")]),
+    ([rate("many"), rate(1000)], [(0, 3, "overrides/wrong-type")]),
+    (["per_tenant_overrides:\n  a:\n", rate(1000)], [(0, 2, "overrides/null-tenant")]),
+    ([rate(1000), rate("many", ""), rate(2000)], [(1, 3, "overrides/wrong-type")]),
+    ([rate("many"), rate("more"), rate(2000)], [(0, 3, "overrides/wrong-type"), (1, 3, "overrides/wrong-type")]),
     ([PORT % "http", PORT % 3200], [(0, 2, "config/wrong-type")]),
-    ([rate(1), rate(2)], []),
+    ([rate(1000), rate(2000)], []),
 ])
 def test_an_error_that_a_later_file_hides_is_a_warning(tmp_path, texts, hidden):
     assert merged(tmp_path, texts) == (0, [(file, line, "warning", code) for file, line, code in hidden])
@@ -63,4 +63,4 @@ def test_an_error_that_stays_is_reported_once(tmp_path):
 def test_an_overlay_may_rely_on_the_files_before_it(tmp_path, policy):
     file = policy("mode: enforce\ntenants: [{name: r, selector: {}, key: overrides.yaml, format: overrides, "
                   "limits: [{path: ingestion.burst_size_bytes, required: true}]}]\n")
-    assert merged(tmp_path, [rate(1), rate(2, ""), rate(3, "")], "--policy", file) == (0, [])
+    assert merged(tmp_path, [rate(1000), rate(2000, ""), rate(3000, "")], "--policy", file) == (0, [])

@@ -96,6 +96,7 @@ def test_a_pull_request_fails_if_its_chart_moves_the_probes(tmp_path, policy, ba
 TLS = {"http_tls_config": {"cert_file": "/pki/cert", "key_file": "/pki/key"}}
 LOOPBACK, PREFIX = {"http_listen_address": "127.0.0.1"}, {"http_path_prefix": "/traces"}
 INTERNAL = {"enable": True, "http_listen_port": 3101}
+EXPANDS = with_args("-config.expand-env=true")
 TCP = with_container(livenessProbe={"tcpSocket": {"port": 3200}})
 
 
@@ -110,8 +111,8 @@ def injected(answer="true"):
     ({"server": TLS}, [probing(3200, scheme="HTTPS")], "silent"),
     ({"server": TLS | PREFIX}, [TCP], "silent"),
     ({"server": {"http_tls_config": {"cert_file": "/pki/cert"}}}, [probing(3200)], "silent"),
-    ({"server": {"http_tls_config": {"cert": "${C}", "key": "${K}"}}}, [probing(3200), with_args("-config.expand-env")], "silent"),
-    ({"server": {"http_tls_config": "${TLS}"}}, [probing(3200, scheme="HTTPS"), with_args("-config.expand-env")], "silent"),
+    ({"server": {"http_tls_config": {"cert": "${C}", "key": "${K}"}}}, [probing(3200), EXPANDS], "silent"),
+    ({"server": {"http_tls_config": "${TLS}"}}, [probing(3200, scheme="HTTPS"), EXPANDS], "silent"),
     ({}, [probing(3200, scheme="HTTPS")], "refused"),
     ({"server": LOOPBACK}, [TCP], "refused"),
     ({"server": LOOPBACK}, [probing(3200), injected()], "warned"),
@@ -138,7 +139,7 @@ def test_a_probe_can_fail_on_an_open_port(cluster, tmp_path, settings, modifiers
 @pytest.mark.parametrize(("secured", "warns"), [(["readinessProbe"], True), (["readinessProbe", "livenessProbe"], False)])
 def test_the_charts_probes_do_not_follow_tls(tmp_path, secured, warns):
     values = {"tempo": {"structuredConfig": {"server": TLS}} | {key: {"httpGet": {"scheme": "HTTPS"}} for key in secured}}
-    assert len(found(tmp_path, CLOSED, flux("3.3.0", values=values))) == warns
+    assert len(found(tmp_path, CLOSED, flux("3.3.0", values=values | STORAGE | {"ingest": {"kafka": {"address": "kafka:9092"}}}))) == warns
 
 
 def test_a_component_is_told_of_its_own_probe(cluster):

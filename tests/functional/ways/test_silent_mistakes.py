@@ -53,7 +53,7 @@ def test_new_tenants_share_one_line_whose_values_end_the_warning(cluster):
         pasted[section][name] = int(value)
     assert pasted == {"ingestion": RATE | {"max_traces_per_user": 10_000}, "global": {"max_bytes_per_trace": 5_000_000}}
     cluster.store(tenants({}))
-    assert not cluster.write(tenants({"checkout": pasted})).warnings
+    assert not warnings_of(cluster, LIFTED, tenants({"checkout": pasted}))
 
 
 @pytest.mark.parametrize(("cap", "codes"), [(3000, ["configmap/defaults-lost"]), (0, [])])

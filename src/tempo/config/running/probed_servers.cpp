@@ -69,6 +69,8 @@ class ProbedServer {
 
   // A value with a variable counts as empty, which it may be.
   [[nodiscard]] std::string_view text_of(std::string_view field) const {
+    const auto node = reading_.node(path_of(field));
+    if (!node || node.is_null()) return {};
     const std::string_view text = reading_.text(path_of(field));
     return text.find("${") == std::string_view::npos ? text : "";
   }
