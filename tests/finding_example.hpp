@@ -61,7 +61,8 @@ inline std::string record_of(const std::vector<const FindingInfo*>& findings,
       record << found.code << (found.severity == Severity::error ? " error " : " warning ")
              << found.position.line << ':' << found.position.column
              << (found.path.empty() ? "" : " ") << found.path << "\n  " << found.message << '\n';
-      if (!found.hint.empty()) record << "  hint: " << found.hint << '\n';
+      if (const std::string hint = hint_with_reasons(found); !hint.empty())
+        record << "  hint: " << hint << '\n';
     }
   return record.str();
 }

@@ -10,7 +10,7 @@
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/check/annotation_removal.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -72,14 +72,6 @@ std::optional<policy::Finding> check_leftovers(const policy::Policy& policy,
                       removal_of_annotations(kubectl, {std::string(request.name)}, keys).text();
   finding.keys_to_remove = keys;
   return finding;
-}
-
-ShellCommand removal_of_annotations(ShellCommand kubectl, const std::vector<std::string>& services,
-                                    const std::vector<std::string>& keys) {
-  kubectl.add({"annotate", "service"});
-  for (const std::string& name : services) kubectl.add({name});
-  for (const std::string& key : keys) kubectl.add({key + '-'});
-  return kubectl;
 }
 
 }  // namespace tempo_admission::check

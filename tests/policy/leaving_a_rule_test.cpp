@@ -245,7 +245,7 @@ TEST(PackedTwin, MustHoldTheTenantsThatItIsReadInsteadOf) {
   EXPECT_THAT(codes(twins(good, empty), twins(good, "")), Contains("tenants/delete-protected"));
   EXPECT_THAT(codes(twins(empty, ""), twins(empty, good)), Contains("tenants/delete-protected"));
   EXPECT_THAT(codes(twins(other, good), twins(empty, good)),
-              ElementsAre("tenants/immutable-field"));
+              ElementsAre("tenants/immutable-field", "configmap/cap-lifted"));
   EXPECT_THAT(codes(twins(good, ""), twins(good, good)), IsEmpty());
 }
 

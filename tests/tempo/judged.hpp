@@ -28,7 +28,7 @@ inline Diagnostic finding(std::string_view text, std::string_view code,
 
 // A tenant "t" with rate limits, followed by the given lines of its mapping.
 inline std::string tenant_with(const std::string& lines) {
-  return "overrides:\n  t:\n    ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}\n    " +
+  return "overrides:\n  t:\n    ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}\n    " +
          lines + "\n";
 }
 

@@ -534,7 +534,7 @@ FINDING(manifest_memory_ballast, "manifest/memory-ballast", warning,
         "`-mem-ballast-size-mbs` is at least the memory limit: the container is killed under load",
         .is_about_pod = true, .is_about_container = true)
 FINDING(manifest_read_only_path, "manifest/read-only-path", fatal_start,
-        "`check`: a path that Tempo writes, and that no writable volume covers",
+        "a path that Tempo writes, and that no writable volume covers",
         .otherwise = "warning if Tempo may start without writing there")
 FINDING(manifest_client_port, "manifest/client-port", warning,
         "`check`: a client that names a port on which this Tempo is not reached")
@@ -545,7 +545,7 @@ FINDING(manifest_unlabelled_ring, "manifest/unlabelled-ring", warning,
 FINDING(manifest_not_headless, "manifest/not-headless", warning,
         "`check`: a Service with a cluster IP where Tempo must find each pod")
 FINDING(manifest_health_check, "manifest/health-check", warning,
-        "`check`: a health check that needs a tool, a shell or a flag which the image lacks",
+        "a health check that needs a tool, a shell or a flag which the image lacks",
         .is_about_pod = true, .is_about_container = true)
 FINDING(manifest_remote_write, "manifest/remote-write", warning,
         "`check`: the metrics-generator writes to a Prometheus that does not take it")

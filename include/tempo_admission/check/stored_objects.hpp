@@ -18,7 +18,6 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
-#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -259,10 +258,5 @@ class StoredObjects {
   policy::UsedSuppressions used_suppressions_{policy_, options_.now};
   StoredReport stored_;
 };
-
-// `kubectl` names the namespace already.
-[[nodiscard]] ShellCommand removal_of_annotations(ShellCommand kubectl,
-                                                  const std::vector<std::string>& services,
-                                                  const std::vector<std::string>& keys);
 
 }  // namespace tempo_admission::check

@@ -24,6 +24,7 @@
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/annotation_removal.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 

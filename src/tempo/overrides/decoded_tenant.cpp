@@ -30,6 +30,11 @@ bool is_paid_for(const Fault& fault) {
           fault.message.empty());
 }
 
+FieldLevel level_below(const FieldSpec& section, Format format) {
+  return format == Format::scoped && section.path.empty() ? FieldLevel::section_of_tenant
+                                                          : FieldLevel::other;
+}
+
 }  // namespace
 
 DecodedTenant::DecodedTenant(const OverridesSettings& settings, DecodedFile& file, Report& report)
@@ -144,10 +149,8 @@ void DecodedTenant::refuse_name(const FieldSpec& section, const Fault& fault, co
     return effort.spend(steps_of(cost), doing) ? unknown.words()
                                                : unexplained_field("unknown field");
   };
-  const bool is_section = format == Format::scoped && section.path.empty();
-  const bool is_mistake =
-      report_.add_unknown_field(*info, position_of(entry.key), path, words,
-                                is_section ? FieldLevel::section_of_tenant : FieldLevel::other);
+  const bool is_mistake = report_.add_unknown_field(*info, position_of(entry.key), path, words,
+                                                    level_below(section, format));
   if (!info->stops_tempo()) note_unknown(section, entry, is_mistake);
 }
 

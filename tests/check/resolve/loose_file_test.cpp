@@ -18,7 +18,7 @@ policy::Policy policy_with(const std::string& rules) {
 }
 
 const std::string tenant =
-    "overrides:\n  a: {ingestion: {rate_limit_bytes: 9, burst_size_bytes: 9}}\n";
+    "overrides:\n  a: {ingestion: {rate_limit_bytes: 9000, burst_size_bytes: 9000}}\n";
 
 CheckRun checked(const std::string& rules, const std::string& text, const std::string& space) {
   return check_texts(policy_with(rules), {.input = InputKind::overrides, .namespace_name = space},

@@ -25,8 +25,8 @@ CheckRun check(const std::string& values) {
 
 TEST(HelmValues, AreJudgedAsTheFileThatTheChartRenders) {
   const auto judged = check(
-      "per_tenant_overrides:\n  team-a:\n    ingestion:\n      rate_limit_bytes: 1\n"
-      "      burst_size_bytes: 1\n      max_trace: 5\n");
+      "per_tenant_overrides:\n  team-a:\n    ingestion:\n      rate_limit_bytes: 1000\n"
+      "      burst_size_bytes: 1000\n      max_trace: 5\n");
   ASSERT_EQ(judged.report.results.size(), 1U);
   const auto& result = judged.report.results.front();
   EXPECT_FALSE(result.allowed());

@@ -2,10 +2,6 @@
 
 import itertools
 import json
-import re
-import shutil
-import subprocess
-from pathlib import Path
 
 import pytest
 from guarded_cluster import GuardedCluster

@@ -25,7 +25,8 @@ def count_of(code, result):
 def test_a_tiny_size_is_reported_in_an_entry_and_in_the_defaults(tmp_path, path, size, warns):
     section, name = path.split(".")
     limits = CAPPED | {section: CAPPED[section] | {name: size}}
-    for written in tenants({"mail": limits}), config({"overrides": {"defaults": limits}}):
+    flat = {name if section == "global" else f"ingestion_{name}": size}
+    for written in tenants({"mail": limits}), config({"overrides": {"defaults": limits}}), config({"overrides": flat}):
         assert count_of("overrides/tiny-size", Policy(tmp_path, {}).result(written)) == warns
 
 

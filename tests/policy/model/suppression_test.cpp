@@ -54,7 +54,7 @@ tenants:
 // Two tenants whose metrics go elsewhere: one is meant by the policy.
 Decision decide_on(std::string_view rest, std::optional<std::chrono::sys_seconds> now) {
   const std::string tenant =
-      ": {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}, metrics_generator: "
+      ": {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}, metrics_generator: "
       "{remote_write_headers: {X-Scope-OrgID: all}}}\n";
   const auto body =
       create(overrides_map("overrides:\n  team-a" + tenant + std::string(rest))).dump();
@@ -76,7 +76,7 @@ TEST(Suppression, TakesAFindingOutOfTheDecisionAndCountsIt) {
 
 TEST(Suppression, LeavesOtherTenantsAndWhatStopsTempo) {
   const auto other = decide_on(
-      "  other: {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}, metrics_generator: "
+      "  other: {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}, metrics_generator: "
       "{remote_write_headers: {X-Scope-OrgID: all}}}\n",
       last_day);
   EXPECT_FALSE(other.allowed);
@@ -93,7 +93,7 @@ TEST(Suppression, CoversFindingsBeyondTheCap) {
   std::string file = "overrides:\n";
   for (int i = 0; i < 500; ++i)
     file += "  team-" + std::to_string(i) +
-            ": {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}, metrics_generator: "
+            ": {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}, metrics_generator: "
             "{remote_write_headers: {X-Scope-OrgID: all}}}\n";
   const auto body = create(overrides_map(file)).dump();
   admission::Admitter admitter;

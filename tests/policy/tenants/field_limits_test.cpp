@@ -185,7 +185,7 @@ TEST(Limits, HoldForWhatAMergeKeyBringsIn) {
 TEST(Limits, SayTheReasonAndPointAtTheValue) {
   const auto faults = check("path: ingestion.rate_limit_bytes, max: 1, reason: ask SRE",
                             "a: {ingestion: {rate_limit_bytes: 2}}");
-  EXPECT_EQ(faults.at(0).hint, "ask SRE");
+  EXPECT_EQ(hint_with_reasons(faults.at(0)), "ask SRE");
   EXPECT_EQ(faults.at(0).position, (Position{1, 47}));
 }
 
@@ -218,10 +218,10 @@ TEST(CheckLimits, NamesTheItemsOfAListThatAreNotAllowed) {
       check("path: metrics_generator.processors, allowed: [span-metrics]",
             "a: {metrics_generator: {processors: [span-metrics, host-info, service-graphs]}}");
   ASSERT_THAT(faults, testing::SizeIs(1));
-  EXPECT_EQ(
-      faults[0].message,
-      "metrics_generator.processors contains host-info, service-graphs, but the policy allows only "
-      "span-metrics");
+  EXPECT_EQ(faults[0].message,
+            "metrics_generator.processors contains 'host-info', 'service-graphs', but the policy "
+            "allows only "
+            "span-metrics");
 }
 
 std::string codes_with_environment(const std::string& limit, const std::string& tenants) {

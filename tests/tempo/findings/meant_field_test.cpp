@@ -34,9 +34,10 @@ std::string nested(const std::string& section, const std::string& inner) {
 
 // The other tenant shows the format.
 std::string file_with(const Place& place, const std::string& tenant) {
-  const std::string other = place.format == Format::legacy
-                                ? "{ingestion_rate_limit_bytes: 1, ingestion_burst_size_bytes: 1}"
-                                : "{ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}";
+  const std::string other =
+      place.format == Format::legacy
+          ? "{ingestion_rate_limit_bytes: 1000, ingestion_burst_size_bytes: 1000}"
+          : "{ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}";
   return "overrides:\n  other: " + other + "\n  t: {" + tenant + "}\n";
 }
 

@@ -24,7 +24,8 @@ OverridesSettings with_legacy(Version version) {
 }
 
 std::string flat(const std::string& field) {
-  return "overrides:\n  t:\n    ingestion_rate_limit_bytes: 1\n    ingestion_burst_size_bytes: 1\n"
+  return "overrides:\n  t:\n    ingestion_rate_limit_bytes: 1000\n    ingestion_burst_size_bytes: "
+         "1000\n"
          "    " +
          field + "\n";
 }
@@ -154,7 +155,7 @@ TEST(FatalValues, HaveThePathOfTheFormatThatTheFileIsWrittenIn) {
 
 TEST(FatalValues, AreSeenThroughAMergeKey) {
   const std::string text =
-      "overrides:\n  a: &a {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}, "
+      "overrides:\n  a: &a {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}, "
       "metrics_generator: {collection_interval: -1s}}\n  b: {<<: *a}\n";
   EXPECT_EQ(judge_overrides(text, {}).tempo_runs, false);
 }
@@ -162,7 +163,7 @@ TEST(FatalValues, AreSeenThroughAMergeKey) {
 TEST(FatalValues, AreNotSeenInAValueThatAMergeKeyDoesNotReach) {
   const std::string text =
       "overrides:\n  b:\n    <<: {metrics_generator: {collection_interval: -1s}}\n"
-      "    ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}\n"
+      "    ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}\n"
       "    metrics_generator: {collection_interval: 15s}\n";
   EXPECT_EQ(judge_overrides(text, {}).tempo_runs, true) << findings(text);
 }

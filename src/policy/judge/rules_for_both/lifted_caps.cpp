@@ -42,10 +42,11 @@ bool sets_above_zero(const tempo::Tenant& entry, std::string_view path) {
   return number != nullptr && *number > 0;
 }
 
-// A variable or a misspelled key may stand for the cap.
+// A variable or a misspelled key may stand for the cap, and a variable for a stored name.
 bool takes_spans_as_written(const tempo::Tenant& entry) {
-  return entry.placeholders.empty() && entry.mistaken_paths.empty() &&
-         sets_above_zero(entry, rate_path) && sets_above_zero(entry, burst_path);
+  return !entry.name_has_placeholder && entry.placeholders.empty() &&
+         entry.mistaken_paths.empty() && sets_above_zero(entry, rate_path) &&
+         sets_above_zero(entry, burst_path);
 }
 
 class LiftedCaps {

@@ -27,6 +27,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
@@ -117,6 +118,22 @@ std::pair<std::string, std::string> path_and_code_of(const Diagnostic& violation
           is_unlimited ? std::string(code::tenants_above_maximum.code) : violation.code};
 }
 
+// Takes a first entry, and the rate and the retention that its tenant has inherited so far.
+bool only_throttles(const tempo::Tenant& entry, const tempo::Setting& rate,
+                    const tempo::Setting& retention) {
+  const auto written = [&](std::string_view path) {
+    const tempo::Field* field = entry.field(path);
+    return field == nullptr || field->value.has_placeholder ? std::nullopt
+                                                            : number_in(field->value);
+  };
+  const auto new_rate = written(rate_path);
+  const bool is_stopped = new_rate == 0 || written(burst_path) == 0;
+  const bool is_slowed = new_rate && rate.is_known() &&
+                         lowers_quota(rate_path, static_cast<long double>(rate.number), *new_rate);
+  return (is_stopped || is_slowed) && retention.is_known() &&
+         written(retention_field) == static_cast<long double>(retention.number);
+}
+
 }  // namespace
 
 // A tenant that is too fast, or is not wanted at all, must not get more.
@@ -200,18 +217,7 @@ bool Improvements::is_first_throttle(std::string_view tenant, Mode mode) {
     if (!budget_.spend(steps_of(cost), comparing)) return false;
     inherited_ = read_inherited();
   }
-  const auto written = [&](std::string_view path) {
-    const tempo::Field* field = entries.after->field(path);
-    return field == nullptr || field->value.has_placeholder ? std::nullopt
-                                                            : number_in(field->value);
-  };
-  const auto& [rate, retention] = *inherited_;
-  const auto new_rate = written(rate_path);
-  const bool is_stopped = new_rate == 0 || written(burst_path) == 0;
-  const bool is_slowed = new_rate && rate.is_known() &&
-                         lowers_quota(rate_path, static_cast<long double>(rate.number), *new_rate);
-  return (is_stopped || is_slowed) && retention.is_known() &&
-         written(retention_field) == static_cast<long double>(retention.number);
+  return only_throttles(*entries.after, inherited_->rate, inherited_->retention);
 }
 
 bool Improvements::only_improves(std::string_view tenant, Mode mode) {

@@ -41,6 +41,8 @@ const std::vector<Ruled>& ruled_limits() {
       const auto check = rule == rules.end() ? nullptr : rule->check;
       if (check != nullptr || spec->type == FieldType::go_duration)
         found.push_back({spec, std::string(defaults_prefix) + std::string(spec->path), check});
+      if (check == check_size_in_bytes)
+        found.push_back({spec, "overrides.<legacy>." + std::string(spec->legacy_path), check});
     }
     return found;
   }();
@@ -50,7 +52,7 @@ const std::vector<Ruled>& ruled_limits() {
 }  // namespace
 
 void check_default_limits(const ConfigReading& reading) {
-  if (!reading.values().mentions(defaults_block)) return;
+  if (!reading.values().mentions("overrides")) return;
   OverridesSettings settings;
   settings.version = reading.version();
   for (const auto& [spec, name, check] : ruled_limits()) {
@@ -58,7 +60,8 @@ void check_default_limits(const ConfigReading& reading) {
     const auto value = node ? read_value(*spec, node) : std::nullopt;
     if (!value) continue;
     if (reading.settings().expand_env && (has_env_reference(node) || has_open_item(node))) continue;
-    const Path path{.name = name};
+    const std::string written_name = path_in_file(name);
+    const Path path{.name = written_name};
     const Reading field{settings, reading.report(), defaults_block, path, node, *value};
     if (is_bare_duration(*spec, node, *value)) check_number(*spec, field);
     if (check != nullptr) check(field);

@@ -61,7 +61,7 @@ Policy policy_with(const std::string& tempo, const std::string& rule = "") {
                                rule + "}]\n"));
 }
 
-constexpr auto rates = "ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}";
+constexpr auto rates = "ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}";
 const std::string good = std::string("overrides: {a: {") + rates + "}}\n";
 const std::string only_2 = std::string("overrides: {a: {") + rates +
                            ", metrics_generator: {processor: {local_blocks: {max_live_traces: "
@@ -174,7 +174,7 @@ TEST(UnknownVersion, CostsAnOrdinaryFileNothing) {
   std::string text = "overrides:\n";
   for (int i = 0; i < 9'000; ++i)
     text += "  team-" + std::to_string(i) +
-            ":\n    ingestion:\n      rate_limit_bytes: 1\n      burst_size_bytes: 1\n"
+            ":\n    ingestion:\n      rate_limit_bytes: 1000\n      burst_size_bytes: 1000\n"
             "      max_traces_per_user: 1\n    global:\n      max_bytes_per_trace: 5000000\n";
   EXPECT_TRUE(validate(policy_with("version: auto"), create(unlabelled(text))).allowed);
 }

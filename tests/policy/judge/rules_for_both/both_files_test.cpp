@@ -15,7 +15,7 @@ using testing::Not;
 
 constexpr const char* reads_tenants =
     "multitenancy_enabled: true\noverrides:\n  per_tenant_override_config: /conf/overrides.yaml\n";
-constexpr const char* rates = "ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}";
+constexpr const char* rates = "ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}";
 
 Decision judged(const std::string& config, const std::string& tenant) {
   return validate(
@@ -51,7 +51,7 @@ TEST(BothFiles, MustBeConnected) {
 
 TEST(BothFiles, SayWhatATenantDoesNotInherit) {
   const std::string defaults =
-      "  defaults:\n    ingestion: {rate_limit_bytes: 5, max_traces_per_user: 5}\n"
+      "  defaults:\n    ingestion: {rate_limit_bytes: 5000, max_traces_per_user: 5}\n"
       "    metrics_generator: {processors: [span-metrics], disable_collection: false}\n"
       "    compaction: {block_retention: 48h}\n    cost_attribution: {dimensions: {team: ''}}\n"
       "metrics_generator: {storage: {path: /wal, remote_write: [{url: "
@@ -82,7 +82,7 @@ TEST(BothFiles, OfAThousandTenantsAreJudgedToTheEnd) {
   std::string tenants;
   for (int i = 0; i < 1000; ++i) tenants += tenant("t" + std::to_string(i));
   std::string config = reads_tenants;
-  config += "  defaults: {global: {max_bytes_per_trace: 5}}\ndistributor:\n  receivers:\n";
+  config += "  defaults: {global: {max_bytes_per_trace: 5000}}\ndistributor:\n  receivers:\n";
   for (int i = 0; i < 1000; ++i)
     config +=
         "    otlp/" + std::to_string(i) + ": {protocols: {grpc: {endpoint: '0.0.0.0:4317'}}}\n";
@@ -117,8 +117,8 @@ TEST(BothFiles, MissOnlyAForwarderThatCannotBeThere) {
 }
 
 Json flat_tenants_beside(const std::string& config) {
-  return config_map(
-      {{"tempo.yaml", config}, {"overrides.yaml", "overrides: {a: {max_bytes_per_trace: 5}}\n"}});
+  return config_map({{"tempo.yaml", config},
+                     {"overrides.yaml", "overrides: {a: {max_bytes_per_trace: 5000}}\n"}});
 }
 
 const std::string legacy_on = std::string(reads_tenants) + "  enable_legacy_overrides: true\n";

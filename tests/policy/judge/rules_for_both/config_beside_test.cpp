@@ -25,9 +25,9 @@ std::string reads(const std::string& file) {
 }
 
 const std::string tenants =
-    "overrides:\n  team-a: {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}\n";
+    "overrides:\n  team-a: {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}\n";
 const std::string others =
-    "overrides:\n  team-b: {ingestion: {rate_limit_bytes: 9, burst_size_bytes: 9}}\n";
+    "overrides:\n  team-b: {ingestion: {rate_limit_bytes: 9000, burst_size_bytes: 9000}}\n";
 const std::string own = reads("/conf/overrides.yaml");
 const std::string evil = reads("/conf/evil.yaml");
 

@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   section: {<<: *limits, ingestions: {}}
   field: {<<: *limits, read: {unsafe_query_hint: true}}
   plural: {<<: *limits, forwarder: [kafka]}

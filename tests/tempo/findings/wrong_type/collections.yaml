@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   string-for-a-list: {<<: *limits, forwarders: otlp}
   strings-with-commas: {<<: *limits, forwarders: 'kafka, otlp'}
   empty-parts: {<<: *limits, forwarders: ', a b,'}

@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   words: {<<: *limits, compaction: {block_retention: 5 minutes}}
   fraction-of-hours: {<<: *limits, compaction: {block_retention: 1.5h}}
   fraction-of-days: {<<: *limits, compaction: {block_retention: 1.5d}}

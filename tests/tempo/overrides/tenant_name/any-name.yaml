@@ -1,5 +1,5 @@
 overrides:
-  global: {ingestion: &rates {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  global: {ingestion: &rates {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   storage: {ingestion: *rates, storage: {parquet_dedicated_columns: []}}
   default: {ingestion: *rates}
   defaults: {ingestion: *rates}

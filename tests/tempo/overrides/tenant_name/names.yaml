@@ -1,5 +1,5 @@
 overrides:
-  0xff: {ingestion: &rates {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  0xff: {ingestion: &rates {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   a b: {ingestion: *rates}
   work.json: {ingestion: *rates}
   .: {ingestion: *rates}

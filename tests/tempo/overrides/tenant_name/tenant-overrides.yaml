@@ -1,2 +1,2 @@
 overrides:
-  overrides: {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  overrides: {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}

@@ -1,3 +1,3 @@
 # judged for: 2.10
 overrides:
-  no-burst: {ingestion_rate_limit_bytes: 1}
+  no-burst: {ingestion_rate_limit_bytes: 1000}

@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   no-name: {<<: *limits, storage: {parquet_dedicated_columns: [{type: string, scope: span}]}}
   null-column: {<<: *limits, storage: {parquet_dedicated_columns: [~]}}
   type: {<<: *limits, storage: {parquet_dedicated_columns: [{name: a, type: float, scope: span}]}}

@@ -1,3 +1,3 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   lists-and-mappings: {<<: *limits, storage: {parquet_dedicated_columns: [{name: [a], type: {}, scope: [span]}]}}

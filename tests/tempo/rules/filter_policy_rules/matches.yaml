@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   empty: {<<: *limits, metrics_generator: {processor: {span_metrics: {filter_policies: [{}]}}}}
   null-policy: {<<: *limits, metrics_generator: {processor: {span_metrics: {filter_policies: [~]}}}}
   nothing-included: {<<: *limits, metrics_generator: {processor: {span_metrics: {filter_policies: [{include: {}}]}}}}

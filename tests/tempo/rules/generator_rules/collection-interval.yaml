@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   one-second-too-short: {<<: *limits, metrics_generator: {collection_interval: 14s}}
   shortest: {<<: *limits, metrics_generator: {collection_interval: 15s}}
   longest: {<<: *limits, metrics_generator: {collection_interval: 5m}}

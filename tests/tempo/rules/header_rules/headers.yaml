@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   password: {<<: *limits, metrics_generator: {remote_write_headers: {authorization: Basic abc}}}
   credential-as-name: {<<: *limits, metrics_generator: {remote_write_headers: {"Bearer abc": x}}}
   token: {<<: *limits, metrics_generator: {remote_write_headers: {X-Auth-Token: abc}}}

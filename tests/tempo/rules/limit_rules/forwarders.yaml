@@ -1,5 +1,5 @@
 # judged for: 3.0, with forwarders
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   known: {<<: *limits, forwarders: [kafka]}
   nearly: {<<: *limits, forwarders: [kafka, otpl]}

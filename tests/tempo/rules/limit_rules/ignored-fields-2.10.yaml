@@ -1,6 +1,6 @@
 # judged for: 2.10
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
-  strategy: {<<: *limits, ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1, rate_strategy: global}}
-  global-traces: {<<: *limits, ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1, max_global_traces_per_user: 5}}
-  no-global-traces: {<<: *limits, ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1, max_global_traces_per_user: 0}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
+  strategy: {<<: *limits, ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000, rate_strategy: global}}
+  global-traces: {<<: *limits, ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000, max_global_traces_per_user: 5}}
+  no-global-traces: {<<: *limits, ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000, max_global_traces_per_user: 0}}

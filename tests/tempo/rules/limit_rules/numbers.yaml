@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   negative: {<<: *limits, global: {max_bytes_per_trace: -1}}
   negative-duration: {<<: *limits, metrics_generator: {native_histogram_min_reset_duration: -30s}}
   workers: {<<: *limits, metrics_generator: {forwarder: {workers: -1}}}

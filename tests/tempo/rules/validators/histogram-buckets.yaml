@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   equal: {<<: *limits, metrics_generator: {processor: {span_metrics: {histogram_buckets: [1, 1]}}}}
   null-item: {<<: *limits, metrics_generator: {processor: {span_metrics: {histogram_buckets: [1, ~]}}}}
   falling: {<<: *limits, metrics_generator: {processor: {span_metrics: {histogram_buckets: [2, 1]}}}}

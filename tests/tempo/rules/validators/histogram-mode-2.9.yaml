@@ -1,5 +1,5 @@
 # judged for: 2.9
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   unknown: {<<: *limits, metrics_generator: {generate_native_histograms: x}}
   both: {<<: *limits, metrics_generator: {generate_native_histograms: both}}

@@ -1,5 +1,5 @@
 overrides:
-  "*": &limits {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}
+  "*": &limits {ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 1000}}
   wrong-case: {<<: *limits, metrics_generator: {generate_native_histograms: Classic}}
   empty: {<<: *limits, metrics_generator: {generate_native_histograms: ""}}
   classic: {<<: *limits, metrics_generator: {generate_native_histograms: classic}}
