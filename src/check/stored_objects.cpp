@@ -308,6 +308,7 @@ void StoredObjects::add_service(const Item& item) {
     kept.unlabelled = unlabelled_service(policy_, question_about(item), item.json);
   kept.with_managers = item.json;
   kept.service_labels = labels_as_json(request.object);
+  kept.different_values = different_values_among(decision.findings);
   kept.missing = missing_annotations(std::move(decision.findings), request, options_.tempo.kubectl);
 }
 
@@ -400,6 +401,7 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
   for (CheckResult& result : run.report.results) {
     place_in_object(result);
     const Kept& kept = objects[result.file];
+    reword_by_author(kept.different_values, result);
     if (kept.missing) {
       std::erase_if(result.findings, [](const ReportedFinding& found) {
         return is_about_missing_annotation(found.finding);

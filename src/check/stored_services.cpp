@@ -11,6 +11,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/annotation_removal.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -48,6 +49,25 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
   all.what.hint = "an empty patch adds them:\n" + patch.add_assignment("--patch", "[]").text();
   all.step = {.start = 0, .needs_webhook = true};
   return all;
+}
+
+std::vector<policy::Finding> different_values_among(const std::vector<policy::Finding>& findings) {
+  std::vector<policy::Finding> different;
+  for (const policy::Finding& finding : findings)
+    if (finding.what.code == code::service_different_value.code) different.push_back(finding);
+  return different;
+}
+
+void reword_by_author(const std::vector<policy::Finding>& different_values, CheckResult& result) {
+  for (const policy::Finding& known : different_values)
+    for (ReportedFinding& found : result.findings) {
+      policy::Finding& finding = found.finding;
+      if (finding.what.code != known.what.code || finding.what.path != known.what.path ||
+          finding.rule != known.rule)
+        continue;
+      finding.what.hint = known.what.hint;
+      finding.step = known.step;
+    }
 }
 
 // The webhook writes its record again if it still needs one.

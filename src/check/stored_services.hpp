@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -19,6 +20,12 @@ namespace tempo_admission::check {
 [[nodiscard]] std::optional<policy::Finding> missing_annotations(
     std::vector<policy::Finding> findings, const kube::AdmissionRequest& service,
     const ShellCommand& kubectl);
+
+// Only managedFields show that a different value is the webhook's own, and the check of a namespace
+// does not have them. So a finding gets the hint of the one that was made with them.
+[[nodiscard]] std::vector<policy::Finding> different_values_among(
+    const std::vector<policy::Finding>& findings);
+void reword_by_author(const std::vector<policy::Finding>& different_values, CheckResult& result);
 
 // scan/leftover-annotation. The Service must have its managedFields.
 [[nodiscard]] std::optional<policy::Finding> check_leftovers(const policy::Policy& policy,

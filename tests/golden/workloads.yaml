@@ -54,25 +54,25 @@ a creation on a typo:
 a file in a Secret:
   default:
     warnings:
-    - 'pier-compactor: The policy would no longer check the tempo.yaml, now in the Secret ''pier''. Set secrets: true in the policy''s rule ''config'' [manifest/leaves-policy]'
+    - 'pier-compactor: The policy would no longer check the tempo.yaml, now in the Secret ''pier''. Set secrets: true in the policy''s rule ''config''. [manifest/leaves-policy]'
     - 'pier-compactor: The retention of some tenants would change. Traces may be lost. To keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
     - 'pier-compactor: The retention of tenants without overrides would change. Traces may be lost. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
     - 'pier-compactor: The tenants'' overrides may change. Traces may be lost. Check that no tenant gets a shorter retention. [change/not-known]'
   default, dry run:
     warnings:
-    - 'pier-compactor: The policy would no longer check the tempo.yaml, now in the Secret ''pier''. Set secrets: true in the policy''s rule ''config'' [manifest/leaves-policy]'
+    - 'pier-compactor: The policy would no longer check the tempo.yaml, now in the Secret ''pier''. Set secrets: true in the policy''s rule ''config''. [manifest/leaves-policy]'
     - 'pier-compactor: The retention of some tenants would change. Traces may be lost. To keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
     - 'pier-compactor: The retention of tenants without overrides would change. Traces may be lost. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
     - 'pier-compactor: The tenants'' overrides may change. Traces may be lost. Check that no tenant gets a shorter retention. [change/not-known]'
   recommended:
     warnings:
-    - 'pier-compactor: The policy would no longer check the tempo.yaml, now in the Secret ''pier''. Set secrets: true in the policy''s rule ''config'' [manifest/leaves-policy]'
+    - 'pier-compactor: The policy would no longer check the tempo.yaml, now in the Secret ''pier''. Set secrets: true in the policy''s rule ''config''. [manifest/leaves-policy]'
     - 'pier-compactor: The retention of some tenants would change. Traces may be lost. To keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
     - 'pier-compactor: The retention of tenants without overrides would change. Traces may be lost. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
     - 'pier-compactor: The tenants'' overrides may change. Traces may be lost. Check that no tenant gets a shorter retention. [change/not-known]'
   recommended, dry run:
     warnings:
-    - 'pier-compactor: The policy would no longer check the tempo.yaml, now in the Secret ''pier''. Set secrets: true in the policy''s rule ''config'' [manifest/leaves-policy]'
+    - 'pier-compactor: The policy would no longer check the tempo.yaml, now in the Secret ''pier''. Set secrets: true in the policy''s rule ''config''. [manifest/leaves-policy]'
 a longer retention in a variable:
   default: {}
   default, dry run: {}

@@ -185,6 +185,7 @@ class StoredObjects {
     std::string service_labels = {};              // as JSON; empty for other kinds
     std::string pod_labels = {};                  // the same of a workload's pods
     std::optional<policy::Finding> missing = {};  // the annotations that a Service lacks
+    std::vector<policy::Finding> different_values = {};
     std::optional<policy::Finding> leftovers = {};
     std::optional<Diagnostic> unguarded = {};  // of a workload
     std::optional<UnselectedService> unlabelled = {};

@@ -193,6 +193,7 @@ Finding unapplied_addition(ServiceWrite& write, const Addition& addition, const 
     if (!write.is_only_inspected() || !is_added_in_updates(claim))
       return with_repair(std::move(finding), write, claim, addition.value);
     finding.what.hint = "scan --annotate updates it";
+    finding.step = Step{.start = 0, .needs_webhook = true};
     return finding;
   }
   const char* complaint = claim.is_enforced() ? " is missing" : " is missing and would be added";

@@ -64,7 +64,8 @@ def test_the_verdict_and_the_violators_come_first_and_each_violation_is_there_on
     assert "May I enforce?\nNo\nNot ready in tempo-prod: edits would be refused." in page.text
     assert next(iter(page.rows)) == "violations" and "Tempo 'tempo' in tempo-prod" in page.text
     mobile, shop = page.rows["violations"]
-    assert mobile[0] == "tenant mobile edits would be refused" and "trace size unlimited above the cap of 10MB retention 14d cap 30d" in mobile[1]
+    assert mobile[0] == "tenant mobile edits would be refused"
+    assert "trace size unlimited above the cap of 10MB retention 14d cap 30d" in mobile[1]
     assert shop[1].startswith("rate per distributor 60 MB/s above the cap of 50MB") and len(shop) == 3
     assert page.text.count("tenants/unlimited") == page.text.count("mobile") == 1
     assert "prometheus.io/port=3200" in page.rows["services"][1][2]

@@ -72,7 +72,7 @@ def test_the_last_cause_counts_the_rest(cluster):
     assert f"{63 - len(causes)} more" in causes[-1]["message"]
 
 
-def test_no_warning_beside_a_refusal_says_that_the_write_passes(cluster):
+def test_beside_a_refusal_an_old_violation_says_nothing_of_this_change(cluster):
     too_fast = GOOD | {"rate_limit_bytes": 9_000_000}
     cluster.store(tenants({"quay": too_fast, "mill": GOOD}))
     (warning,) = cluster.write(tenants({"quay": too_fast, "mill": too_fast})).warnings

@@ -16,7 +16,7 @@ def at_aws(host):
 @pytest.mark.parametrize(("chart", "wrong", "repair", "severity", "words"), [
     (SINGLE_2, {"replicas": 2}, {"replicas": 1}, "warning", "2 replicas"),
     (PARTS_2, at_aws("spans.s3"), at_aws("s3"), "warning", "starts with the bucket"),
-    *((PARTS_2, GOOD | {"multitenancyEnabled": True, "per_tenant_overrides.a.global.max_bytes_per_trace": 1,
+    *((PARTS_2, GOOD | {"multitenancyEnabled": True, "per_tenant_overrides.a.global.max_bytes_per_trace": 1000,
                       f"{holder}.global.max_bytes_per_trace": LARGE},
        dict.fromkeys(["server.grpc_server_max_recv_msg_size", "server.grpc_server_max_send_msg_size",
                       "querier.config.frontend_worker.grpc_client_config.max_send_msg_size"], 2 * LARGE), "warning", "message size")
@@ -31,7 +31,8 @@ def at_aws(host):
     (PARTS_2, {"querier.extraArgs": {"log.level": "warn"}}, {"querier.extraArgs": ["-log.level=warn"]}, "error", "must be a list"),
     (SINGLE_2, {"podAnnotations": ["a: b"]}, {"podAnnotations": []}, "error", "must be a mapping"),
     (SINGLE_2, {"extraVolumes": "data"}, {"extraVolumes": {}}, "error", "must be a list"),
-    (("tempo", "1.10.3"), {"tempo.overrides.defaults.global.max_bytes_per_trace": 1}, {"tempo.overrides": None}, "warning", "a tenant"),
+    (("tempo", "1.10.3"), {"tempo.overrides.defaults.global.max_bytes_per_trace": 1000}, {"tempo.overrides": None},
+     "warning", "a tenant"),
     (SINGLE_2, {"tempo.extraArgs": ["-log.level=warn"]}, {"tempo.extraArgs": {"log.level": "warn"}}, "error", "the flag -0")])
 def test_a_mistake_is_one_finding_and_its_twin_none(tmp_path, chart, wrong, repair, severity, words):
     found = found_in(tmp_path, {"a.yaml": by_flux(chart, wrong)})

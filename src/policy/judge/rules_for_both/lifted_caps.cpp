@@ -26,7 +26,9 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 

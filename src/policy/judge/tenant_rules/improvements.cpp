@@ -10,6 +10,7 @@
 
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/files/files_of_write.hpp"
+#include "policy/judge/files/readings.hpp"
 #include "policy/judge/tenant_rules/binding_limits.hpp"
 #include "policy/model/limit_value.hpp"
 #include "policy/model/object_filter.hpp"

@@ -20,6 +20,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
 
