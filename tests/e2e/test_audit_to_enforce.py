@@ -66,7 +66,9 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
     install_with_helm(reader, installation)
     installation.run_pods()
 
-    assert report().endswith(shown_output("Get the report"))
+    # The page scans the whole cluster, which has the objects of other tests here.
+    of_whole_cluster, notes_on_scope = re.subn(rf"  Only {PROD}.* were scanned.*\n", "", report())
+    assert notes_on_scope == 1 and of_whole_cluster.endswith(shown_output("Get the report"))
     reader.type(shell_blocks(AUDIT["Share the report"])[0].replace(">", " ".join([*ONLY_OURS, ">"])))
     assert "The webhook answers the API server." in (reader.folder / "report.html").read_text()
     for heading in ("Policy reports", "Annotating existing Services"):
