@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <iterator>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -201,8 +202,13 @@ Lines obstacles_to_restart(const check::CheckReport& report) {
 void Outages::add(const check::CheckReport& report) {
   for (const CheckResult& result : report.results) {
     std::map<std::string, std::vector<const ReportedFinding*>> by_code;
+    // Running pods keep their last good file, so one that Tempo does not load causes no outage.
+    std::set<std::string_view> unloaded_keys;
     for (const ReportedFinding& found : result.findings)
-      if (found.finding.what.impact == Impact::outage && !check::fails_new_pods(found))
+      if (check::prevents_restart(found)) unloaded_keys.insert(found.finding.key);
+    for (const ReportedFinding& found : result.findings)
+      if (found.finding.what.impact == Impact::outage && !check::fails_new_pods(found) &&
+          !unloaded_keys.contains(found.finding.key))
         by_code[found.finding.what.code].push_back(&found);
     for (const auto& [finding_code, alike] : by_code)
       causes_.push_back("Outage in " + name_of_source(result, *alike.front()) + ": " +

@@ -99,6 +99,11 @@ def test_a_report_leads_with_an_outage_and_keeps_its_exit_code(tmp_path, form, w
     assert words in broken.stdout and words not in healthy.stdout and broken.returncode == 0
 
 
+def test_the_verdict_names_no_outage_in_a_file_that_tempo_does_not_load(tmp_path):
+    report = run(tmp_path, installation((RATES, "compaction: {block_retenton: 48h}")), ".", "--format=markdown").stdout
+    assert "overrides/no-rate-limit" in report and "cannot restart" in report and "Outage in" not in report
+
+
 def test_a_file_for_tempo_2_gets_one_warning(tmp_path):
     files = {"tempo.yaml": OLD + "ingester: {trace_idle_period: 20s}\n"}
     report = run(tmp_path, files, ".").stdout
