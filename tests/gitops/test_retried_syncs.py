@@ -33,7 +33,7 @@ def assert_rolls_with_the_retry(cluster, folder, sync, takes_one_commit):
         assert generations() == {2}
         sync([*cut, confirmation])
         if not takes_one_commit:
-            assert "with GitOps, run only the part before the |" in sync([*cut, confirmation])
+            assert "With GitOps, run only the part before the |" in sync([*cut, confirmation])
             assert sync([*longer, confirmation]) is None
         assert sync([*cut, confirmation]) is None
         assert generations() == {3}

@@ -204,7 +204,9 @@ def test_a_retired_webhook_misleads_no_scan_and_can_be_removed(deployer, folder)
     needed, before = deployer.names(), scanned()
     deployer.reach(narrowed, PROTECTED)
     deployer.reach(narrowed, {})
-    assert deployer.names() > needed and scanned() == before and " ready\n" in before
+    assert deployer.names() > needed and scanned() == before
+    # No process stands behind kwok's pods, and that is all that the guarded namespace lacks.
+    assert " not ready: the webhook does not answer\n" in before
     deployer.remove()
     deployer.reach(narrowed, {})
     assert deployer.names() == needed
