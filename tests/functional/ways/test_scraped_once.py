@@ -52,6 +52,8 @@ def follow(hint, objects):
         annotations[found[1]] = found[2]
     elif hint.startswith(f"remove {SCRAPE}"):
         del annotations[SCRAPE]
+    elif hint.startswith("narrow the selector of PodMonitor"):
+        one["spec"]["selector"]["matchLabels"]["example.com/monitored"] = "true"
     else:
         assert hint.startswith(f"remove {kind}")
         objects.remove(one)
