@@ -46,6 +46,19 @@ def test_an_update_that_lifts_a_built_in_cap_is_reported(tmp_path, stored, writt
     assert count_of(LIFTED, result) == warns
 
 
+@pytest.mark.parametrize(("severity", "findings"), [("warning", 0), ("error", 1)])
+def test_the_operators_label_spares_a_warning_and_lifts_no_error(tmp_path, severity, findings):
+    written = tenants({"mail": PLAIN}, with_labels({"app.kubernetes.io/managed-by": "tempo-operator"}))
+    assert count_of(LIFTED, Policy(tmp_path, {"severity": {LIFTED: severity}}).result(written, tenants({}))) == findings
+
+
+@pytest.mark.parametrize("count", [10, 4000])
+def test_excused_tenants_hide_no_lifted_cap(tmp_path, count):
+    written = tenants({f"lab-{n}": {"ingestion": dict(RATE)} for n in range(count)} | {"mail": PLAIN})
+    suppressions = [{"code": LIFTED, "tenants": [*(f"*-test-{n}-*" for n in range(50)), "lab-*"], "reason": "experiments"}]
+    assert Policy(tmp_path, {"severity": {LIFTED: "error"}, "suppressions": suppressions}).refusals(written, tenants({}))
+
+
 def test_new_tenants_share_one_line_whose_values_end_the_warning(cluster):
     cluster.store(tenants({}))
     (warning,) = warnings_of(cluster, LIFTED, tenants({"checkout": PLAIN, "payments": PLAIN}))

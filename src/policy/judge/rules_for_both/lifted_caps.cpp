@@ -4,7 +4,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -21,6 +20,7 @@
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/quotas.hpp"
+#include "policy/tenants/tenant_changes.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -31,6 +31,7 @@
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -51,6 +52,10 @@ bool takes_spans_as_written(const tempo::Tenant& entry) {
          sets_above_zero(entry, burst_path);
 }
 
+bool is_raised_to_error(const ConfigMapUnderRule& config_map) {
+  return config_map.findings.collector().is_error(code::configmap_cap_lifted);
+}
+
 class LiftedCaps {
  public:
   LiftedCaps(ConfigMapUnderRule& config_map, const TempoFile& stored, const TempoFile& written)
@@ -69,18 +74,25 @@ class LiftedCaps {
                             steps_of(instructions_per_entry +
                                      config_map_.findings.collector().instructions()),
                         "comparing the tenants"))
-        return;
+        return give_up(effort);
       warn(entry, caps);
     }
   }
 
  private:
+  // An error must not hide behind other tenants.
+  void give_up(const Effort& effort) {
+    if (is_raised_to_error(config_map_))
+      config_map_.findings.note(written_.text->key, yaml::too_costly(effort, {}));
+    else
+      config_map_.findings.leave_rest();
+  }
+
   // Returns the stored entry that applied to the tenant, or null if the defaults did. Most updates
   // keep the order of the entries.
   const tempo::Tenant* earlier_entry(std::string_view name, std::size_t index) {
     if (index < stored_.size() && stored_[index].name == name) return &stored_[index];
-    if (stored_by_name_.empty())
-      for (const tempo::Tenant& entry : stored_) stored_by_name_.emplace(entry.name, &entry);
+    if (stored_by_name_.empty()) stored_by_name_ = by_name(stored_);
     auto found = stored_by_name_.find(name);
     if (found == stored_by_name_.end()) found = stored_by_name_.find("*");
     return found == stored_by_name_.end() ? nullptr : found->second;
@@ -139,7 +151,7 @@ class LiftedCaps {
   ConfigMapUnderRule& config_map_;
   const std::vector<tempo::Tenant>& stored_;
   const TempoFile& written_;
-  std::map<std::string_view, const tempo::Tenant*> stored_by_name_;
+  TenantsByName stored_by_name_;
   // These three are read when the first tenant needs them.
   std::optional<tempo::EffectiveConfig> config_;
   bool has_one_tenant_ = false;
@@ -153,8 +165,11 @@ void warn_of_lifted_caps(FilesOfWrite& files) {
   if (config_map == nullptr || !config_map->was_selected || !config_map->is_selected ||
       config_map->review.is_of_copy)
     return;
-  // The operator's resources cannot give a tenant a trace size that Tempo loads.
-  if (config_map->request.object.labels().find("app.kubernetes.io/managed-by") == "tempo-operator")
+  // The operator's resources cannot give a tenant a trace size that Tempo loads. But any writer
+  // can set its label, so that lifts no error.
+  if (config_map->request.object.labels().find("app.kubernetes.io/managed-by") ==
+          "tempo-operator" &&
+      !is_raised_to_error(*config_map))
     return;
   const TempoFile stored = files.in_object(TextFormat::overrides, Side::stored);
   const TempoFile written = files.in_object(TextFormat::overrides, Side::written);
