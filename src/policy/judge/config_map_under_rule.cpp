@@ -73,8 +73,9 @@ void ConfigMapUnderRule::choose_versions() {
   findings.note(rule.keys.front(), std::move(what), evidence_if(is_old, Evidence::no_worse));
 }
 
-bool ConfigMapUnderRule::had_overrides_api() const {
-  return was_selected && has_overrides_api(*this, Side::stored);
+bool ConfigMapUnderRule::may_have_had_overrides_api() const {
+  return was_selected && (has_overrides_api(*this, Side::stored) ||
+                          files.counterpart(*this, Side::stored).is_unreadable());
 }
 
 std::vector<Limit> ConfigMapUnderRule::limits_here(std::vector<Limit> limits) const {

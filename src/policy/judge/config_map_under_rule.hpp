@@ -126,8 +126,9 @@ struct ConfigMapUnderRule {
   [[nodiscard]] std::vector<Limit> limits_in(Mode mode) const;
   // The same without the limits on a field that the new object's Tempo lacks.
   [[nodiscard]] std::vector<Limit> tenant_limits_in(Mode mode) const;
-  // Whether Tempo's API for overrides was on before this write.
-  [[nodiscard]] bool had_overrides_api() const;
+  // Whether Tempo's API for overrides was on before this write. With an unreadable tempo.yaml, the
+  // pods still run on an earlier one, which is not known.
+  [[nodiscard]] bool may_have_had_overrides_api() const;
   // The paths of the limits on fields that the stored object's Tempo lacks.
   [[nodiscard]] std::vector<std::string_view> newly_limited_fields() const;
   // For the limits in a lower mode than the rule's, which must not use up what the others need.

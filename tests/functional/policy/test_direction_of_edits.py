@@ -108,12 +108,21 @@ def test_a_first_entry_may_throttle_with_the_inherited_retention(certs, tmp_path
     assert answer.annotations.get("excused", "").startswith("improvement") == is_allowed
 
 
-@pytest.mark.parametrize("was_on", [False, True])
-def test_a_missing_cap_on_series_is_old_only_if_the_api_for_overrides_was_on(tmp_path, was_on):
-    def release(is_on, series):
-        api = {"enabled": is_on, "client": {"backend": "gcs", "gcs": {"bucket_name": "limits"}}}
-        return config_map({"tempo.yaml": tempo_yaml(user_configurable_overrides=api, defaults=entry({SERIES: series})),
-                           "overrides.yaml": yaml.safe_dump({"overrides": {"mail": entry({RATE: 1, BURST: 1})}})}, RELEASE)
+def release_without_series(has_api, default_series=1, mistake=""):
+    api = {"enabled": has_api, "client": {"backend": "gcs", "gcs": {"bucket_name": "limits"}}}
+    return config_map({"tempo.yaml": tempo_yaml(user_configurable_overrides=api, defaults=entry({SERIES: default_series})) + mistake,
+                       "overrides.yaml": yaml.safe_dump({"overrides": {"mail": entry({RATE: 1, BURST: 1})}})}, RELEASE)
 
-    refusals = Policy(tmp_path, capped({SERIES: 2})).refusals(release(True, 1), release(was_on, 2))
+
+@pytest.mark.parametrize(("was_on", "mistake"), [(False, ""), (True, ""), (True, "servr: {}"), (True, "server: [")])
+def test_a_missing_cap_on_series_is_old_only_if_the_api_for_overrides_was_on(tmp_path, was_on, mistake):
+    stored = release_without_series(was_on, default_series=2, mistake=mistake)
+    refusals = Policy(tmp_path, capped({SERIES: 2})).refusals(release_without_series(has_api=True), stored)
     assert refusals == (set() if was_on else {"tenants/unlimited"})
+
+
+def test_a_rollback_may_turn_the_api_for_overrides_on_again(certs, tmp_path):
+    with guarded(certs, tmp_path, capped({SERIES: 2})) as cluster:
+        cluster.store(release_without_series(has_api=True))
+        assert cluster.write(release_without_series(has_api=False)).is_allowed
+        assert cluster.write(release_without_series(has_api=True)).refusal == ""

@@ -242,8 +242,8 @@ class OverridesJudge {
   // Turning on Tempo's API for overrides gives unchanged tenants a new violation.
   bool is_caused_by_new_api(const Diagnostic& problem) {
     if (problem.detail != Detail::may_gain_processors) return false;
-    if (!had_overrides_api_.has_value()) had_overrides_api_ = config_map_.had_overrides_api();
-    return !*had_overrides_api_;
+    if (!is_api_new_.has_value()) is_api_new_ = !config_map_.may_have_had_overrides_api();
+    return *is_api_new_;
   }
 
   EvidenceSet evidence_of_age(const Diagnostic& problem, const tempo::Tenant* tenant,
@@ -333,7 +333,7 @@ class OverridesJudge {
   ConfigMapUnderRule& config_map_;
   std::set<const tempo::Tenant*> lost_rates_;  // of the current file, and not reported yet
   std::optional<Improvements> improvements_;   // of the current file
-  std::optional<bool> had_overrides_api_;
+  std::optional<bool> is_api_new_;
   TenantFindings& findings_ = config_map_.findings;
   TempoVerdict& verdict_ = config_map_.verdict;
   Readings& after_ = config_map_.readings.after;
