@@ -133,8 +133,9 @@ std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object
   if (!manifest) return std::nullopt;
   auto facts = examine_workload_manifest(*manifest);
   if (facts.declared.containers.size() > max_containers) return std::nullopt;
+  const bool may_get_sidecar = asks_for_sidecar(object);
   for (Container& container : facts.declared.containers)
-    container.reader.process.may_get_sidecar = asks_for_sidecar(object);
+    container.reader.process.may_get_sidecar = may_get_sidecar;
   return Workload{std::move(facts)};
 }
 

@@ -134,6 +134,8 @@ def test_a_probe_can_fail_on_an_open_port(cluster, tmp_path, settings, modifiers
     assert answer.is_allowed or all(advice in answer.refusal.lower() for advice in ("roll back", "retry"))
     (tmp_path / "files").mkdir()
     assert len(found(tmp_path / "files", CLOSED, config(OTLP | settings), updated)) == (outcome != "silent")
+    if outcome == "refused":
+        assert not warnings_of(cluster, CLOSED, config(OTLP), component("all", probing(3200))), "the rollback passes"
 
 
 @pytest.mark.parametrize(("secured", "warns"), [(["readinessProbe"], True), (["readinessProbe", "livenessProbe"], False)])

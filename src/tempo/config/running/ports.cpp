@@ -307,7 +307,7 @@ class PortCheck {
   void check_http_port(const ExposedPort& port, const TempoContainer& container) const {
     if (!is_usual_http_port(port.number) || probed_in_vain_.contains(port.number)) return;
     const bool has_flag = container.may_set(http_port_flag);
-    const auto http = port_of(container, http_port_flag, http_port_path);
+    const auto http = port_of(container, http_port_flag, http_port_path, reading_);
     if (!http || http == port.number || is_used_otherwise(port.number)) return;
     const auto wanted = std::to_string(port.number);
     const bool has_other_way = std::ranges::count(container.ports, *http, &ExposedPort::number) > 0;
@@ -320,18 +320,11 @@ class PortCheck {
               report_);
   }
 
-  // nullopt if a variable decides.
-  [[nodiscard]] std::optional<std::int64_t> port_of(const TempoContainer& container,
-                                                    std::string_view flag,
-                                                    std::string_view path) const {
-    return container.may_set(flag) ? port_in(container.value_of(flag)) : reading_.number(path);
-  }
-
   // A receiver whose endpoint is not known is not taken to have one of the HTTP server's usual
   // ports.
   [[nodiscard]] bool may_listen_on(std::int64_t port, const TempoContainer& container) const {
     const auto may_be = [&](std::string_view flag, std::string_view path) {
-      return port_of(container, flag, path).value_or(port) == port;
+      return port_of(container, flag, path, reading_).value_or(port) == port;
     };
     const bool may_receive =
         !knows_receivers_ && runs(container, "distributor", reading_) && !is_usual_http_port(port);
@@ -350,7 +343,7 @@ class PortCheck {
   }
 
   void report_closed_port(const ProbedPort& port, const TempoContainer& container) const {
-    const auto http = port_of(container, http_port_flag, http_port_path).value_or(0);
+    const auto http = port_of(container, http_port_flag, http_port_path, reading_).value_or(0);
     const auto asked = std::to_string(port.number);
     const bool is_tempos = port.is_declared || port.number == 3100 || port.number == 3200;
     Message words = about_probe(

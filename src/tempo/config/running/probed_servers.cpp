@@ -96,9 +96,7 @@ std::optional<ProbeFault> fault_of_probe(const ProbedPort& port, const TempoCont
                                          const StartReport& report) {
   if (container.has_own_image) return std::nullopt;
   const ConfigReading& reading = report.reading();
-  const auto http_port = container.may_set(http_port_flag)
-                             ? port_in(container.value_of(http_port_flag))
-                             : reading.number(http_port_path);
+  const auto http_port = port_of(container, http_port_flag, http_port_path, reading);
   const bool is_internal = report.scene().has_internal_server() &&
                            reading.number("internal_server.http_listen_port") == port.number;
   if (!is_internal && http_port != port.number) return std::nullopt;

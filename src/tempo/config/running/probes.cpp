@@ -55,8 +55,7 @@ std::vector<std::string> first_command_of_script(const std::vector<std::string>&
 
 // Where Tempo answers HTTP; empty if a variable decides.
 std::string http_port_in(const TempoContainer& container, const ConfigReading& reading) {
-  const auto port = container.may_set(http_port_flag) ? port_in(container.value_of(http_port_flag))
-                                                      : reading.number(http_port_path);
+  const auto port = port_of(container, http_port_flag, http_port_path, reading);
   return port ? std::to_string(*port) : std::string();
 }
 

@@ -1,7 +1,9 @@
 #include "tempo/config/running/running_rule.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -13,6 +15,7 @@
 #include "tempo/findings/report.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/message_size.hpp"
 #include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
@@ -33,6 +36,11 @@ bool knows_all_parts(const ConfigReading& reading) {
   }
   return targets.contains("distributor") &&
          (targets.contains("ingester") || targets.contains("live-store"));
+}
+
+std::optional<std::int64_t> port_of(const TempoContainer& container, std::string_view flag,
+                                    std::string_view path, const ConfigReading& reading) {
+  return container.may_set(flag) ? port_in(container.value_of(flag)) : reading.number(path);
 }
 
 bool may_have_flag(std::string_view flag, const ConfigReading& reading) {

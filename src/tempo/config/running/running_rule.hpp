@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -67,6 +68,11 @@ void check_variables(yaml::GoNode root, const ConfigReading& reading);
                                                           Version version);
 // True if some container may have this flag.
 [[nodiscard]] bool may_have_flag(std::string_view flag, const ConfigReading& reading);
+// Returns the port that the container's flag sets, or else the field at `path`. It is nullopt if a
+// variable decides.
+[[nodiscard]] std::optional<std::int64_t> port_of(const TempoContainer& container,
+                                                  std::string_view flag, std::string_view path,
+                                                  const ConfigReading& reading);
 // "Deployment 'a'", "Deployment 'a' and 2 more". There must be a name.
 [[nodiscard]] std::string first_and_more(const std::vector<std::string_view>& names);
 
