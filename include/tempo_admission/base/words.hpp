@@ -41,6 +41,11 @@ template <class Words>
   return mark + std::string(text) + mark;
 }
 
+// For a user's text, which may have apostrophes.
+[[nodiscard]] inline std::string in_fitting_quotes(std::string_view text) {
+  return in_quotes(text, text.find('\'') == std::string_view::npos ? '\'' : '"');
+}
+
 inline void add_once(std::vector<std::string>& words, std::string word) {
   if (!is_one_of(word, words)) words.push_back(std::move(word));
 }

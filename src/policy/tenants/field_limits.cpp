@@ -55,6 +55,17 @@ std::partial_ordering sign_of(const tempo::FieldValue& value) {
   return number ? *number <=> 0.0L : std::partial_ordering::unordered;
 }
 
+const std::vector<std::string>* list_in(const tempo::FieldValue& value) {
+  return std::get_if<std::vector<std::string>>(&value.value);
+}
+
+// Numbers, switches and the placeholder for a secret need no quotation marks.
+std::string shown(const tempo::FieldValue& value) {
+  const auto* text = std::get_if<std::string>(&value.value);
+  return text != nullptr && *text == value.text && !value.secret ? in_fitting_quotes(*text)
+                                                                 : value.text;
+}
+
 // `allowed` and `forbidden` are such lists.
 struct ValueList {
   const std::vector<tempo::FieldValue>& values;
@@ -65,8 +76,14 @@ struct ValueList {
     return values.empty() || std::ranges::any_of(values, is_it) == has_good_values;
   }
   [[nodiscard]] std::string demand() const {
-    return (has_good_values ? "the policy allows only " : "the policy forbids ") +
-           joined(texts_of_values(values));
+    std::vector<std::string> texts;
+    for (const tempo::FieldValue& value : values) {
+      if (list_in(value) == nullptr || value.secret)
+        texts.push_back(shown(value));
+      else
+        for (const std::string& item : *list_in(value)) texts.push_back(in_fitting_quotes(item));
+    }
+    return (has_good_values ? "the policy allows only " : "the policy forbids ") + joined(texts);
   }
 };
 
@@ -105,26 +122,12 @@ void check_range(const Limit& limit, const tempo::FieldValue& value, Complaints&
                      "is " + beside(*limit.max) + but_at_most(*limit.max));
 }
 
-const std::vector<std::string>* list_in(const tempo::FieldValue& value) {
-  return std::get_if<std::vector<std::string>>(&value.value);
-}
-
-std::string quoted_whole(std::string_view text) {
-  return in_quotes(text, text.find('\'') == std::string_view::npos ? '\'' : '"');
-}
-
-// Numbers, switches and the placeholder for a secret need no quotation marks.
-std::string shown(const tempo::FieldValue& value) {
-  const auto* text = std::get_if<std::string>(&value.value);
-  return text != nullptr && *text == value.text && !value.secret ? quoted_whole(*text) : value.text;
-}
-
 // "contains 'x', 'y'": the items of the list that are not good; empty if all are.
 template <class IsGood>
 std::string bad_items(const tempo::FieldValue& list, const IsGood& is_good) {
   std::string bad;
   for (const auto& item : *list_in(list))
-    if (!is_good(item)) bad += (bad.empty() ? "contains " : ", ") + quoted_whole(item);
+    if (!is_good(item)) bad += (bad.empty() ? "contains " : ", ") + in_fitting_quotes(item);
   return bad.empty() || !list.secret ? bad : "is " + list.text;
 }
 
@@ -154,9 +157,9 @@ void check_pattern(const re2::RE2& pattern, const tempo::FieldValue& value, Comp
   else if (!fits(text ? *text : value.text))
     wrong = value.has_placeholder && !value.secret ? "has ${...}" : "is " + shown(value);
   if (!wrong.empty())
-    out.emplace_back(
-        &code::tenants_pattern_mismatch,
-        wrong + ", which does not match the policy's pattern " + quoted_whole(pattern.pattern()));
+    out.emplace_back(&code::tenants_pattern_mismatch,
+                     wrong + ", which does not match the policy's pattern " +
+                         in_fitting_quotes(pattern.pattern()));
 }
 
 // No bound holds for a value from the environment; a pattern is about the text as written. A 0 that

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -24,8 +25,7 @@ std::string quoted_excerpt(std::string_view text) {
     clean.pop_back();
   if (cut && !clean.empty() && (static_cast<unsigned char>(clean.back()) & 0x80U) != 0)
     clean.pop_back();
-  const char mark = clean.find('\'') == std::string::npos ? '\'' : '"';
-  return mark + clean + (cut ? "..." : "") + mark;
+  return in_fitting_quotes(clean + (cut ? "..." : ""));
 }
 
 std::string quoted_or_redacted(std::string_view text) {

@@ -220,8 +220,7 @@ TEST(CheckLimits, NamesTheItemsOfAListThatAreNotAllowed) {
   ASSERT_THAT(faults, testing::SizeIs(1));
   EXPECT_EQ(faults[0].message,
             "metrics_generator.processors contains 'host-info', 'service-graphs', but the policy "
-            "allows only "
-            "span-metrics");
+            "allows only 'span-metrics'");
 }
 
 std::string codes_with_environment(const std::string& limit, const std::string& tenants) {

@@ -119,8 +119,8 @@ TEST(ConfigLimits, JudgeWhatTempoHolds) {
   EXPECT_THAT(
       broken(validate(enforced(limits), create(config("internal_server: {enable: true}\n")))),
       ElementsAre(
-          "storage.trace.backend: storage.trace.backend is not set, but the policy allows only s3, "
-          "gcs",
+          "storage.trace.backend: storage.trace.backend is not set, but the policy allows only "
+          "'s3', 'gcs'",
           "multitenancy_enabled: multitenancy_enabled is false (the default), but the policy "
           "allows "
           "only true",
