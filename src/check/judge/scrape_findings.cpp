@@ -52,13 +52,15 @@ enum class NeededElsewhere : bool { no, yes };
 
 // Following the advice must end only the scrape by `target`, and leave that by `other`.
 std::string how_to_drop(const ScrapeTarget& target, const ScrapeTarget& other,
-                        NeededElsewhere needed) {
+                        const ScrapeObject& owner, NeededElsewhere needed) {
   const std::string source = title_of_object(*target.source);
   if (target.by == By::pod_annotations)
     return "remove prometheus.io/scrape from the pods of " + source;
   if (target.is_by_monitor())
     return needed == NeededElsewhere::yes
-               ? "narrow the selector of " + source + ", so that it leaves out these pods"
+               ? "narrow the selector of " + source + ", so that it leaves out " +
+                     (target.service != nullptr ? title_of_object(*target.service)
+                                                : "the pods of " + title_of_object(owner))
                : "remove " + source + ", or narrow its selector";
   const auto is_from_shared_value = [](const ScrapeTarget& scrape) {
     return scrape.by == By::service_annotations &&
@@ -238,13 +240,14 @@ class ScrapeChecker {
 
   // The hint spares what other pods depend on.
   [[nodiscard]] Diagnostic second_scrape_beside(const ScrapeTarget& first,
-                                                const ScrapeTarget& second) const {
+                                                const ScrapeTarget& second,
+                                                const ScrapeObject& owner) const {
     if (first.source == second.source) return second_scrape_by_one_monitor(first, second);
     if (!needed_.contains(second.source))
-      return second_scrape(first, second, how_to_drop(second, first, NeededElsewhere::no));
+      return second_scrape(first, second, how_to_drop(second, first, owner, NeededElsewhere::no));
     const auto needed =
         needed_.count(first.source) > 1 ? NeededElsewhere::yes : NeededElsewhere::no;
-    return second_scrape(first, second, how_to_drop(first, second, needed));
+    return second_scrape(first, second, how_to_drop(first, second, owner, needed));
   }
 
   void note_second_scrapes(const ScrapedPods& pods) {
@@ -252,7 +255,8 @@ class ScrapeChecker {
       const ScrapeTarget& first = *std::ranges::find_if(pods.targets, [&](const ScrapeTarget& one) {
         return one.port == target.port && one.path == target.path;
       });
-      if (&first != &target) note(target, *pods.owner, second_scrape_beside(first, target));
+      if (&first != &target)
+        note(target, *pods.owner, second_scrape_beside(first, target, *pods.owner));
     }
   }
 

@@ -53,6 +53,8 @@ def follow(hint, objects):
     elif hint.startswith(f"remove {SCRAPE}"):
         del annotations[SCRAPE]
     elif hint.startswith("narrow the selector of PodMonitor"):
+        left_out = hint.partition("the pods of Deployment ")[2]
+        assert left_out in [other["metadata"]["name"] for other in objects if other["kind"] == "Deployment"]
         one["spec"]["selector"]["matchLabels"]["example.com/monitored"] = "true"
     else:
         assert hint.startswith(f"remove {kind}")
