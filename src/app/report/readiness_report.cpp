@@ -5,9 +5,10 @@
 #include <chrono>
 #include <cstddef>
 #include <functional>
-#include <ranges>
+#include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/command.hpp"
@@ -85,25 +86,28 @@ std::vector<WriteRow> rows_by_cause(const RecentWrites& writes) {
   const auto waits = [](const RecentWrites::Group& group) {
     return group.code == code::manifest_config_not_stored.code;
   };
+  const auto writer_of = [](const RecentWrites::Group& group) {
+    return std::array<std::string_view, 3>{group.namespace_name, group.user, group.reason};
+  };
   std::vector<WriteRow> rows;
-  for (const auto& [group, tally] : writes.groups)
-    if (!waits(group)) rows.push_back({group, tally});
+  std::map<std::array<std::string_view, 3>, std::vector<std::size_t>> causes_by_writer;
+  for (const auto& [group, tally] : writes.groups) {
+    if (waits(group)) continue;
+    if (group.kind == "ConfigMap") causes_by_writer[writer_of(group)].push_back(rows.size());
+    rows.push_back({group, tally});
+  }
   for (const auto& [group, tally] : writes.groups) {
     if (!waits(group)) continue;
-    const WriteRow workload{group, tally};
-    auto causes = rows | std::views::filter([&](const WriteRow& row) {
-                    return (row.group.kind == "ConfigMap" || waits(row.group)) &&
-                           row.group.namespace_name == workload.group.namespace_name &&
-                           row.group.user == workload.group.user &&
-                           row.group.reason == workload.group.reason;
-                  });
-    const auto cause = std::ranges::min_element(causes, {}, [&](const WriteRow& row) {
-      return std::chrono::abs(row.tally.last - workload.tally.last);
-    });
-    if (cause == causes.end())
-      rows.push_back(workload);
-    else
-      ++cause->waiting_workloads;
+    std::vector<std::size_t>& causes = causes_by_writer[writer_of(group)];
+    if (causes.empty()) {
+      causes.push_back(rows.size());
+      rows.push_back({group, tally});
+      continue;
+    }
+    const auto distance = [&rows, last = tally.last](std::size_t row) {
+      return std::chrono::abs(rows[row].tally.last - last);
+    };
+    ++rows[std::ranges::min(causes, {}, distance)].waiting_workloads;
   }
   return rows;
 }
