@@ -42,7 +42,7 @@ constexpr auto case_words = std::to_array<CaseWords>({
      "remove http_listen_address"},
     {Detail::probes_prefixed_path,
      "a probe's path is not found below http_path_prefix, so new pods fail",
-     "remove it; http_api_prefix can prefix Tempo's API"},
+     "replace it with the top-level http_api_prefix"},
     {Detail::probes_sidecar,
      "Tempo does not answer a probe, so new pods fail unless a sidecar does",
      "suppress this if one does"},

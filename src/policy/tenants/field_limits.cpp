@@ -78,10 +78,11 @@ struct ValueList {
   [[nodiscard]] std::string demand() const {
     std::vector<std::string> texts;
     for (const tempo::FieldValue& value : values) {
-      if (list_in(value) == nullptr || value.secret)
+      const auto* items = list_in(value);
+      if (items == nullptr || items->empty() || value.secret)
         texts.push_back(shown(value));
       else
-        for (const std::string& item : *list_in(value)) texts.push_back(in_fitting_quotes(item));
+        for (const std::string& item : *items) texts.push_back(in_fitting_quotes(item));
     }
     return (has_good_values ? "the policy allows only " : "the policy forbids ") + joined(texts);
   }

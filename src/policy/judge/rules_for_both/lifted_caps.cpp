@@ -56,6 +56,13 @@ bool is_raised_to_error(const ConfigMapUnderRule& config_map) {
   return config_map.findings.collector().is_error(code::configmap_cap_lifted);
 }
 
+// The operator's resources cannot give a tenant a trace size that Tempo loads. But any writer can
+// set its label, so that lifts no error.
+bool is_spared_as_operators(const ConfigMapUnderRule& config_map) {
+  const auto manager = config_map.request.object.labels().find("app.kubernetes.io/managed-by");
+  return manager == "tempo-operator" && !is_raised_to_error(config_map);
+}
+
 class LiftedCaps {
  public:
   LiftedCaps(ConfigMapUnderRule& config_map, const TempoFile& stored, const TempoFile& written)
@@ -165,12 +172,7 @@ void warn_of_lifted_caps(FilesOfWrite& files) {
   if (config_map == nullptr || !config_map->was_selected || !config_map->is_selected ||
       config_map->review.is_of_copy)
     return;
-  // The operator's resources cannot give a tenant a trace size that Tempo loads. But any writer
-  // can set its label, so that lifts no error.
-  if (config_map->request.object.labels().find("app.kubernetes.io/managed-by") ==
-          "tempo-operator" &&
-      !is_raised_to_error(*config_map))
-    return;
+  if (is_spared_as_operators(*config_map)) return;
   const TempoFile stored = files.in_object(TextFormat::overrides, Side::stored);
   const TempoFile written = files.in_object(TextFormat::overrides, Side::written);
   if (written.text == nullptr || stored.has_same_text(written) || !written.is_usable()) return;
