@@ -33,6 +33,16 @@ tenants: [{name: team-a}]
 access_policies: [{name: write-a, realms: [{tenant: team-a}], scopes: [traces:write]}]
 tokens: [{name: collector, access_policy: write-a, status: active}, {name: taken, access_policy: write-a, status: active}]
 """
+OWN_POLICY = """
+apiVersion: tempo-admission.io/v1alpha1
+kind: Policy
+extends: default
+tenants:
+- name: overrides
+  limits:
+  - {path: ingestion.rate_limit_bytes, max: 50MB}
+  - {path: ingestion.rate_limit_bytes, max: 90MB, tenants: [shop], until: 2099-01-01, reason: a sale}
+"""
 PROBES = ("/livez", "/readyz", "/metrics")
 PROVISION_MESSAGES = ("action", "finding", "problem", "everything is as declared", "not everything is as declared")
 JSON_TYPES = {str: "string", bool: "boolean", int: "number", float: "number", list: "array", dict: "object"}
@@ -151,6 +161,8 @@ def scanned(folder):
         done = api.scan("--format=json")
         yield f"exit scan with an error: {done.returncode}"
         yield from json_fields("json scan ", json.loads(done.stdout))
+        (folder / "own-policy.yaml").write_text(OWN_POLICY)
+        yield from json_fields("json scan ", json.loads(api.scan("--format=json", f"--policy={folder / 'own-policy.yaml'}").stdout))
         with Scanner(api, folder / "scan.log") as scanner:
             yield from (f"route of scan GET {path}" for path in PROBES if scanner.get(path).status == 200)
             yield from metrics(scanner.get("/metrics").bytes.decode())
