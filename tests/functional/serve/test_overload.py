@@ -149,6 +149,7 @@ def test_case_062_as_many_connections_as_the_descriptors_allow(serve):
 
 SIEGE_SECONDS = draws(6, 10)
 CALLERS = 50
+CALL_SECONDS = 120  # No call may time out, however slow the machine is.
 
 
 # What takes longest of all known shapes (`make bench`), and one that spends the budget.
@@ -166,7 +167,7 @@ def besiege(server, name, over):
     """Statuses of costly reviews, one after the other."""
     statuses = set()
     while not over.is_set():
-        answer = server.post("validate", worst(name))
+        answer = server.post("validate", worst(name), seconds=CALL_SECONDS)
         statuses.add(answer.status)
         if answer.status == 503:
             over.wait(int(answer.headers["retry-after"]))
@@ -175,7 +176,7 @@ def besiege(server, name, over):
 
 def test_costly_reviews_in_parallel_leave_services_answered_and_readiness_alone(serve):
     """That a Service waits for one costly review only is shown without a clock, in tests/server/http/turns_test.cpp."""
-    server = serve()
+    server = serve(*(f"--{stage}-timeout={CALL_SECONDS}s" for stage in ("handshake", "header", "body", "write")))
     for name in COSTLY:
         worst(name)  # so that the callers do not spend the siege on writing them
     small, over = review(service()), threading.Event()
@@ -184,15 +185,13 @@ def test_costly_reviews_in_parallel_leave_services_answered_and_readiness_alone(
         siege = [callers.submit(besiege, server, COSTLY[n % len(COSTLY)], over) for n in range(CALLERS)]
         end = time.monotonic() + SIEGE_SECONDS
         while time.monotonic() < end:
-            statuses.add(server.post("mutate", small).status)
+            statuses.add(server.post("mutate", small, seconds=CALL_SECONDS).status)
             ready.add(server.get("/readyz").status)
             time.sleep(0.05)
         over.set()
         besieged = set().union(*(caller.result() for caller in siege))
     assert statuses <= {200, 503} and 200 in statuses
-    if is_sanitized():  # A costly review can then outlast its call, and the 5 s after which a worker counts as stuck.
-        besieged.discard(504)
-    else:
+    if not is_sanitized():  # A sanitized review can outlast the 5 s after which a worker counts as stuck.
         assert ready == {200}
     assert besieged <= {200, 503} and 200 in besieged
     assert not server.exited()
