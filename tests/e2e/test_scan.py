@@ -102,6 +102,8 @@ def test_the_pod_of_the_chart_serves_gauges_and_writes_events_while_its_token_ro
     def described():
         return cluster.kubectl("describe", "configmap", "runtime", "--namespace", namespace).stdout
 
+    # The scanner writes five Events a second, so those about other tests' objects would hold up the next scan.
+    arguments += ["--namespace", namespace]
     with Scanner(release.folder / "scan.log", *arguments, *flags[:2], f"--kube-token-file={account / 'token'}") as scanner:
         wait_until(lambda: "401 Unauthorized" in scanner.process.output(), "a scan to fail")
         assert "tempo_admission_scan_complete 0" in scanner.gauges()
