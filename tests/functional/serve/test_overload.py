@@ -149,7 +149,7 @@ def test_case_062_as_many_connections_as_the_descriptors_allow(serve):
 
 SIEGE_SECONDS = draws(6, 10)
 CALLERS = 50
-CALL_SECONDS = 120  # No call may time out, however slow the machine is.
+CALL_SECONDS = 120  # This is far above what a call takes, so that none times out on a slow machine.
 
 
 # What takes longest of all known shapes (`make bench`), and one that spends the budget.
