@@ -52,9 +52,17 @@ def targets_in(build_dir: Path) -> list[Batch]:
     return list(targets.values())
 
 
-def library_of(file: Path) -> tuple[str, ...]:
-    """Returns the folder with the library's sources, such as src/yaml or tests/yaml."""
-    return ("src", *file.parent.parts[2:3]) if file.parts[0] == "include" else file.parent.parts[:2]
+def library_of(file: Path) -> Path | None:
+    """Returns the folder with the library's sources, such as src/yaml or tests/yaml.
+
+    A file such as tests/table.hpp has none: it serves many targets, whose flags differ.
+    """
+    match file.parent.parts:
+        case ("include", _, name, *_):
+            return Path("src", name)
+        case (top, name, *_):
+            return Path(top, name)
+    return None
 
 
 def source_batches(targets: list[Batch], files: list[Path]) -> Iterator[Batch]:
@@ -65,13 +73,13 @@ def source_batches(targets: list[Batch], files: list[Path]) -> Iterator[Batch]:
 
 def header_batches(targets: list[Batch], files: list[Path]) -> Iterator[Batch]:
     """Headers stay apart from sources, because the check of names overlooks a name once a macro has used it."""
-    flags_by_library = {library_of(source): target.flags for target in reversed(targets) for source in target.files}
     headers_by_library = defaultdict(list)
     for file in files:
-        if file.suffix == ".hpp" and library_of(file) in flags_by_library:
-            headers_by_library[library_of(file)].append(file)
+        if file.suffix == ".hpp" and (library := library_of(file)):
+            headers_by_library[library].append(file)
     for library, headers in headers_by_library.items():
-        yield Batch(flags_by_library[library], headers)
+        if first_target := next((target for target in targets if library in map(library_of, target.files)), None):
+            yield Batch(first_target.flags, headers)
 
 
 @dataclass

@@ -84,14 +84,17 @@ class InProject(InFolder):
         self.write("bin/clang-tidy-19", f'#!/bin/sh\n[ "$1" != --version ] || exec echo {version}\n'
                    f'echo "$*" >>runs\nexec {shutil.which("clang-tidy-19")} "$@"\n')
 
-    def findings(self, files, *options):
-        """Writes and lints the files. Returns pairs of a file and a check."""
+    def write_sources(self, files):
         for name, text in files.items():
             self.write(name, text)
         compiler = f"c++ -std=c++20 -Wshadow -isystem {self.folder}/system"
         self.write("build/compile_commands.json", json.dumps([
             {"directory": str(self.folder), "file": str(source), "command": f"{compiler} -o {source.parent}.dir/a.o -c {source}"}
-            for source in sorted(self.folder.glob("src/*/*.cpp"))]))
+            for source in sorted(self.folder.glob("src/**/*.cpp"))]))
+
+    def findings(self, files, *options):
+        """Writes and lints the files. Returns pairs of a file and a check."""
+        self.write_sources(files)
         self.write("runs", "")
         done = self.call(sys.executable, ROOT / "scripts/tidy.py", *options, "build", *files)
         found = set(re.findall(r"(?m)(src/\S+):\d+:\d+: error: .*\[([\w-]+)\S*]$", done.stdout))
@@ -124,6 +127,11 @@ class Batches(InProject):
         names = ("src/a/b.cpp", "src/a/c.cpp", "src/a/b.hpp", "include/tempo_admission/a/c.hpp")
         self.assertEqual(set(), self.findings(dict.fromkeys(names, "")))
         self.assertEqual(2, len(self.runs_with_most_checks()))
+
+    def test_headers_outside_a_library_are_not_tried_as_a_batch(self):
+        files = {"src/a.cpp": "", "src/b.hpp": "", "src/c.hpp": BAD_NAME}
+        self.assertEqual({("src/c.hpp", "readability-identifier-naming")}, self.findings(files))
+        self.assertEqual(len(files), len(self.runs()))
 
     def test_a_file_that_is_not_given_is_spared_unless_the_filter_has_it(self):
         self.write("src/a/old.cpp", BAD_NAME)
