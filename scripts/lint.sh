@@ -3,7 +3,7 @@
 # Usage: scripts/lint.sh BUILD_DIR [--full | --changed | --shipped | --all]
 #   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, ruff and mypy on those
 #                      that scripts/lint-spared.txt does not list. clang-tidy skips a file that has passed on this machine
-#   --full             the same, but clang-tidy skips nothing, because a header can break a file that has not changed
+#   --full             the same, but it first forgets what has passed, because a header can break a file that has not changed
 #   --changed          the same, but clang-tidy on what differs from HEAD and on the sources that include such a header
 #   --shipped          only clang-tidy, on all of src/
 #   --all              only clang-tidy, on the tests and benchmarks too
@@ -25,10 +25,10 @@ main() {
         step mypy "$(grep '\.py$' <<<"$new" | grep -v '^tests/')" \
             .venv/bin/mypy --strict --follow-imports=silent --no-error-summary --cache-dir="$build_dir/mypy"
     fi
+    if [[ $scope == --full ]]; then rm -rf "$stamp_folder"; fi
     case $scope in
         # A new header is checked as a file of its own, so that the old headers it includes need not be.
-        --new) tidy "$(grep -E '\.[ch]pp$' <<<"$new")" --more-checks=misc-include-cleaner --stamps="$stamp_folder" ;;
-        --full) tidy "$(grep -E '\.[ch]pp$' <<<"$new")" --more-checks=misc-include-cleaner ;;
+        --new | --full) tidy "$(grep -E '\.[ch]pp$' <<<"$new")" --more-checks=misc-include-cleaner --stamps="$stamp_folder" ;;
         # These report findings in included headers, which no stamp covers.
         --changed) tidy "$(changed_sources | compiled)" --header-filter='/(src|include)/' ;;
         --shipped) tidy "$(files 'src/*.cpp')" --header-filter='/(src|include)/' ;;

@@ -172,5 +172,35 @@ class Stamps(InProject):
             self.assertEqual(set(self.FILES), self.linted(self.FILES, self.STAMPED))
 
 
+class FullLint(InProject):
+    """Runs scripts/lint.sh, which owns the folder of stamps. Git sees only src/, so the other linters have no files."""
+
+    def setUp(self):
+        super().setUp()
+        for script in ("scripts/lint.sh", "scripts/new-files.sh", "scripts/tidy.py"):
+            self.write(script, (ROOT / script).read_text())
+        self.write("scripts/lint-spared.txt", "")
+        self.write(".venv/bin/python", f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
+        self.write(".clang-format", "DisableFormat: true\n")
+        self.write(".gitignore", "/*\n!/src\n")
+        self.call("git", "init")
+        self.write_sources({"src/a/b.hpp": "int answer();", "src/a/b.cpp": '#include "b.hpp"\nint f() { return answer(); }'})
+
+    def lint_passes(self, *options):
+        self.write("runs", "")
+        return self.call("env", f"HOME={self.folder}", "scripts/lint.sh", "build", *options).returncode == 0
+
+    def test_the_next_lint_repeats_nothing(self):
+        self.assertTrue(self.lint_passes("--full"))
+        self.assertTrue(self.lint_passes())
+        self.assertEqual([], self.runs())
+
+    def test_a_source_that_its_header_broke_fails_the_next_lint_too(self):
+        self.assertTrue(self.lint_passes())
+        self.write("src/a/b.hpp", "int renamed();")
+        self.assertFalse(self.lint_passes("--full"))
+        self.assertFalse(self.lint_passes())
+
+
 if __name__ == "__main__":
     unittest.main()
