@@ -5,6 +5,7 @@
 
 #include "policy/key_examples.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
