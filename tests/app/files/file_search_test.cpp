@@ -56,7 +56,7 @@ TEST_F(FileSearch, LeavesOutWhatIsHiddenOrALink) {
   fs::create_symlink("a.yaml", root_ / "link.yaml");
   const auto found = find("");
   EXPECT_THAT(names(found), ElementsAre("a.yaml"));
-  EXPECT_EQ(found.skipped, (SkippedFiles{.hidden = 2, .links = 2}));
+  EXPECT_EQ(found.skipped, (check::SkippedFiles{.hidden = 2, .links = 2}));
 }
 
 TEST_F(FileSearch, FindsTemplatesAndFilesThatMayRunHelm) {

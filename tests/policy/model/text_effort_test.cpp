@@ -371,7 +371,8 @@ TEST(TextAllowance, OfBytesIsSharedByAllKeys) {
   text.replace(text.find("textLimits"), text.find("tenants:") - text.find("textLimits"), limits);
   const auto policy = policy_of(text);
   EXPECT_TRUE(validate(policy, create(config_map({{"overrides.yaml", one_good_tenant}}))).allowed);
-  const auto two = config_map({{"overrides.yaml", one_good_tenant}, {"more.yaml", good}});
+  const auto two =
+      config_map({{"overrides.yaml", one_good_tenant}, {"more.yaml", one_good_tenant}});
   EXPECT_THAT(codes_of(validate(policy, create(two))), Contains("yaml/too-large"));
 }
 
@@ -381,7 +382,8 @@ TEST(TextAllowance, OfNodesIsSharedByAllKeys) {
                "textLimits: {nodes: 15}\n");
   const auto policy = policy_of(text);
   EXPECT_TRUE(validate(policy, create(config_map({{"overrides.yaml", one_good_tenant}}))).allowed);
-  const auto two = config_map({{"overrides.yaml", one_good_tenant}, {"more.yaml", good}});
+  const auto two =
+      config_map({{"overrides.yaml", one_good_tenant}, {"more.yaml", one_good_tenant}});
   EXPECT_THAT(codes_of(validate(policy, create(two))), Contains("yaml/too-many-nodes"));
 }
 
