@@ -31,7 +31,6 @@ dependencies:
 - bash
 - curl
 - jq
-- yq
 - zsh
 - fish
 - groff

@@ -112,8 +112,10 @@ class Commit(InFolder):
 
     def setUp(self):
         super().setUp()
-        for name in ("cmake/write_commit.cmake", ".gitattributes"):
-            self.write(name, (ROOT / name).read_text())
+        # If these sources come from an archive, Git has already replaced the placeholder with their commit.
+        script = (ROOT / "cmake/write_commit.cmake").read_text()
+        self.write("cmake/write_commit.cmake", re.sub(r'archived "[0-9a-f]+"', 'archived "$Format:%H$"', script))
+        self.write(".gitattributes", (ROOT / ".gitattributes").read_text())
         self.call("git", "init")
         self.call("git", "add", "--all")
 

@@ -1,36 +1,28 @@
 """The scripts that record a release and that report a missing one, with a stand-in for Tempo and local git repositories."""
 
 import re
-import subprocess
 import sys
-import tempfile
 import unittest
-from pathlib import Path
 
 import yaml
+from in_folder import InFolder
 from rooms import ROOT
 
 sys.path.insert(0, str(ROOT / "scripts"))
 import record
 
 
-class InFolder(unittest.TestCase):
-    def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-
-
 class MissingReleases(InFolder):
     def repository(self, name, tags):
         git = ["git", "-C", self.folder / name, "-c", "user.name=test", "-c", "user.email=test@example.com"]
         (self.folder / name).mkdir()
-        for command in (["init"], ["commit", "--allow-empty", "--no-gpg-sign", "-m", "start"], *(["tag", tag] for tag in tags)):
-            subprocess.run([*git, *command], capture_output=True, check=True)
+        for command in (["init"], ["commit", "--allow-empty", "-m", "start"], *(["tag", tag] for tag in tags)):
+            self.call(*git, *command).check_returncode()
         return self.folder / name
 
     def ask(self, tempo=("v2.10.8",), charts=()):
         repositories = self.repository("tempo", tempo), self.repository("charts", ["tempo-2.2.4", "tempo-distributed-1.61.3", *charts])
-        done = subprocess.run([sys.executable, ROOT / "scripts/missing_releases.py", *repositories],
-                              capture_output=True, text=True, timeout=60, check=False)
+        done = self.call(sys.executable, ROOT / "scripts/missing_releases.py", *repositories)
         return done.returncode, done.stdout.splitlines()
 
     def test_candidates_other_charts_and_releases_before_the_records_are_not_missing(self):

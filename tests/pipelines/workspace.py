@@ -50,9 +50,10 @@ def run(*command, cwd, **environment):
     home = cwd.parent / "home"
     home.mkdir(exist_ok=True)
     identity = {f"GIT_{role}_{field}": "a@example.com" for role in ("AUTHOR", "COMMITTER") for field in ("NAME", "EMAIL")}
+    own_home = {"HOME": str(home), "GIT_CONFIG_GLOBAL": str(home / ".gitconfig")}
     return subprocess.run(command, cwd=cwd, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                           text=True, timeout=60, check=False,
-                          env={**os.environ, **identity, "HOME": str(home), "NO_COLOR": "1", **environment})
+                          env={**os.environ, **identity, **own_home, "NO_COLOR": "1", **environment})
 
 
 def write(folder, files):

@@ -1,6 +1,7 @@
 """`make run`: the decisions that a newcomer sees first."""
 
 import re
+import shlex
 import subprocess
 
 from program import BINARY, ROOT, clean_environment
@@ -25,7 +26,7 @@ def test_the_demo_shows_patch_denial_and_how_to_try_it():
     assert "\x1b[" not in shown
     pointer, command = shown.splitlines()[-2:]
     assert (ROOT / re.search(r"docs/\S+", pointer)[0]).is_file()
-    assert "[overrides/unknown-field]" in run_in_checkout(*command.replace("YOUR-MANIFEST.yaml", "examples/typo").split()).stdout
+    assert "[overrides/unknown-field]" in run_in_checkout(*shlex.split(command.replace("YOUR-MANIFEST.yaml", "examples/typo"))).stdout
 
 
 def test_the_demo_takes_the_flag_that_it_suggests():

@@ -1,25 +1,23 @@
 """A signal that ends the program while it waits for another one leaves no temporary files."""
 
-import os
 import signal
 import subprocess
-import sys
 
 import pytest
 from repositories import write
-from support.program import BINARY
+from support.environment import PYTHON_SHEBANG
+from support.program import BINARY, PATIENCE_SECONDS, wait_until
 
 # Its dependency has to be downloaded, into a copy of the chart.
 DEPENDENCY = {"name": "cache", "version": "1.0.0", "repository": "https://charts.example"}
 CHART = {"Chart.yaml": {"apiVersion": "v2", "name": "own", "version": "1.0.0", "dependencies": [DEPENDENCY]},
          "values.yaml": "image: grafana/tempo:2.9.0\n", "templates/all.yaml": '{{ include "all" . }}\n'}
-# Stands in for Helm and kubectl: it writes a line to the pipe `started`, and never ends.
-WAITING = f"""#!{sys.executable} -IS
+# Stands in for Helm and kubectl: it creates the file `started`, and never ends.
+WAITING = f"""{PYTHON_SHEBANG}
 import os, signal, sys
 if "view" in sys.argv:
     sys.exit(print("lab\\nhttps://lab.example", end=""))
-with open(os.environ["HOME"] + "/started", "w") as started:
-    started.write("yes\\n")
+open(os.environ["HOME"] + "/started", "w").close()
 signal.pause()
 """
 
@@ -32,12 +30,15 @@ def test_the_temporary_directory_is_removed_and_the_signal_ends_the_process(tmp_
     (tmp_path / "bin" / tool).chmod(0o755)
     temporary = tmp_path / "tmp"
     temporary.mkdir()
-    os.mkfifo(tmp_path / "started")
     environment = {"PATH": str(tmp_path / "bin"), "HOME": str(tmp_path), "TMPDIR": str(temporary)}
     with subprocess.Popen([BINARY, *command], cwd=tmp_path, env=environment,
                           preexec_fn=lambda: signal.signal(number, signal.SIG_DFL)) as program:  # noqa: PLW1509
-        assert (tmp_path / "started").read_text() == "yes\n"
-        before = list(temporary.iterdir())
-        program.send_signal(number)
+        try:
+            wait_until(lambda: (tmp_path / "started").exists() or program.poll() is not None, f"{tool} runs")
+            before = list(temporary.iterdir())
+            program.send_signal(number)
+            program.wait(PATIENCE_SECONDS)
+        finally:
+            program.kill()
     assert before
     assert (program.returncode, list(temporary.iterdir())) == (-number, [])

@@ -3,10 +3,10 @@
 import json
 import re
 import shlex
-import sys
 
 import pytest
 from stored_objects import GOOD, manifest, querier, workload
+from support.environment import PYTHON_SHEBANG
 from support.program import run
 
 STALE = querier("stale")
@@ -15,7 +15,7 @@ CONFIG = "overrides: {per_tenant_override_config: /conf/overrides.yaml}\n"
 OBJECTS = [querier(), STALE, workload({"configMap": {"name": "traces"}}),
            manifest("ConfigMap", "traces", {}, data={"tempo.yaml": CONFIG, "overrides.yaml": GOOD})]
 # Stands in for kubectl: its current context is "lab", and its proxy lists OBJECTS.
-KUBECTL = f"""#!{sys.executable} -IS
+KUBECTL = f"""{PYTHON_SHEBANG}
 import http.server, json, socketserver, sys
 flags = dict(word.split("=", 1) for word in sys.argv if "=" in word)
 if "view" in sys.argv:

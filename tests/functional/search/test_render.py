@@ -5,7 +5,6 @@ import json
 import os
 import pty
 import subprocess
-import sys
 
 import pytest
 import yaml
@@ -27,6 +26,7 @@ from repositories import (
     umbrella,
     write,
 )
+from support.environment import PYTHON_SHEBANG
 from support.program import BINARY
 
 NEXT = "99.0.0"  # no such release is recorded
@@ -57,7 +57,7 @@ class Machine:
         self.environment = {"PATH": str(self.programs), "HOME": str(root), "TMPDIR": str(self.temporary), "TOKEN": "t"}
 
     def install(self, name, body=None):
-        (self.programs / name).write_text(f"""#!{sys.executable} -IS
+        (self.programs / name).write_text(f"""{PYTHON_SHEBANG}
 import json, os, sys, time
 call = dict(words=[{name!r}, *sys.argv[1:]], input=sys.stdin.read(), directory=os.getcwd(),
             environment=open("/proc/self/environ").read().split("\\0")[:-1])
