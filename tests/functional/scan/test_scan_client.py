@@ -4,6 +4,7 @@ import json
 import os
 import pty
 import subprocess
+import threading
 import time
 
 import pytest
@@ -169,6 +170,7 @@ def test_a_terminal_shows_the_progress_and_is_left_clean(api):
     api.faults["deployments"] = [lambda handler: (time.sleep(0.6), handler.answer(200, {"items": []}))]
     screen, terminal = pty.openpty()
     subprocess.run([BINARY, "scan", *api.flags], stdout=subprocess.DEVNULL, stderr=terminal, env=clean_environment(), check=True)
+    os.close(terminal)  # A read then fails at the end of the output, and does not wait for more.
     shown = b""
     while not shown.endswith(b"\x1b[K"):
         shown += os.read(screen, 9999)
@@ -180,7 +182,8 @@ def test_a_token_from_a_pipe_serves_every_request_of_every_scan(api, tmp_path):
     assert run("scan", *api.flags[:3], "/dev/stdin", *api.flags[4:], stdin=TOKEN).returncode == 0
     api.flags[3] = tmp_path / "pipe"
     os.mkfifo(api.flags[3])
-    with subprocess.Popen(["cp", api.token_file, api.flags[3]]), Scanner(api, tmp_path / "log") as scanner:
+    threading.Thread(target=api.flags[3].write_text, args=(TOKEN,), daemon=True).start()
+    with Scanner(api, tmp_path / "log") as scanner:
         scanner.again()
         assert len(scanner.lines("scanned")) == 2
     assert {request.token for request in api.requests} == {f"Bearer {TOKEN}"}

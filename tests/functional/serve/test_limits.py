@@ -51,7 +51,9 @@ class Raw:
             head += byte
         length = int(re.search(rb"Content-Length: (\d+)", head)[1])
         while length > 0:
-            length -= len(self.tls.recv(length))
+            part = self.tls.recv(length)
+            assert part, "the server closed the connection in the middle of an answer"
+            length -= len(part)
         return int(head.split()[1])
 
 

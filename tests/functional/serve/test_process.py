@@ -287,6 +287,13 @@ def test_cases_080_and_127_not_ready_with_an_expired_certificate(serve, certs, t
     assert server.metric("tempo_admission_certificate_not_after_timestamp_seconds") == 1577923200
 
 
+def open_if_read(pipe):
+    """Opens a FIFO for writing, or returns None if it has no reader. A plain open() would wait forever for one that has exited."""
+    with contextlib.suppress(OSError):
+        return os.fdopen(os.open(pipe, os.O_WRONLY | os.O_NONBLOCK), "w")
+    return None
+
+
 def test_case_127_nothing_listens_before_policy_and_certificate_are_loaded(certs, tmp_path):
     """The files arrive through pipes: until they are read to the end there is no port to be ready on."""
     pipe = tmp_path / "policy.yaml"
@@ -297,7 +304,7 @@ def test_case_127_nothing_listens_before_policy_and_certificate_are_loaded(certs
          "--listen", "127.0.0.1:0", "--health-listen", f"127.0.0.1:{health_port}",
          "--log-file", tmp_path / "log"], env=clean_environment())
     try:
-        with pipe.open("w") as policy:  # returns once the program reads
+        with wait_until(lambda: open_if_read(pipe), "the program reads its policy") as policy:
             with pytest.raises(ConnectionRefusedError):
                 http.client.HTTPConnection("127.0.0.1", health_port).request("GET", "/readyz")
             policy.write("apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\n")
