@@ -3,7 +3,7 @@ FROM debian:bookworm-slim AS build
 ARG JOBS=
 ARG PRESET=release
 WORKDIR /source
-COPY scripts/setup.sh scripts/jobs.sh scripts/
+COPY scripts/setup*.sh scripts/jobs.sh scripts/
 RUN scripts/setup.sh build
 COPY CMakeLists.txt CMakePresets.json ./
 COPY cmake cmake
