@@ -1,9 +1,12 @@
 #!/usr/bin/env bash
 # Prints how many compilers this machine can run at once: one for each thread that a CPU quota leaves, but at most one for each 2 GiB.
+# It warns on standard error if even one compiler may not fit.
 # Usage: scripts/jobs.sh [ROOT]      (ROOT has the folders proc and sys; only tests give it)
 set -euo pipefail
 
 readonly root=${1:-} bytes_per_job=$((2 << 30))
+# The largest batch of sources needs slightly more than 2 GiB when it is compiled for arm64.
+readonly largest_job_bytes=$((2200 << 20))
 
 # groups_above MOUNT CONTROLLER: prints the folder of each control group above this process, whose limits all hold.
 groups_above() {
@@ -39,9 +42,14 @@ memory_bounds() {
 }
 
 jobs=$(nproc)
-for bytes in $(memory_bounds); do
+bytes=$(memory_bounds | sort -n | sed -n 1p)
+if [[ -n $bytes ]]; then
     if ((bytes / bytes_per_job < jobs)); then jobs=$((bytes / bytes_per_job)); fi
-done
+    if ((bytes < largest_job_bytes)); then
+        echo "warning: only $((bytes >> 20)) MiB of memory is available, so the compiler may be killed." \
+            "Give this machine, or the virtual machine of Docker or Podman, at least 4 GiB." >&2
+    fi
+fi
 while read -r quota period; do
     cpus=$(((quota + period - 1) / period))
     if ((cpus < jobs)); then jobs=$cpus; fi

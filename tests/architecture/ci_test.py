@@ -66,6 +66,13 @@ class Jobs(InFolder):
     def test_threads_and_free_memory_bound_the_jobs(self):
         self.assertEqual([1, 3, 16], [self.jobs(gib) for gib in (1, 7, 64)])
 
+    def test_a_warning_appears_only_if_one_compiler_may_not_fit(self):
+        self.jobs(64)
+        for limit_gib, warns in ((2, True), (3, False)):
+            self.write("sys/fs/cgroup/memory.max", f"{limit_gib << 30}\n")
+            done = self.call(ROOT / "scripts/jobs.sh", self.folder)
+            self.assertEqual(("1\n", warns), (done.stdout, "at least 4 GiB" in done.stderr))
+
     def test_the_limit_of_an_outer_group_bounds_them(self):
         self.write("sys/fs/cgroup/pod/memory.max", f"{4 << 30}\n")
         self.write("sys/fs/cgroup/pod/build/memory.max", "max\n")
