@@ -119,6 +119,11 @@ def test_the_bill_of_materials_names_every_library_that_is_loaded(bill):
     assert all(component["version"] for component in bill["components"])
 
 
+def test_each_purl_names_the_source_package_for_grype(bill):
+    upstreams = {c["name"]: re.search(r"&upstream=([^&]+)", c["purl"])[1] for c in bill["components"] if c["type"] == "library"}
+    assert upstreams["libc6"].split("%40")[0] == "glibc"
+
+
 def test_the_bill_of_materials_is_of_this_program(bill):
     program = bill["metadata"]["component"]
     assert (bill["bomFormat"], program["name"]) == ("CycloneDX", "tempo-admission")
