@@ -17,8 +17,8 @@ help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 run: ## Set up, build, serve on https://127.0.0.1:8443 and show four decisions; Ctrl-C stops it (DEMO='--policy FILE --mode audit --once')
-	@test -x $(BUILD)/tempo-admission || echo "The first build takes six to nine minutes on two cores; later runs compile only what has changed."
 	@scripts/setup.sh build run
+	@test -x $(BUILD)/tempo-admission || echo "The first build takes six to nine minutes on two cores; later runs compile only what has changed."
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@scripts/run-demo.sh $(BUILD)/tempo-admission $(DEMO)
 
@@ -31,10 +31,11 @@ test: ## Set up, build, run every test that needs no cluster
 	@$(MAKE) --no-print-directory build
 	@ctest --preset $(PRESET) -j $$(($(JOBS) + 1)) --no-tests=error --output-junit results.xml # some wait
 
+keep_owner = scripts/keep-owner.sh $(BUILD)
 install: ## Set up, build, and install the program, its manual page and completions in DESTDIR, below PREFIX (/usr/local)
-	@scripts/setup.sh build run
-	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
-	@DESTDIR='$(DESTDIR)' cmake --install $(BUILD) --prefix '$(PREFIX)' --strip
+	@$(keep_owner) scripts/setup.sh build run
+	@$(keep_owner) $(MAKE) --no-print-directory build TARGETS=tempo-admission
+	@DESTDIR='$(DESTDIR)' $(keep_owner) cmake --install $(BUILD) --prefix '$(PREFIX)' --strip
 
 e2e: ## The program against a real API server, Helm and Prometheus (minutes; needs micromamba)
 	@scripts/setup.sh build e2e

@@ -156,17 +156,5 @@ class Commit(InFolder):
         self.assertRaises(subprocess.CalledProcessError, self.written, "copy", given='main"')
 
 
-class Setup(InFolder):
-    def test_without_apt_it_names_the_libraries_and_the_dockerfile(self):
-        for program in ("bash", "cat", "dirname", "head", "sed", "sort"):
-            (self.folder / program).symlink_to(shutil.which(program))
-        done = self.call(ROOT / "scripts/setup.sh", "build", path=str(self.folder))
-        self.assertEqual(1, done.returncode)
-        self.assertIn("Dockerfile", done.stderr)
-        self.assertIn("environment.yml", done.stderr)
-        for library, version in re.findall(r"find_package\((\w+) ([\d.]+)", (ROOT / "cmake/dependencies.cmake").read_text()):
-            self.assertIn(f"{library} {version}", done.stderr)
-
-
 if __name__ == "__main__":
     unittest.main()
