@@ -7,11 +7,14 @@ usage: scripts/demo.py PROGRAM [--policy FILE] [--mode MODE] [--once] [--port N]
 
 import argparse
 import base64
+import ctypes
+import errno
 import http.client
 import json
 import os
 import shlex
 import signal
+import socket
 import ssl
 import subprocess
 import sys
@@ -23,6 +26,7 @@ ROOT = Path(__file__).resolve().parents[1]
 CERTS = ROOT / "certs" / "dev"
 LOG = ROOT / "build" / "demo.log"
 START_SECONDS = 10
+PR_SET_PDEATHSIG = 1  # See prctl(2).
 
 POLICY = os.path.relpath(ROOT / "scripts" / "demo-policy.yaml")
 FAST_TENANT = "overrides:\n  shop:\n    ingestion: {rate_limit_bytes: 60000000, burst_size_bytes: 60000000}\n"
@@ -66,6 +70,24 @@ class Ink:
 ink = Ink(sys.stdout)
 
 
+def end_with_parent() -> None:
+    """Runs in the server's process, and makes the kernel end it with the demo, even if the demo is killed."""
+    ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+
+
+def is_in_use(port: int) -> bool:
+    try:
+        socket.create_server(("127.0.0.1", port)).close()
+    except (OSError, OverflowError) as error:
+        return getattr(error, "errno", None) == errno.EADDRINUSE
+    return False
+
+
+def complete_log_lines() -> list[bytes]:
+    """Leaves out a last line that the server is still writing."""
+    return LOG.read_bytes().split(b"\n")[:-1] if LOG.exists() else []
+
+
 class Webhook:
     """The server's process, and one way to ask it."""
 
@@ -75,17 +97,21 @@ class Webhook:
         self.process = subprocess.Popen([
             program, "serve", *policy_flags, "--tls-cert", CERTS / "tls.crt", "--tls-key", CERTS / "tls.key",
             "--listen", f"127.0.0.1:{port}", "--health-listen", f"127.0.0.1:{health_port}",
-            "--drain-delay", "0s", "--log-file", LOG], start_new_session=True)  # Ctrl-C is ours to pass on
-        started = self._wait_for_start()
+            "--drain-delay", "0s", "--log-file", LOG],
+            start_new_session=True, preexec_fn=end_with_parent)  # Ctrl-C is ours to pass on
+        started = self._wait_for_start((port, health_port))
         self.port, self.health_port = started["port"], started["healthPort"]
         self.tls = ssl.create_default_context(cafile=CERTS / "ca.crt")
 
-    def _wait_for_start(self):
+    def _wait_for_start(self, ports: tuple[int, int]):
         deadline = time.monotonic() + START_SECONDS
         while time.monotonic() < deadline:
             if self.process.poll() is not None:
-                sys.exit(f"demo: the server did not start (exit code {self.process.returncode}), see above")
-            for line in (LOG.read_text().splitlines() if LOG.exists() else []):
+                message = f"demo: the server did not start (exit code {self.process.returncode}), see above"
+                if any(map(is_in_use, ports)):
+                    message += "\nAnother program uses that port. To use free ports, run: make run DEMO='--port 0 --health-port 0'"
+                sys.exit(message)
+            for line in complete_log_lines():
                 record = json.loads(line)
                 if record["message"] == "serving":
                     return record
@@ -206,4 +232,7 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    try:
+        main()
+    except KeyboardInterrupt:
+        sys.exit(128 + signal.SIGINT)
