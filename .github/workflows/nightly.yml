@@ -28,5 +28,5 @@ jobs:
   roots:
     uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
     with:
-      stages: '["image release", "debian-12", "debian-13"]'
+      stages: '["image release", "debian-12", "debian-13", "workstation"]'
       options: --init --privileged

@@ -20,7 +20,8 @@ class Run(InFolder):
         script = (ROOT / ".ci/run").read_text()
         self.write(".ci/run", re.sub(r"(?m)^(e2e +gate +)\d+", rf"\g<1>{minutes}", script) if minutes else script)
         self.write("bin/make", f"#!/bin/sh\n{make}\n")
-        self.write("scripts/fresh-debian.sh", f"#!/bin/sh\n{fresh_debian}\n")
+        for name in ("scripts/fresh-debian.sh", "tests/workstation/run.sh"):
+            self.write(name, f"#!/bin/sh\n{fresh_debian}\n")
         for name in ("setup.sh", "conformance.py"):
             self.write(f"scripts/{name}", "#!/bin/sh\n")
         self.write("build/results.xml", "")
