@@ -193,7 +193,9 @@ def show_next_step(program, policy: str):
 
 def keep_serving(webhook):
     try:
-        webhook.process.wait()
+        # Python does not notice a signal that arrives just before a blocking wait() until that call returns.
+        while webhook.process.poll() is None:
+            time.sleep(0.1)
     except KeyboardInterrupt:
         print()
 
