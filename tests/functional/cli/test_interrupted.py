@@ -35,6 +35,7 @@ def test_the_temporary_directory_is_removed_and_the_signal_ends_the_process(tmp_
                           preexec_fn=lambda: signal.signal(number, signal.SIG_DFL)) as program:  # noqa: PLW1509
         try:
             wait_until(lambda: (tmp_path / "started").exists() or program.poll() is not None, f"{tool} runs")
+            assert (tmp_path / "started").exists(), f"the program ended before it started {tool}"
             before = list(temporary.iterdir())
             program.send_signal(number)
             program.wait(PATIENCE_SECONDS)
