@@ -108,8 +108,8 @@ class Webhook:
         while time.monotonic() < deadline:
             if self.process.poll() is not None:
                 message = f"demo: the server did not start (exit code {self.process.returncode}), see above"
-                if any(map(is_in_use, ports)):
-                    message += "\nAnother program uses that port. To use free ports, run: make run DEMO='--port 0 --health-port 0'"
+                if busy_port := next(filter(is_in_use, ports), None):
+                    message += f"\nPort {busy_port} is in use. To use free ports, run: make run DEMO='--port 0 --health-port 0'"
                 sys.exit(message)
             for line in complete_log_lines():
                 record = json.loads(line)
