@@ -22,6 +22,7 @@ can_be_unpacked() {
 }
 
 # header_package ENTRY: prints the package of headers that apt would choose on an empty system, or fails if it offers none.
+# On the real system, apt may find no solution at all, for example if the user has put the conflicting package on hold.
 header_package() {
     local action package
     while read -r action package _; do

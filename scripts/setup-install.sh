@@ -34,8 +34,10 @@ record_services() {
     done
 }
 
-# The policy applies only to our own apt-get, so it does no harm if a power cut leaves it behind. For all other callers it does
-# what invoke-rc.d does without a policy, which is to deny only the actions that it passes in parentheses.
+# Debian's packages ask this script whether they may start a service, and exit code 101 means no. It blocks only the packages
+# that our own apt-get installs, so it does no harm if a power cut leaves it behind.
+# Its last line keeps Debian's default for everybody else: a disabled service is not started. For such a service, invoke-rc.d
+# passes the action in parentheses, as in `(start)`.
 policy_text() {
     cat <<'END'
 #!/bin/sh

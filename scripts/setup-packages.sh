@@ -1,7 +1,9 @@
-# Installs missing Debian packages, and never removes one. scripts/setup.sh sources this file, and describes the syntax of an entry.
+# Installs missing Debian packages, and never removes one. scripts/setup.sh sources this file.
+# An ENTRY is one requirement from the table in that script, such as `cmake` or `libboost-dev>=1.81|libboost1.81-dev`.
 
 # provide_packages PURPOSE SERVICES ENTRY...
-# Makes every entry available to the build, or ends the script with an error. SERVICES is passed to setup-install.sh.
+# Makes every entry available to the build, or ends the script with an error. PURPOSE names the package groups in messages.
+# SERVICES is `block` if newly installed services must not start, and otherwise `allow`.
 provide_packages() {
     local purpose=$1 services=$2 missing
     mapfile -t missing < <(missing_entries "${@:3}")
@@ -11,6 +13,7 @@ provide_packages() {
         echo "setup: installing ${#missing[@]} packages for: $purpose"
         echo "       ${missing[*]}"
         create_apt_log
+        exit_after_current_command_on_signal
         update_package_lists
         # The new lists may have a newer version of headers that were current until now.
         mapfile -t missing < <(missing_entries "${@:3}")
@@ -125,7 +128,10 @@ with_apt_log() {
 create_apt_log() {
     apt_log=$(mktemp)
     trap 'rm -f "$apt_log"' EXIT
-    # Bash runs these traps only after the current command has ended, so an interrupted installation has cleaned up by then.
+}
+
+# Bash runs these traps only after the current command has ended, so an interrupted installation has cleaned up by then.
+exit_after_current_command_on_signal() {
     trap 'exit 129' HUP
     trap 'exit 130' INT
     trap 'exit 143' TERM

@@ -68,7 +68,7 @@ class Jobs(InFolder):
         self.assertEqual([1, 3, 16], [self.jobs(gib) for gib in (1, 7, 64)])
 
     def test_a_warning_appears_only_if_one_compiler_may_not_fit(self):
-        self.jobs(64)
+        self.jobs(64)  # This writes the files of a machine with ample memory, which the limits below then restrict.
         for limit_gib, warns in ((2, True), (3, False)):
             self.write("sys/fs/cgroup/memory.max", f"{limit_gib << 30}\n")
             done = self.call(ROOT / "scripts/jobs.sh", self.folder)

@@ -60,7 +60,7 @@ class Conflicts(PrivateApt):
         self.apt_get("install", "plotter", "other-curl-dev")
         self.set_up("build")
         self.publish_headers("1:2")
-        self.apt_get("check")
+        self.call("apt-get", "update").check_returncode()
         self.set_up("build")
         self.assertEqual(["libboost1.81-dev_1_2", "prometheus-cpp-dev_1_2"], self.unpacked())
         self.assertEqual("1:2", (self.folder / "build/debian/libboost1.81-dev_1_2/usr/include/boost/version.hpp").read_text())

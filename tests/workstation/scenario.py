@@ -125,7 +125,7 @@ def read_terminal(terminal):
 
 def interrupt_setup(how):
     """Interrupts the set-up of the group e2e in a terminal, after nginx is unpacked and before it is configured."""
-    # The set-up and all that it starts inherit this pipe, apart from the commands that sudo runs and waits for.
+    # The set-up inherits the writing end of this pipe, so the reading end becomes readable when the set-up has exited.
     all_exited, held_by_setup = os.pipe()
     os.set_inheritable(held_by_setup, True)
     child, terminal = pty.fork()
