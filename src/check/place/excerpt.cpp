@@ -5,6 +5,7 @@
 
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::check {
@@ -28,9 +29,16 @@ bool is_reference_without_value(std::string_view value) {
          std::ranges::count(value, '/') < 2;
 }
 
+// The statuses, scopes and back ends of declared tenants. The scope "admin" is left out, because it
+// is also a common password.
+bool is_declaration_keyword(std::string_view value) {
+  return is_one_of(value,
+                   {"active", "inactive", "traces:read", "traces:write", "gateway", "admin-api"});
+}
+
 bool is_public(std::string_view value) {
   return tempo::is_plain_value(value) || parse_rfc3339(value) || tempo::is_tempo_word(value) ||
-         is_reference_without_value(value);
+         is_declaration_keyword(value) || is_reference_without_value(value);
 }
 
 // The field has decided whether the message repeats the value.

@@ -55,6 +55,16 @@ TEST(RedactedLine, HasKeysAndPlainValuesOnly) {
   EXPECT_EQ(shown(""), "");
 }
 
+TEST(RedactedLine, ShowsTheKeywordsOfDeclaredTenants) {
+  const auto finding = finding_at("declared/missing-expiration", "x");
+  for (const std::string line :
+       {"tenantsByName: {maps: {write: {status: inactive}}}", "status: 'active'",
+        "scopes: [traces:read, traces:write]", "backend: admin-api"})
+    EXPECT_EQ(redacted_line(line, finding), line);
+  EXPECT_EQ(redacted_line("{status: inactive7, login: admin}", finding),
+            "{status: *********, login: *****}");
+}
+
 TEST(RedactedLine, KeepsItsColumnsAfterAValueThatIsNotAscii) {
   EXPECT_EQ(redacted_line("a: {b: Zürich東京, c: 1}", finding_at("overrides/unknown-field", "x")),
             "a: {b: ********, c: 1}");
