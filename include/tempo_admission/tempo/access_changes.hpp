@@ -1,4 +1,4 @@
-// What a change of a declaration means for who may do what. Pure. Both functions also take objects
+// What a change of a declaration means for who may do what. Pure. The functions also take objects
 // with errors, and repeat nothing that looks like a secret.
 #pragma once
 
@@ -25,6 +25,12 @@ struct AccessChange {
 [[nodiscard]] std::vector<AccessChange> access_changes(const DeclaredObjects& before,
                                                        const DeclaredObjects& after,
                                                        std::size_t line_bytes = std::string::npos);
+
+// Returns a line for each token that `after` no longer declares, and that keeps working with the
+// admin API. The chart's templates/_token_changes.tpl must agree with this function.
+[[nodiscard]] std::vector<std::string> unrevoked_removals(const DeclaredObjects& before,
+                                                          const DeclaredObjects& after,
+                                                          std::chrono::sys_seconds now);
 
 struct ClientRestart {
   std::string token;

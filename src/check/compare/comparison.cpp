@@ -353,11 +353,11 @@ class InstallationComparer {
   std::vector<std::string> notes_;
 };
 
-bool is_for_gateway(const ResolvedInstallation& declaration) {
+bool has_backend(const ResolvedInstallation& declaration, std::string_view name) {
   const auto object = nlohmann::json::parse(declaration.sources.front().object, nullptr, false);
   const auto backend = nlohmann::json::json_pointer("/metadata/annotations") /
                        std::string(tempo::backend_annotation);
-  return object.contains(backend) && object.at(backend) == std::string(tempo::gateway_backend);
+  return object.contains(backend) && object.at(backend) == std::string(name);
 }
 
 void add_access_changes(const InstallationPair& pair, const std::string& place,
@@ -373,7 +373,10 @@ void add_access_changes(const InstallationPair& pair, const std::string& place,
   }
   for (tempo::AccessChange& change : changes)
     comparison.access_changes.emplace_back(place, std::move(change.line));
-  if (pair.after == nullptr || !is_for_gateway(*pair.after)) return;
+  if (has_backend(pair.after != nullptr ? *pair.after : *pair.before, tempo::admin_api_backend))
+    for (std::string& line : tempo::unrevoked_removals(before, after, now))
+      comparison.access_changes.emplace_back(place, std::move(line));
+  if (pair.after == nullptr || !has_backend(*pair.after, tempo::gateway_backend)) return;
   for (tempo::ClientRestart& restart : tempo::client_restarts(before, after, now))
     comparison.restarts.emplace_back(place, std::move(restart));
 }
