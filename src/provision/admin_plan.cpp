@@ -43,6 +43,11 @@ std::string place_digits(const std::string& namespace_name) {
   return std::string(place_mark) + crypto::sha256_hex(namespace_name).substr(0, digits);
 }
 
+// The part of a token's name that says for which declaration it was issued.
+std::string owner_mark(const std::string& owner) {
+  return owner.empty() ? "_" : '_' + crypto::sha256_hex(owner).substr(0, owner_digits) + '_';
+}
+
 // "Never" may read back as no field, as null or as a zero time.
 std::optional<std::chrono::sys_seconds> expiry_of(const Json& token) {
   const auto time = parse_rfc3339(text_in(token, "expiration"));
@@ -139,6 +144,11 @@ class AdminPlanner {
     report_undeclared(tenant_kind, state_.tenants, declared_.tenants);
     report_undeclared(policy_kind, state_.access_policies, declared_.access_policies);
     report_undeclared(token_kind, state_.tokens, accounted_tokens_);
+    plan_.has_undeclared_own_token =
+        std::ranges::any_of(plan_.undeclared, [&](const Resource& found) {
+          return found.kind == token_kind.name &&
+                 found.name.find(owner_mark(state_.owner)) != std::string::npos;
+        });
     return std::move(plan_);
   }
 
@@ -435,8 +445,7 @@ class AdminPlanner {
 
 // A declared name has no underscore, so no name is issued with two prefixes.
 std::string token_prefix(const std::string& declared_name, const std::string& owner) {
-  const std::string mark =
-      owner.empty() ? "_" : '_' + crypto::sha256_hex(owner).substr(0, owner_digits) + '_';
+  const std::string mark = owner_mark(owner);
   return crypto::shortened(declared_name, max_admin_name - mark.size() - suffix_digits) + mark;
 }
 

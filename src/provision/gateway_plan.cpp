@@ -257,6 +257,7 @@ class GatewayPlanner {
                                .place = place_of(secret)};
       return changes_.push_back({"activate", {"token", token}, "user " + user});
     }
+    const bool is_lost = !rotates && !secret.password.empty() && !may_have_been_revoked(token);
     if (!rotates) {
       secret.username = user;
       retire(secret, secret.password, token);
@@ -264,7 +265,16 @@ class GatewayPlanner {
     }
     const char* const verb = rotates && value.move == 0 ? "rotate" : "issue";
     const Action action{verb, {"token", token}, secret.subject().text()};
-    plan_.steps.push_back({{action}, IssuePassword{std::move(secret), field}});
+    plan_.steps.push_back({.actions = {action},
+                           .write = IssuePassword{std::move(secret), field},
+                           .replaces_lost_password = is_lost});
+  }
+
+  // A password leaves the file only through a revocation, unless the file itself is deleted or
+  // replaced. The file's record of revocations tells the two apart until the record is full.
+  [[nodiscard]] bool may_have_been_revoked(const std::string& token) const {
+    return file_.revoked.find(' ' + token + ": ") != std::string::npos ||
+           std::cmp_greater_equal(std::ranges::count(file_.revoked, '\n'), max_revoked_lines);
   }
 
   [[nodiscard]] std::string version_for(const std::string& token) const {

@@ -47,6 +47,7 @@ struct Step {
   Write write;
   std::string waits_for = {};   // a subject that must first read back as declared
   bool grants_nothing = false;  // so it is taken even if the policy forbids the declaration
+  bool replaces_lost_password = false;
 
   // True if somebody may have too much access until it is done.
   [[nodiscard]] bool may_restrict() const {
@@ -60,6 +61,7 @@ struct Changes {
   std::vector<Step> steps = {};
   std::vector<Problem> problems = {};
   std::vector<Resource> undeclared = {};
+  bool has_undeclared_own_token = false;
 };
 
 // A server may return anything as a name, and only what looks like one is repeated.

@@ -105,6 +105,7 @@ class Run {
       return goes_on;
     }
     outcome_.undeclared = std::move(plan->undeclared);
+    outcome_.has_undeclared_own_token = plan->has_undeclared_own_token;
     outcome_.actions.clear();
     outcome_.problems.clear();
     blocked_.clear();
@@ -211,6 +212,8 @@ class Run {
       action.detail += written.value_or("");
       dependencies_.audit(action, outcome_.hash, written ? nullptr : &written.error());
     }
+    if (written && step.replaces_lost_password)
+      outcome_.replaced_passwords.push_back(first.subject.name);
     Problem problem = written ? not_read_back(step) : written.error();
     problem.is_tolerable = !step.may_restrict();
     if (!may_retry(key, problem)) attempts_[key].given_up = problem;

@@ -43,7 +43,7 @@ struct DueToken {
   std::string expiration;  // RFC 3339
 };
 
-// What the last reading showed.
+// What the last reading showed, and which passwords the run has replaced.
 struct Outcome {
   std::string hash;                            // SHA-256 of the declaration; empty if never read
   std::vector<policy::Finding> findings = {};  // of the check
@@ -52,6 +52,9 @@ struct Outcome {
   std::vector<Problem> problems = {};          // none after apply(): all reads back as declared
   std::vector<DueToken> expiring = {};
   std::vector<DueToken> expired = {};
+  // The tokens that got a new password because the password file had lost the one in their Secret.
+  std::vector<std::string> replaced_passwords = {};
+  bool has_undeclared_own_token = false;  // one in `undeclared` was issued for this declaration
   bool could_read = false;  // if not, the last problem says which server or object was missing
 };
 

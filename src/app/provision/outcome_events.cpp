@@ -11,6 +11,7 @@
 
 #include "app/provision/provision_output.hpp"
 #include "app/serve/event_request.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/crypto/digest.hpp"
@@ -71,10 +72,20 @@ client::Request expiry_event(const std::vector<provision::DueToken>& tokens,
                        crypto::sha256_hex(settings.config_map + ' ' + list).substr(0, name_digits));
 }
 
+client::Request replaced_passwords_event(const std::vector<std::string>& tokens,
+                                         const provision::Settings& settings) {
+  constexpr std::size_t max_named_tokens = 12;  // so many of the longest names fit into an Event
+  return warning_event(
+      "PasswordsReplaced",
+      std::string(replaced_passwords_hint) + ": " + first_few(tokens, max_named_tokens), settings);
+}
+
 std::vector<client::Request> events_of(const provision::Outcome& outcome,
                                        const provision::Settings& settings) {
   constexpr std::size_t max_problems = 20;
   std::vector<client::Request> events;
+  if (!outcome.replaced_passwords.empty())
+    events.push_back(replaced_passwords_event(outcome.replaced_passwords, settings));
   if (!outcome.expired.empty())
     events.push_back(expiry_event(outcome.expired, after_expiry, settings));
   if (!outcome.expiring.empty())

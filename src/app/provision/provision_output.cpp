@@ -32,6 +32,7 @@ std::string finding_text(const policy::Finding& finding) {
 struct LastLine {
   LogLevel level;
   std::string_view message;
+  std::string_view hint = {};
 };
 
 LastLine last_line_of(const provision::Outcome& outcome) {
@@ -39,6 +40,10 @@ LastLine last_line_of(const provision::Outcome& outcome) {
     return {.level = LogLevel::error, .message = "not everything is as declared"};
   if (!outcome.expired.empty()) return {.level = LogLevel::warn, .message = "tokens have expired"};
   if (!outcome.expiring.empty()) return {.level = LogLevel::warn, .message = "tokens expire soon"};
+  if (outcome.has_undeclared_own_token)
+    return {.level = LogLevel::warn,
+            .message = "removed tokens are still active",
+            .hint = "to revoke them, declare them again with status: inactive"};
   return {.level = LogLevel::info, .message = "everything is as declared"};
 }
 
@@ -90,6 +95,14 @@ void log_item(LogLevel level, std::string_view message, const std::string& hash,
   log_line(level, message, hash, [&](JsonWriter& json) { write_members(json, item); });
 }
 
+void log_replaced_passwords(const provision::Outcome& outcome) {
+  log_line(LogLevel::warn, "passwords were replaced", outcome.hash, [&](JsonWriter& json) {
+    json.text("hint", replaced_passwords_hint, explanation_limit_bytes).begin_list("tokens");
+    for (const std::string& token : outcome.replaced_passwords) json.item(token);
+    json.end_list();
+  });
+}
+
 }  // namespace
 
 std::string problem_text(const Problem& problem) {
@@ -107,10 +120,11 @@ void print_plan_text(const provision::Outcome& outcome, const std::string& next_
     print_line(action.verb + ' ' + action.subject.text() +
                (action.detail.empty() ? "" : " (" + action.detail + ')'));
   for (const Problem& problem : outcome.problems) print_line("error: " + problem_text(problem));
+  const LastLine last = last_line_of(outcome);
   if (!outcome.actions.empty())
     print_line("nothing was written; " + next_step + " to carry this out");
   else if (outcome.problems.empty())
-    print_line(last_line_of(outcome).message);
+    print_line(std::string(last.message).append(last.hint.empty() ? "" : "; ").append(last.hint));
 }
 
 void print_plan_json(const provision::Outcome& outcome) {
@@ -152,11 +166,14 @@ void log_outcome(const provision::Outcome& outcome) {
              outcome.hash, finding);
   for (const Resource& subject : outcome.undeclared)
     log_item(LogLevel::warn, "active, but not declared", outcome.hash, subject);
+  if (!outcome.replaced_passwords.empty()) log_replaced_passwords(outcome);
   for (const Problem& problem : outcome.problems)
     log_item(LogLevel::error, "problem", outcome.hash, problem);
-  const auto [level, message] = last_line_of(outcome);
-  log_line(level, message, outcome.hash,
-           [&](JsonWriter& json) { json.number("problems", outcome.problems.size()); });
+  const LastLine last = last_line_of(outcome);
+  log_line(last.level, last.message, outcome.hash, [&](JsonWriter& json) {
+    json.number("problems", outcome.problems.size());
+    if (!last.hint.empty()) json.text("hint", last.hint, explanation_limit_bytes);
+  });
 }
 
 }  // namespace tempo_admission::app

@@ -3,10 +3,16 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "tempo_admission/provision/outcome.hpp"
 
 namespace tempo_admission::app {
+
+// The log and the Event both give this hint, and then name the tokens.
+inline constexpr std::string_view replaced_passwords_hint =
+    "passwords that were missing from the password file have been replaced; restart the clients of "
+    "these tokens";
 
 void print_plan_text(const provision::Outcome& outcome, const std::string& next_step);
 void print_plan_json(const provision::Outcome& outcome);
