@@ -1,13 +1,14 @@
-"""A client does not lose its access unannounced: Events tell of an expiry, and Helm's notes of a restart."""
+"""A client does not lose its access unannounced: Events tell of an expiry or a lost password, and Helm's notes of a restart."""
 
 import json
 import random
 import re
 import subprocess
 
+import pytest
 import yaml
 from harness.gateway import Gateway
-from harness.provisioning import NAME, Tenants, in_days
+from harness.provisioning import NAME, Tenants, in_days, tokens_in_notes
 from harness.scanner import access_flags, scan
 from harness.tools import binary
 from support.draws import draws
@@ -64,6 +65,29 @@ def test_many_tokens_share_one_event_that_starts_with_the_most_urgent(cluster, f
     assert message.count("token '") + int(re.search(r"and (\d+) more", message)[1]) == 122
 
 
+@pytest.mark.parametrize("strict", [False, True])
+def test_passwords_that_replace_those_of_a_lost_password_file_are_announced_once(cluster, folder, strict):
+    teams = {f"{'t' * 55}-{number:02}": {} for number in range(10)}
+    release = Tenants(cluster, folder, strict=strict, tenantsByName=teams)
+    helm, (run,) = release.upgrade()
+    assert run.lines("passwords were replaced") == [] and ("kubectl events" in helm.stdout) != strict
+    cluster.api.delete("Secret", release.namespace, "tempo-gateway-htpasswd")
+    first, second = release.run_cron_job(), release.run_cron_job()
+    assert [ending(first), ending(second)] == [(0, "everything is as declared")] * 2
+    warning, = first.lines("passwords were replaced") + second.lines("passwords were replaced")
+    assert (warning["level"], len(warning["tokens"])) == ("warn", 20) and "restart the clients" in warning["hint"]
+    written = [(reason, message.endswith(" and 8 more")) for reason, message in events(release)]
+    assert written == ([] if strict else [("PasswordsReplaced", True)])
+
+
+def test_the_command_in_the_notes_shows_a_missing_secret(cluster, folder):
+    release = Tenants(cluster, folder, tenantsByName={"maps": {}})
+    release.upgrade()
+    cluster.api.delete("Secret", release.namespace, "tempo-token-read-maps")
+    command = re.search(r"kubectl (events .*)", release.upgrade()[0].stdout)[1]
+    assert "tempo-token-read-maps does not hold it" in cluster.kubectl(*command.split()).stdout
+
+
 def drawn_values(draw, generations):
     values = {"tenants": [{"name": name, "status": draw.choice(["active"] * 4 + ["inactive"])} for name in TEAMS],
               "access_policies": [], "tokens": []}
@@ -102,6 +126,17 @@ def test_the_notes_and_the_comparison_name_exactly_the_tokens_that_a_restart_hel
             held = fresh
             reasons |= set(noted.values())
     assert len(reasons) == 3
+
+
+def test_the_notes_list_exactly_the_tokens_that_the_job_issues_and_revokes(cluster, folder):
+    draw, release = random.Random(1), Tenants(cluster, folder)
+    names = [f"{kind}-{number}" for kind in ("reader", "writer") for number in range(6)]
+    release.upgrade(tenantsByName={"first": {}})
+    for _ in range(draws(5, 30)):
+        helm, (run,) = release.upgrade(tenantsByName={}, **drawn_values(draw, dict.fromkeys(draw.sample(names, 9), 2)))
+        issued, revoked = ({line["name"] for line in run.lines("action") if line["action"] == verb} for verb in ("issue", "revoke"))
+        # A token that is revoked and issued again only gets a new password, so the notes ask for a restart of its clients.
+        assert issued and tokens_in_notes(helm.stdout) == {"issues": issued - revoked, "revokes": revoked - issued}
 
 
 def test_the_notes_do_not_fail_a_revocation_over_a_mistake_in_the_stored_declaration(cluster, folder):

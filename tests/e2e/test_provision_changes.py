@@ -91,7 +91,7 @@ def test_a_policy_that_cannot_be_read_stops_no_revocation(teams):
 
 def test_a_dry_run_names_the_tokens_that_an_upgrade_removes(teams):
     helm, runs = teams.upgrade("--dry-run=server", **declaration("team-b"))
-    assert "revokes them for good: read-team-a, write-team-a." in helm.stdout and runs == []
+    assert "revokes these tokens: read-team-a, write-team-a." in helm.stdout and runs == []
 
 
 MIXED = {**shared("team-a"), "tenantsByName": {"shop": {}}}

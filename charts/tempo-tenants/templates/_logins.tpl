@@ -1,13 +1,12 @@
 {{/*
 What the gateway's login of each token holds, by the token's name, as JSON. It takes a declaration. A token that does not work
-has no tenants. The stored declaration may have been edited by hand, so a field may have any type.
+has no tenants. The stored declaration may have been edited by hand, so a field may have any type. Of two tenants or access
+policies with the same name, the later one counts.
 */}}
 {{- define "tempo-tenants.logins" -}}
-{{- $inactive := dict }}
+{{- $statuses := dict }}
 {{- range .tenants }}
-{{- if eq (toString .status) "inactive" }}
-{{- $_ := set $inactive (toString .name) true }}
-{{- end }}
+{{- $_ := set $statuses (toString .name) (toString .status) }}
 {{- end }}
 {{- $policies := dict }}
 {{- range .access_policies }}
@@ -20,7 +19,7 @@ has no tenants. The stored declaration may have been edited by hand, so a field 
 {{- $tenants := dict }}
 {{- if and (not (has "inactive" (list .status $policy.status))) (or $end.IsZero ($end.After now)) }}
 {{- range ternary $policy.realms list (kindIs "slice" $policy.realms) }}
-{{- if and (kindIs "map" .) (not (hasKey $inactive (toString .tenant))) }}
+{{- if and (kindIs "map" .) (ne (get $statuses (toString .tenant)) "inactive") }}
 {{- $_ := set $tenants (toString .tenant) true }}
 {{- end }}
 {{- end }}

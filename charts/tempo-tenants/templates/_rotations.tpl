@@ -21,7 +21,9 @@ The Job succeeds then, so only the notes can tell whoever runs Helm. The rule is
 {{- $declared := regexFind (printf `# declared %s \d+` $value) $file | splitList " " | last | default $newest | int }}
 {{- $hasPassed := (toDate "2006-01-02T15:04:05Z07:00" (upper .rotation.oldValueUntil)).Before now }}
 {{- $isRepeated := contains (printf "# planned %s %s\n" $value .rotation.oldValueUntil) $file }}
-{{- if not (or (gt $generation $newest) (and (eq $generation (add1 $declared)) $hasPassed (not $isRepeated))) }}
+{{- /* After an uninstall, only the password file knows which generation was declared last. */}}
+{{- $isUnchanged := and (not (hasKey $stored .name)) (eq $generation $declared) }}
+{{- if not (or $isUnchanged (gt $generation $newest) (and (eq $generation (add1 $declared)) $hasPassed (not $isRepeated))) }}
 {{- $_ := set $kept .name $newest }}
 {{- end }}
 {{- end }}

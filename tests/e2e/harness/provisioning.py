@@ -185,6 +185,12 @@ def revoking_editor(token):
     return rf"""export KUBE_EDITOR="sed -i '/^    tokens:/,\$s/^      name: {token}\$/&\n      status: inactive/'" """ + "\n"
 
 
+def tokens_in_notes(notes):
+    """Returns the sets of tokens that Helm's notes list, under the keys "issues" and "revokes"."""
+    listed = dict(re.findall(r"(?m)^This upgrade (issues|revokes) .*these tokens: (.*)\.$", notes))
+    return {verb: set(listed[verb].split(", ")) if verb in listed else set() for verb in ("issues", "revokes")}
+
+
 def in_days(days):
     return f"{datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=days):%FT%TZ}"
 
