@@ -80,7 +80,7 @@ image:
 # -- Secrets for pulling the image
 imagePullSecrets: []
 
-# -- Resources of the container
+# -- Resources of the container. Under [a quota on `limits.cpu`](../../docs/provisioning.md#under-a-resource-quota), add a CPU limit
 resources:
   requests: {cpu: 50m, memory: 64Mi}
   limits: {memory: 256Mi}

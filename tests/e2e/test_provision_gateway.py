@@ -312,7 +312,7 @@ def test_the_walk_through_prints_what_it_shows(cluster, folder):
                     functions += "".join(re.findall(r"^\w+\(\) .*\n", block, re.MULTILINE))
                 else:
                     assert printed.endswith(block)
-            reader.type("helm upgrade tenants charts/tempo-tenants --namespace tracing --values tenants.yaml,revoke.yaml")
+            reader.type("helm upgrade tenants charts/tempo-tenants --namespace tracing --values tenants.yaml")
     finally:
         gateway.stop()
     assert VALUES.items() <= yaml.safe_load(reader.type("helm get values tempo --namespace tracing --output yaml")).items()

@@ -8,12 +8,13 @@ import re
 
 import pytest
 import yaml
-from harness.documented import Reader, sections, shell_blocks, yaml_blocks
+from harness.documented import sections, shell_blocks, yaml_blocks
 from harness.gateway import Gateway
 from harness.objects import unique
 from harness.processes import wait_until
-from harness.provisioning import CHART, NAME, Tenants, in_days, revoking_editor, running_jobs
+from harness.provisioning import NAME, Tenants, in_days, revoking_editor
 from harness.release import GUARDED, Release
+from harness.tenant_installer import Installer
 from harness.tools import DOCUMENTS
 from support.draws import draws
 
@@ -44,16 +45,10 @@ class Platform:
     """A release, and a permitted user who keeps its last accepted values in a file."""
 
     def __init__(self, cluster, folder, draw):
-        self.cluster, self.draw = cluster, draw
+        self.draw = draw
         self.release = Tenants(cluster, folder, limits={"configMap": "tenant-limits", "common": COMMON})
-        kubeconfig = yaml.safe_load(cluster.kubeconfig.read_text())
-        kubeconfig["users"][0]["user"] |= {"as": USER, "as-groups": ["system:masters"]}
-        self.reader = Reader(cluster, self.release.folder / "reader", 443)
-        (self.reader.folder / "charts/tempo-tenants").symlink_to(CHART)
-        self.kubeconfig = self.reader.folder / "kubeconfig"
-        self.kubeconfig.touch(mode=0o600)
-        self.kubeconfig.write_text(yaml.safe_dump(kubeconfig))
-        self.release.helm_flags = ["--kubeconfig", self.kubeconfig]
+        self.installer = Installer(self.release, USER, ["system:masters"])
+        self.release.helm_flags = ["--kubeconfig", self.installer.kubeconfig]
         self.gateway = Gateway(self.release.folder / "nginx")
         self.revisions = {}  # the teams of each successful upgrade
         self.teams = {}
@@ -62,13 +57,6 @@ class Platform:
 
     def close(self):
         self.gateway.stop()
-
-    def type(self, commands, exit_codes=(0,)):
-        commands = re.sub(r"--namespace (tempo|tracing)\b", f"--namespace {self.release.namespace}", commands)
-        return self.reader.type(f"export KUBECONFIG={self.kubeconfig}\n{commands}", exit_codes)
-
-    def jobs(self):
-        return running_jobs(self.cluster, self.release.namespace, self.release.folder / "hook")
 
     def note_revision(self, printed, teams):
         if revision := re.search(r"STATUS: deployed\nREVISION: (\d+)", printed):
@@ -108,14 +96,14 @@ class Platform:
         section = EMERGENCIES["A leaked token"]
         self.teams = copy.deepcopy(self.teams)
         self.teams[team] |= yaml.safe_load(yaml_blocks(section)[0])["tenantsByName"]["shop"]
-        (self.reader.folder / "tenants.yaml").write_text(json.dumps(self.release.values | {"tenantsByName": self.teams}))
-        with self.jobs() as runs:
-            printed = self.type(shell_blocks(section)[0], (0, 1))
+        self.installer.write_values(tenantsByName=self.teams)
+        with self.installer.jobs() as runs:
+            printed = self.installer.type(shell_blocks(section)[0], (0, 1))
             if self.note_revision(printed, self.teams):
                 return
-            expected, = re.findall(r"(?m)^\| `([^`]*)`.*\(#revoke-without-helm\)", section)
+            expected, = re.findall(r"(?m)^\| `(tenants/[^`]*)`.*\(#revoke-without-helm\)", section)
             assert f"[{expected}]" in printed, printed
-            self.type(revoking_editor(f"write-{team}") + shell_blocks(EMERGENCIES["Revoke without Helm"])[0])
+            self.installer.type(revoking_editor(f"write-{team}") + shell_blocks(EMERGENCIES["Revoke without Helm"])[0])
             wait_until(lambda: runs, "the Job to end")
 
 
@@ -166,7 +154,7 @@ def test_a_release_with_a_leftover_preflight_declaration_revokes_and_onboards(cl
     leftover = cluster.api.get("ConfigMap", namespace, NAME).body
     leftover["metadata"] = {"name": f"{NAME}-preflight", "labels": leftover["metadata"]["labels"],
                             "annotations": {"helm.sh/hook": "pre-install,pre-upgrade"}}
-    cluster.kubectl("create", "--kubeconfig", platform.kubeconfig, "--namespace", namespace, "--filename=-", stdin=json.dumps(leftover))
+    cluster.kubectl("create", *platform.release.helm_flags, "--namespace", namespace, "--filename=-", stdin=json.dumps(leftover))
     platform.revoke("team-0")
     assert platform.answer(leaked) == "401"
     assert platform.onboard()
@@ -185,7 +173,7 @@ def test_a_team_that_a_reader_names_is_removed_as_the_page_says(start):
     restarted = release.login("grafana")
     assert "remove that realm if the tenant has left" in release.upgrade(tenantsByName=others)[0].stderr
     realms.pop()
-    platform.type(shell_blocks(sections("team-limits.md")["Remove a team"])[0])
+    platform.installer.type(shell_blocks(sections("team-limits.md")["Remove a team"])[0])
     helm, _ = release.upgrade()
     assert helm.returncode == 0 and "restart" not in helm.stdout, helm.stderr
     platform.gateway.mount(release.secret("tempo-gateway-htpasswd"))

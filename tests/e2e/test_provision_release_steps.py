@@ -4,7 +4,7 @@ import json
 import re
 
 import yaml
-from harness.documented import Reader, sections, shell_blocks
+from harness.documented import Reader, sections, shell_blocks, yaml_blocks
 from harness.provisioning import CHART, Tenants, running_jobs
 
 PAGE = sections("provisioning.md")
@@ -32,6 +32,25 @@ def test_a_release_with_limits_is_renamed_and_keeps_its_passwords(cluster, folde
         cluster.helm("upgrade", "teams", CHART, "--namespace", release.namespace, "--values", reader.folder / "tenants.yaml",
                      "--set", "tenantsByName.mail.status=inactive")
     assert release.writers() == {"maps": passwords["maps"]}
+
+
+def test_the_pods_fit_a_quota_on_cpu_limits_with_the_documented_value(cluster, folder):
+    release = Tenants(cluster, folder, tenantsByName={"maps": {}})
+    hard = {"requests.cpu": "1", "requests.memory": "1Gi", "limits.cpu": "1", "limits.memory": "1Gi"}
+    cluster.kubectl("create", "quota", "compute", "--namespace", release.namespace, "--hard", ",".join(map("=".join, hard.items())))
+    # The API server enforces a quota only after its controller, which does not run here, has written the status.
+    cluster.kubectl("patch", "quota", "compute", "--namespace", release.namespace, "--subresource=status", "--type=merge",
+                    "--patch", json.dumps({"status": {"hard": hard, "used": dict.fromkeys(hard, "0")}}))
+
+    def create_pod(**values):
+        release.declare(**values)
+        hooks = yaml.safe_load_all(cluster.helm("get", "hooks", "tenants", "--namespace", release.namespace).stdout)
+        template, = (hook["spec"]["template"] for hook in hooks if hook and hook["kind"] == "Job")
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "job", "namespace": release.namespace}, "spec": template["spec"]}
+        return cluster.api.create(pod, dry_run=True)
+
+    assert "must specify limits.cpu" in create_pod().message
+    assert create_pod(**yaml.safe_load(*yaml_blocks(PAGE["Under a resource quota"]))).ok
 
 
 def test_all_tokens_are_revoked(cluster, folder):
