@@ -1,6 +1,7 @@
 #include "app/installed/installed_webhook.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <deque>
 #include <filesystem>
 #include <functional>
@@ -24,6 +25,7 @@
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
@@ -182,11 +184,32 @@ bool is_rollout_unfinished(const kube::Object& deployment) {
          status["updatedReplicas"].integer().value_or(0) < status["replicas"].integer().value_or(0);
 }
 
+// A pod that cannot be created also exceeds the deadline in the end, so that cause comes first.
+std::optional<RolloutFailure> rollout_failure_of(const kube::JsonValue& status) {
+  constexpr std::size_t limit_bytes = 500;
+  std::optional<RolloutFailure> failure;
+  for (const auto& [i, condition] : status["conditions"]) {
+    const auto is = [&one = condition](std::string_view type, std::string_view value) {
+      return one["type"].string() == type && one["status"].string() == value;
+    };
+    std::string message = kube::clean_text(condition["message"].string_or_empty(), limit_bytes);
+    if (is("ReplicaFailure", "True") && condition["reason"].string() == "FailedCreate")
+      return RolloutFailure{RolloutFailure::Is::pods_not_created, std::move(message)};
+    if (is("Progressing", "False"))
+      failure = {RolloutFailure::Is::deadline_exceeded, std::move(message)};
+  }
+  return failure;
+}
+
+// Only a cluster with the feature DeploymentReplicaSetTerminatingReplicas counts terminating pods.
 Replicas replicas_of(const kube::Object& deployment) {
-  return {.ready = deployment.json()["status"]["readyReplicas"].integer().value_or(0),
+  const kube::JsonValue status = deployment.json()["status"];
+  return {.ready = status["readyReplicas"].integer().value_or(0),
           .desired = deployment.json()["spec"]["replicas"].integer().value_or(1),
-          .is_reported = deployment.json()["status"].size_hint() > 0,
-          .is_rollout_unfinished = is_rollout_unfinished(deployment)};
+          .is_reported = status.size_hint() > 0,
+          .is_rollout_unfinished = is_rollout_unfinished(deployment),
+          .has_terminating_pods = status["terminatingReplicas"].integer().value_or(0) > 0,
+          .failure = rollout_failure_of(status)};
 }
 
 // It only lists, as the rest of a scan does. The objects live as long as this does.

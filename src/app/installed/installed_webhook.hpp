@@ -27,11 +27,21 @@ struct CalledWebhooks {
   std::map<std::string, std::vector<std::string>> failing_closed;
 };
 
+// Why a Deployment does not get its new pods, according to its own conditions.
+struct RolloutFailure {
+  enum class Is : std::uint8_t { pods_not_created, deadline_exceeded };
+
+  Is is = Is::pods_not_created;
+  std::string message;
+};
+
 struct Replicas {
   std::int64_t ready = 0;
   std::int64_t desired = 0;
   bool is_reported = false;            // the Deployment has a status
   bool is_rollout_unfinished = false;  // pods of an earlier template may still answer
+  bool has_terminating_pods = false;   // they answer until they have drained
+  std::optional<RolloutFailure> failure;
 };
 
 struct InstalledPolicy {

@@ -36,6 +36,40 @@ std::string mode_in_words(const WebhookState& webhook) {
   return std::string(to_string(webhook.mode)) + " mode";
 }
 
+// The Deployment's own words, and the next step.
+std::string failure_in_words(const RolloutFailure& failure) {
+  const std::string quoted = in_fitting_quotes(failure.message);
+  if (failure.is == RolloutFailure::Is::pods_not_created)
+    return "The Deployment cannot create a pod: " + quoted + ". Remove that cause.";
+  return "The Deployment reports " + quoted + ". See why the new pods are not ready.";
+}
+
+// Whether pods are missing or old to a degree that makes the verdict No.
+bool lacks_current_pods(const Replicas& replicas) {
+  return replicas.ready == 0 || replicas.is_rollout_unfinished;
+}
+
+// The Deployment's own reason takes the place of general advice.
+Lines problems_of_pods(const Replicas& replicas) {
+  Lines problems;
+  const auto add = [&](const std::string& problem, const char* advice) {
+    problems.push_back(replicas.failure ? problem : problem + ' ' + advice);
+  };
+  if (replicas.ready == 0)
+    add("The webhook has NO READY POD.", "The pods' Events and logs say why.");
+  if (replicas.is_rollout_unfinished)
+    add("The webhook's rollout is unfinished, so some pods may have an earlier mode or policy.",
+        "If that lasts, see why the new pods are not ready.");
+  if (replicas.failure && lacks_current_pods(replicas))
+    problems.push_back(failure_in_words(*replicas.failure));
+  return problems;
+}
+
+bool may_have_enforcing_pods(const WebhookState& webhook) {
+  return webhook.replicas.is_rollout_unfinished || webhook.replicas.has_terminating_pods ||
+         webhook.probe.other_mode == to_string(policy::Mode::enforce);
+}
+
 }  // namespace
 
 WebhookState state_of(const InstalledPolicy& installed, client::ApiServer& api,
@@ -62,24 +96,20 @@ std::string probe_line(const WebhookState& webhook) {
 }
 
 Lines problems_of(const WebhookState& webhook) {
-  Lines problems;
-  if (webhook.replicas.ready == 0)
-    problems.emplace_back("The webhook has NO READY POD. The pods' Events and logs say why.");
+  Lines problems = problems_of_pods(webhook.replicas);
   if (!webhook.unsent.ca_fault.empty())
     problems.push_back("The API server cannot verify the certificate: " + webhook.unsent.ca_fault +
                        ". Upgrade the release, or repair what injects the CA.");
   if (webhook.unsent.lacks_mutating)
     problems.emplace_back(
         "The MutatingWebhookConfiguration is NOT REGISTERED. Upgrade the release to register it.");
-  if (webhook.replicas.is_rollout_unfinished)
-    problems.emplace_back(
-        "The webhook's rollout is unfinished, so some pods may have an earlier mode or policy. If "
-        "that lasts, see why the new pods are not ready.");
   if (!webhook.probe.other_mode.empty())
-    problems.push_back("A pod answered in " + webhook.probe.other_mode + " mode, but " +
-                       mode_in_words(webhook) +
-                       " is installed. The pods may be reloading or restarting, so try again in "
-                       "two minutes.");
+    problems.push_back(
+        "A pod answered in " + webhook.probe.other_mode + " mode, but " + mode_in_words(webhook) +
+        " is installed." +
+        (webhook.replicas.failure
+             ? ""
+             : " The pods may be reloading or restarting, so try again in two minutes."));
   else if (webhook.probe.has_other_policy)
     problems.emplace_back(
         "A pod answered with another policy than the installed one. It may just be reloading, so "
@@ -94,13 +124,19 @@ Lines status_lines(const WebhookState& webhook) {
   std::string setting =
       "The webhook " + webhook.deployment + " is set to " + mode_in_words(webhook);
   if (webhook.mode != policy::Mode::enforce)
-    setting += ", so nothing is patched or refused";
+    setting += may_have_enforcing_pods(webhook) ? ", but some pods may still enforce"
+                                                : ", so nothing is patched or refused";
   else if (!webhook.audited_rules.empty())
     setting += ", but these rules only audit: " + first_few(webhook.audited_rules, max_named);
-  return {setting + '.', std::to_string(webhook.replicas.ready) + " of " +
-                             std::to_string(webhook.replicas.desired) +
-                             " replicas are ready, and its failure policy is " +
-                             std::string(webhook.failure_policy()) + '.'};
+  const Replicas& replicas = webhook.replicas;
+  Lines lines{setting + '.', std::to_string(replicas.ready) + " of " +
+                                 std::to_string(replicas.desired) +
+                                 " replicas are ready, and its failure policy is " +
+                                 std::string(webhook.failure_policy()) + '.'};
+  // In the other case, problems_of() has this line.
+  if (replicas.failure && !lacks_current_pods(replicas))
+    lines.push_back(failure_in_words(*replicas.failure));
+  return lines;
 }
 
 }  // namespace tempo_admission::app

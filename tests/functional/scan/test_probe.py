@@ -116,6 +116,31 @@ def test_silence_during_a_rollout_may_be_that_of_an_earlier_version(api):
     assert outcome(api) == ("not tested", "no", [True])
 
 
+@pytest.mark.parametrize(("rollout", "mode_of_pod", "may_enforce"), [
+    ({}, "audit", False), ({}, "enforce", True), ({"replicas": 3}, "audit", True), ({"terminatingReplicas": 1}, "audit", True)])
+def test_audit_mode_is_said_to_refuse_nothing_only_if_no_pod_may_enforce(api, pod, rollout, mode_of_pod, may_enforce):
+    deployment_of(api)["status"] |= {"observedGeneration": 2, "replicas": 2, "updatedReplicas": 2} | rollout
+    api.on_dry_run = admitted_by(pod(mode=mode_of_pod))
+    report = api.scan(INSTALLED).stdout.decode()
+    assert ("may still enforce" in report, "nothing is patched or refused" in report) == (may_enforce, not may_enforce)
+
+
+NO_ROOM = {"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate", "message": "exceeded quota: small\x1b[2J"}
+TIMED_OUT = {"type": "Progressing", "status": "False", "reason": "ProgressDeadlineExceeded", "message": "has timed out progressing"}
+
+
+@pytest.mark.parametrize("conditions", [[NO_ROOM], [TIMED_OUT, NO_ROOM], [NO_ROOM, TIMED_OUT], [TIMED_OUT]])
+@pytest.mark.parametrize(("pods", "updated", "answer"), [(2, 0, "no"), (0, 0, "no"), (1, 1, "yes")], ids=["old", "none", "too few"])
+def test_the_reason_of_a_stuck_deployment_is_quoted_once(api, pod, conditions, pods, updated, answer):
+    deployment_of(api)["status"] = {"observedGeneration": 2, "replicas": pods, "readyReplicas": pods, "updatedReplicas": updated,
+                                    "conditions": conditions}
+    api.on_dry_run = admitted_by(pod())
+    report, has_no_room = api.scan(INSTALLED).stdout.decode(), NO_ROOM in conditions
+    assert (report.count("exceeded quota: small"), report.count(TIMED_OUT["message"])) == (has_no_room, not has_no_room)
+    assert ("new pods are not ready" in report) != has_no_room and "\x1b" not in report
+    assert outcome(api)[1] == answer
+
+
 @pytest.mark.parametrize("phase", ["mutating", "validating"])
 @pytest.mark.parametrize(("bundle", "words"), [("", "is empty"), ("Cg==", "has no readable certificate")])
 def test_a_reader_still_learns_of_a_broken_ca_bundle(api, phase, bundle, words):
