@@ -184,19 +184,20 @@ bool is_rollout_unfinished(const kube::Object& deployment) {
          status["updatedReplicas"].integer().value_or(0) < status["replicas"].integer().value_or(0);
 }
 
-// A pod that cannot be created also exceeds the deadline in the end, so that cause comes first.
+// A Deployment that cannot create a pod later exceeds its progress deadline too. The failed
+// creation takes precedence, because its message names the cause.
 std::optional<RolloutFailure> rollout_failure_of(const kube::JsonValue& status) {
   constexpr std::size_t limit_bytes = 500;
   std::optional<RolloutFailure> failure;
   for (const auto& [i, condition] : status["conditions"]) {
-    const auto is = [&one = condition](std::string_view type, std::string_view value) {
-      return one["type"].string() == type && one["status"].string() == value;
-    };
+    const std::string_view type = condition["type"].string_or_empty();
+    const std::string_view state = condition["status"].string_or_empty();
     std::string message = kube::clean_text(condition["message"].string_or_empty(), limit_bytes);
-    if (is("ReplicaFailure", "True") && condition["reason"].string() == "FailedCreate")
-      return RolloutFailure{RolloutFailure::Is::pods_not_created, std::move(message)};
-    if (is("Progressing", "False"))
-      failure = {RolloutFailure::Is::deadline_exceeded, std::move(message)};
+    if (type == "ReplicaFailure" && state == "True" &&
+        condition["reason"].string() == "FailedCreate")
+      return RolloutFailure{RolloutFailure::Cause::pods_not_created, std::move(message)};
+    if (type == "Progressing" && state == "False")
+      failure = {RolloutFailure::Cause::deadline_exceeded, std::move(message)};
   }
   return failure;
 }

@@ -29,9 +29,9 @@ struct CalledWebhooks {
 
 // Why a Deployment does not get its new pods, according to its own conditions.
 struct RolloutFailure {
-  enum class Is : std::uint8_t { pods_not_created, deadline_exceeded };
+  enum class Cause : std::uint8_t { pods_not_created, deadline_exceeded };
 
-  Is is = Is::pods_not_created;
+  Cause cause = Cause::pods_not_created;
   std::string message;
 };
 

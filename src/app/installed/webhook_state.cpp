@@ -36,10 +36,10 @@ std::string mode_in_words(const WebhookState& webhook) {
   return std::string(to_string(webhook.mode)) + " mode";
 }
 
-// The Deployment's own words, and the next step.
+// Quotes the Deployment's condition, and gives the next step.
 std::string failure_in_words(const RolloutFailure& failure) {
   const std::string quoted = in_fitting_quotes(failure.message);
-  if (failure.is == RolloutFailure::Is::pods_not_created)
+  if (failure.cause == RolloutFailure::Cause::pods_not_created)
     return "The Deployment cannot create a pod: " + quoted + ". Remove that cause.";
   return "The Deployment reports " + quoted + ". See why the new pods are not ready.";
 }
@@ -133,7 +133,7 @@ Lines status_lines(const WebhookState& webhook) {
                                  std::to_string(replicas.desired) +
                                  " replicas are ready, and its failure policy is " +
                                  std::string(webhook.failure_policy()) + '.'};
-  // In the other case, problems_of() has this line.
+  // If pods are missing or old, problems_of() reports the failure instead.
   if (replicas.failure && !lacks_current_pods(replicas))
     lines.push_back(failure_in_words(*replicas.failure));
   return lines;
