@@ -80,6 +80,6 @@ def install(cluster, folder):
 def documented_installation(cluster, folder):
     """Does what the cluster would, once a page's command has installed the program."""
     cluster.kubectl("delete", INSTALLED, "--all", "--namespace", NAMESPACE)  # Other tests leave theirs.
-    installation = Installation(cluster, folder / f"documented-{secrets.token_hex(2)}")
+    installation = Installation(cluster, folder / f"documented-{secrets.token_hex(4)}")
     yield installation
     installation.stop()

@@ -6,7 +6,17 @@ from dataclasses import replace
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import UPGRADE, add_values, edit_values, follow, has_first_annotations, install_with_helm, uninstall, upgrade
+from harness.documented_steps import (
+    OPERATE,
+    UPGRADE,
+    add_values,
+    edit_values,
+    follow,
+    has_first_annotations,
+    install_with_helm,
+    uninstall,
+    upgrade,
+)
 from harness.installation import NAME
 from harness.objects import BAD_OVERRIDES, service, tenants
 from harness.processes import wait_until
@@ -110,7 +120,8 @@ def test_services_are_annotated_while_all_else_is_only_audited(cluster, installa
     assert refused() == [False, False]
     summary = reader.type("tempo-admission policy validate policy-values.yaml")
     assert set(re.findall(r"(?m)^  ([a-z]+)\S*: enforce", summary)) == {"services"}, summary
-    follow(recipe.replace(": audit", ": enforce"), reader, installation)
+    add_values(recipe.replace(": audit", ": enforce"), reader)
+    follow(OPERATE["Changing the policy"], reader, installation)
     assert refused() == [True, True]
 
 

@@ -191,10 +191,10 @@ def test_a_secret_that_helm_deletes_cannot_be_ones_own(suffix):
 ])
 def test_the_notes_say_what_the_mode_does(mode, does):
     paragraphs = notes("--set", f"mode={mode}").strip().split("\n\n")
-    assert paragraphs[0].endswith("is turned off." if mode == "off" else f"is in {mode} mode.")
-    assert paragraphs[1].startswith(f"It {does}")
+    assert paragraphs[0].endswith(f"is set to {mode} mode.")
+    assert paragraphs[3].startswith(f"Once its new pods run, it {does}")
     commands = [text.split()[:2] for text in paragraphs if text.startswith("  ")]
-    assert commands == ([] if mode == "off" else [[NAME, "scan"]]) + [["kubectl", "delete"]]
+    assert commands == [["kubectl", "-n"]] + ([] if mode == "off" else [[NAME, "scan"]]) + [["kubectl", "delete"]]
 
 
 def without(fields, obj):

@@ -90,14 +90,14 @@ def test_a_mistake_fails_the_rendering(policy, why):
 def test_a_file_that_extends_needs_no_webhooks_either():
     text = yaml.safe_dump({**HEAD, "extends": "default", "mode": "audit", **CHANGES["limit"]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
-    assert "It changes nothing and refuses nothing. No rule of your policy is in enforce mode." in said and "extends" not in said
+    assert "it changes nothing and refuses nothing. No rule of your policy is in enforce mode." in said and "extends" not in said
 
 
 def test_the_notes_say_what_a_file_that_stands_alone_leaves_out():
     rule = {"name": "mine", "selector": TEMPO, "key": "overrides.yaml", "format": "overrides"}
     text = yaml.safe_dump({**HEAD, "exempt": {"namespaces": ["a"]}, "tenants": [rule]})
     said = notes(*values({"inline": text}), "--set", "mode=enforce")
-    assert "It changes nothing and refuses nothing." in said and "has no `extends`, so none of the preset's rules apply" in said
+    assert "it changes nothing and refuses nothing." in said and "has no `extends`, so none of the preset's rules apply" in said
 
 
 def test_the_notes_name_the_charts_that_are_left():
@@ -121,12 +121,12 @@ def test_the_program_merges_files_of_values_as_helm_does(tmp_path, later):
 
 def test_the_notes_know_of_a_policy_that_enforces_only_rollouts():
     text = yaml.safe_dump({**HEAD, "extends": "default", "mode": "audit", "operatorMode": "enforce"})
-    assert "It enforces only the checks of rollouts." in notes(*values({"inline": text}), "--set", "mode=enforce")
+    assert "it enforces only the checks of rollouts." in notes(*values({"inline": text}), "--set", "mode=enforce")
 
 
 def test_the_notes_leave_the_reach_of_own_rules_to_the_program():
     said = notes(*values({"preset": "recommended", "recognize": {"charts": ["traces"]}, **CHANGES["narrower"]}), "--set", "mode=enforce")
-    assert "It enforces your policy" in said and "tempo-admission scan --policy installed" in said
+    assert "it enforces your policy" in said and "tempo-admission scan --policy installed" in said
     assert "refuses updates" not in said
 
 

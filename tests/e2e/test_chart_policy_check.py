@@ -12,6 +12,7 @@ import pytest
 import yaml
 from harness import objects
 from harness.chart_output import GIVEN, rendered
+from harness.documented_steps import UPGRADE
 from harness.installation import NAME
 from harness.policy_check import checking_policies, pod_of_job
 from harness.release import CHART, Release
@@ -179,6 +180,40 @@ def test_the_notes_of_an_upgrade_say_only_what_changes_or_needs_action(release):
     assert paragraphs("--set", "mode=audit")[-1].startswith("WARNING: an outage still refuses writes")
     assert [text[:39] for text in paragraphs()] == ["WARNING: an outage still refuses writes"]
     assert paragraphs("--set", "failurePolicy=Ignore") == ["While the webhook is down, the API server now stores every write unchecked."]
+
+
+def test_the_notes_give_the_guides_wait_as_long_as_pods_may_be_in_another_mode(release):
+    def notes(*arguments):
+        return release.passes(*arguments, checks=0).split("NOTES:\n")[1].replace(f"-n {release.namespace}", f"-n {NAME}")
+
+    def report_rollout(updated):
+        status = {"observedGeneration": 1, "replicas": 2, "updatedReplicas": updated}
+        assert release.cluster.api.merge("Deployment", release.namespace, NAME, {"status": status}, "status").ok
+
+    wait = "".join(f"  {line}\n" for line in UPGRADE.splitlines()[-2:])
+    notes(*TO_ENFORCE)
+    back_to_audit = notes(*TO_AUDIT)
+    assert wait in back_to_audit and "Once its new pods run, it changes nothing and refuses nothing" in back_to_audit
+    report_rollout(updated=0)
+    assert wait in notes()
+    report_rollout(updated=2)
+    assert "rollout status" not in notes()
+
+
+def test_the_upgrade_after_a_failed_first_install_prints_the_notes_of_an_install(release):
+    assert release.change(*BAD).returncode == 1
+    printed = release.passes(*GOOD, checks=1)
+    assert "REVISION: 2" in printed and "Keep Tempo out" in printed and "To turn the webhook off in an emergency" in printed
+
+
+def test_the_hook_names_a_line_of_the_rendered_policy_and_the_program_one_of_the_values(release):
+    values = release.folder / "policy-values.yaml"
+    values.write_text("# a comment\n" * 50 + yaml.safe_dump({"policy": {"tenants": MISSPELT}}))
+    assert release.change("--values", values).returncode == 1
+    text = rendered(*GIVEN, "--values", values)["ConfigMap", NAME]["data"]["policy.yaml"]
+    of_values = subprocess.run([binary(), "policy", "validate", values], text=True, capture_output=True, check=False)
+    for output, file in ((release.runs[0].output, text), (of_values.stdout + of_values.stderr, values.read_text())):
+        assert "rate_limit_byte" in file.splitlines()[int(re.search(r"\.yaml:(\d+):", output)[1]) - 1]
 
 
 def test_check_says_why_the_installed_policy_leaves_a_live_service_alone(cluster, release):

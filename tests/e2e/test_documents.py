@@ -10,13 +10,13 @@ from harness.documented_steps import (
     KUSTOMIZE,
     OPERATE,
     TURN_OFF,
-    UPGRADE,
     apply_folder,
     edit_values,
     follow,
     has_first_annotations,
     install_with_helm,
     install_with_kustomize,
+    upgrade,
 )
 from harness.installation import CONFIGURATIONS, NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tenants
@@ -35,7 +35,7 @@ TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}
 TYPED_IN_TUTORIAL = {"Try it", "Annotate existing Services", "Why was my Service not patched?", "What the built-in rules refuse",
                      "Read a refusal", "Shorten a retention on purpose"}
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
-TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}
+TYPED_IN_DOCUMENTED_VALUES = {"Confirm that the policy is loaded", "Who changed a limit", "Alerts and dashboard"}
 TYPED_IN_AUDIT_TO_ENFORCE = {"Get the report", "Share the report", "Enforce in some namespaces only"}
 TYPED_IN_PAGE_TO_PAGE = {"The rules in force"}
 AGAIN = f"kubectl apply -k {FOLDER}"
@@ -92,7 +92,7 @@ def decisions_about(name, namespace, installation):
 
 def enforce(cluster, reader, installation):
     follow(INSTALL["4. Enforce"], reader, installation)
-    wait_until_refused(cluster)
+    assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).code == 422
 
 
 def wait_until_refused(cluster):
@@ -102,7 +102,7 @@ def wait_until_refused(cluster):
 
 def add_a_limit(cluster, reader, installation):
     notes = follow(CHART_PAGE["Changing the policy"], reader, installation)
-    assert "It enforces your policy" in notes
+    assert "Once its pods have loaded the policy, it enforces your policy" in notes
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES), dry_run=True).ok
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES.replace("1000000", "50000001")), dry_run=True).code == 422
     assert has_first_annotations(cluster.api.create(service("tempo"), dry_run=True))
@@ -118,8 +118,8 @@ def use_a_policy_of_ones_own(cluster, reader, installation):
 
 def back_to_audit(cluster, reader, installation):
     edit_values(reader, {"mode": None, "failurePolicy": None})
-    reader.type(UPGRADE)
-    installation.roll_out()
+    assert "all three commands of [step 4](#4-enforce)" in INSTALL["5. Go back or uninstall"]
+    upgrade(reader, installation)
     assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).ok
 
 

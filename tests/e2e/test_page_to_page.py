@@ -5,7 +5,19 @@ import re
 import pytest
 import yaml
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import HELM_INSTALL, HELM_UNINSTALL, SCAN, TURN_OFF, UPGRADE, WRITE_POLICY, add_values, edit_values, uninstall
+from harness.documented_steps import (
+    HELM_INSTALL,
+    HELM_UNINSTALL,
+    SCAN,
+    TURN_OFF,
+    UPGRADE,
+    WAIT_FOR_PODS,
+    WRITE_POLICY,
+    add_values,
+    edit_values,
+    load_policy_if_confirmed,
+    uninstall,
+)
 from harness.installation import NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, tenants
 from harness.policy_check import checking_policies
@@ -37,9 +49,9 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
             return reader.type(renamed, exit_codes)
 
     def upgrade(command):
-        said = type_(command)
-        installation.roll_out()
-        return said
+        type_(command)
+        if WAIT_FOR_PODS.search(command):
+            installation.roll_out()
 
     def refusing(text):
         return [name for name in (PROD, STAGING) if not cluster.api.create(tenants(name, text, "probe"), dry_run=True).ok]
@@ -60,6 +72,7 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
     type_(shell_blocks(TESTING["1. Write the limit"])[0].split("\n", 1)[1])
     edit_values(reader, yaml.safe_load((reader.folder / "values.yaml").read_text()))
     upgrade(shell_blocks(TESTING["3. Install it"])[0])
+    load_policy_if_confirmed(TESTING["3. Install it"], installation)
     assert refusing(with_rate("shop")) == [STAGING] and "not ready" in scan(1)
     assert "above 20MB" in type_(shell_blocks(CHART_PAGE["The rules in force"])[0])
     assert "the installed one differs" in type_(f"tempo-admission scan --policy preset:recommended -n {STAGING}")
@@ -73,7 +86,8 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
     give_file = f"{reusing} --set-file policy.inline=policy.yaml"
     flag, new, old = re.search(r"(--set-json '.*?') and with (\S+) in place of (\S+)", type_(give_file, (1,))).groups()
     type_(f"{reusing.replace(old, new)} {flag}")
-    upgrade(give_file + " " + re.search(r"--set-json '.*?'", type_(give_file, (1,)))[0])
+    type_(give_file + " " + re.search(r"--set-json '.*?'", type_(give_file, (1,)))[0])
+    installation.sync_and_wait("policy")
     assert [refusing(with_rate(name)) for name in ("shop", "ads")] == [[], [STAGING]] and re.search(r"enforce .*  ready", scan(0))
 
     type_(*shell_blocks(sections("upgrading.md")["If you installed with `--set`"]))

@@ -1,10 +1,15 @@
 {{/*
-What this install or upgrade changes, as JSON, so that the notes repeat nothing: {effect, reading, webhooks, outage}.
+What this install or upgrade changes, as JSON, so that the notes repeat nothing: {first, mode, effect, reading, webhooks, outage}.
 Where Helm sees no installed release, everything is new.
+  first  There is no Deployment yet. After a first install has failed in its hook, Helm counts the next attempt as an upgrade.
+  mode   The pods may not be in the release's mode yet, because it is new or because an earlier rollout is unfinished.
 */}}
 {{- define "tempo-admission.changes" -}}
 {{- $name := include "tempo-admission.fullname" . }}
-{{- $pod := dig "spec" "template" "spec" dict (lookup "apps/v1" "Deployment" (include "tempo-admission.namespace" .) $name) }}
+{{- $deployment := lookup "apps/v1" "Deployment" (include "tempo-admission.namespace" .) $name }}
+{{- $pod := dig "spec" "template" "spec" dict $deployment }}
+{{- $status := $deployment.status | default dict }}
+{{- $hasOldPods := and (hasKey $status "observedGeneration") (lt (int $status.updatedReplicas) (int $status.replicas)) }}
 {{- $args := list }}
 {{- range $pod.containers }}
 {{- $args = concat $args (.args | default list) }}
@@ -14,8 +19,11 @@ Where Helm sees no installed release, everything is new.
 {{- $after := include "tempo-admission.webhookList" (dict "root" . "kind" $kind "webhooks" (include "tempo-admission.webhooks" . | fromYaml).validating)
       | fromYamlArray | include "tempo-admission.reachOfWebhooks" | fromJson }}
 {{- $policy := printf "--policy=%s" (include "tempo-admission.ownPolicy" . | default (printf "preset:%s" .Values.policy.preset)) }}
+{{- $hasNewMode := not (has (printf "--mode=%s" .Values.mode) $args) }}
 {{- toJson (dict
-      "effect" (or (include "tempo-admission.policyDiffers" .) (not (has $policy $args)) (not (has (printf "--mode=%s" .Values.mode) $args)))
+      "first" (or .Release.IsInstall (not $deployment))
+      "mode" (or $hasNewMode $hasOldPods)
+      "effect" (or (include "tempo-admission.policyDiffers" .) (not (has $policy $args)) $hasNewMode)
       "reading" (or (not $args) (eq (has "--read-configmaps" $args) (include "tempo-admission.readsConfigMaps" . | empty)))
       "webhooks" (not (deepEqual $before.selectors $after.selectors))
       "outage" (not (deepEqual $before.closed $after.closed))) }}

@@ -1,4 +1,8 @@
-"""Follows a section of the guide, or of docs/kustomize.md, as a reader would."""
+"""Follows a section of the guide, or of docs/kustomize.md, as a reader would.
+
+This cluster has no kubelet. The pods are replaced, or get a changed policy, only where the page waits for that, so a test fails
+if its page goes on too early.
+"""
 
 import re
 
@@ -14,6 +18,8 @@ VALUES = "policy-values.yaml"
 WRITE_POLICY, = shell_blocks(INSTALL["2. Write your first policy"])
 HELM_INSTALL, SCAN = map(str.strip, shell_blocks(INSTALL["3. Install in audit mode"]))
 UPGRADE, = shell_blocks(INSTALL["4. Enforce"])
+WAIT_FOR_PODS = re.compile(r"rollout status deployment/tempo-admission\nwhile .* grep Terminating; ")
+CONFIRM_POLICY = "confirm-that-the-policy-is-loaded"  # the anchor in docs/operations.md
 TURN_OFF, HELM_UNINSTALL = shell_blocks(INSTALL["5. Go back or uninstall"])[0].splitlines()
 FIRST_ANNOTATIONS = SERVES_METRICS | {"example.com/owner": "tracing"}
 ADDED_VALUES = re.compile(r"^```yaml\n# Add to policy-values\.yaml\n(.*?)^```$", re.DOTALL | re.MULTILINE)
@@ -52,17 +58,26 @@ def add_values(section, reader):
 
 
 def upgrade(reader, installation, commands=UPGRADE):
-    """Types the commands, and replaces the pods. Returns what the commands print."""
+    """Types the commands, and replaces the pods if the commands wait for that. Returns what the commands print."""
     with checking_policies(installation.cluster, NAMESPACE, reader.folder / "hook"):
         printed = reader.type(commands)
-    installation.roll_out()
+    if WAIT_FOR_PODS.search(commands):
+        installation.roll_out()
     return printed
+
+
+def load_policy_if_confirmed(text, installation):
+    """Gives the pods a changed policy if this part of a page has the reader confirm that they have loaded it."""
+    if CONFIRM_POLICY in text:
+        installation.sync_and_wait("policy")
 
 
 def follow(section, reader, installation):
     """Adds the section's values, and upgrades with its first commands."""
     add_values(section, reader)
-    return upgrade(reader, installation, shell_blocks(section)[0])
+    printed = upgrade(reader, installation, shell_blocks(section)[0])
+    load_policy_if_confirmed(section, installation)
+    return printed
 
 
 def in_own_namespace(commands, installation):

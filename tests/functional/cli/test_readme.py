@@ -52,7 +52,7 @@ def test_the_policy_admits_the_defaults_of_tempo_3_and_a_lower_cap_does_not(tmp_
 
 def test_the_commands_are_those_that_the_tests_of_the_install_page_type():
     page = (ROOT / "docs/install.md").read_text()
-    assert [command in page for command in re.split(r"(?m)^#.*\n", block("sh"))[1:]] == [True] * 2
+    assert [command in page for command in re.split(r"(?m)^#.*\n", block("sh"))[1:]] == [True] * 3
 
 
 def test_the_charts_page_installs_as_the_readme_does():
