@@ -94,3 +94,5 @@ def test_the_image_can_scan_without_kubectl(cluster, reader):
         export KUBECONFIG=without-ca SSL_CERT_FILE=system-cas.pem
     """
     assert re.search(rf"{namespace} +enforce .*  ready", reader.type(trusting_the_system + commands.partition("\n\n")[2]))
+    reader.type(shell_blocks(sections("scan.md")["In a pod"])[-1])
+    assert "scan-by-hand" not in cluster.kubectl("get", "serviceaccounts,clusterroles,clusterrolebindings", "-A", "-o", "name").stdout
