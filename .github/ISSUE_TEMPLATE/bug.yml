@@ -24,7 +24,7 @@ body:
     id: log
     attributes:
       label: Log lines
-      description: "`kubectl -n tempo-admission logs -l app.kubernetes.io/name=tempo-admission`; they never contain objects or credentials"
+      description: "`kubectl -n tempo-admission logs -l app.kubernetes.io/name=tempo-admission --ignore-errors`; they never contain objects or credentials"
       render: text
   - type: input
     id: version

@@ -10,6 +10,8 @@ from harness.installation import NAME, NAMESPACE
 from harness.objects import GOOD_OVERRIDES, monitoring_kind, tenants
 from harness.processes import wait_until
 
+TEMPO_YAML = "storage: {trace: {backend: gcs, gcs: {bucket_name: spans}}}"
+
 
 @pytest.fixture
 def installation(documented_installation):
@@ -51,18 +53,39 @@ def test_a_policy_file_takes_effect_and_losses_stay_refused(cluster, reader, ins
     assert not shorter.ok and "change/loses-traces" in shorter.message
 
 
-def test_the_log_says_who_changed_a_limit(cluster, reader, installation):
+def search_logs(command, reader, installation):
+    """Returns the lines that the second half of the command prints. Only a kubelet could answer its first half."""
+    _, search = command.strip().split(" |\n")
+    (reader.folder / "log").write_text("".join(replica.process.output() for replica in installation.replicas))
+    return reader.type(f"{search} < log", exit_codes=(0, 1)).splitlines()
+
+
+def test_each_pod_confirms_a_changed_policy_once_it_has_loaded_it(reader, installation):
+    confirm, = shell_blocks(OPERATE["Confirm that the policy is loaded"])
+    assert len(search_logs(confirm, reader, installation)) == 2
+    reader.edit("policy-values.yaml", "max: 50MB", "max: 40MB")
+    follow(OPERATE["Changing the policy"], reader, installation)
+    wait_until(lambda: len(search_logs(confirm, reader, installation)) == 4, "a newer line from each pod")
+
+
+@pytest.mark.parametrize(("other_files", "times"), [({}, 1), ({"tempo.yaml": TEMPO_YAML}, 2)], ids=["alone", "as in the tempo chart"])
+def test_the_log_says_who_changed_a_limit(cluster, reader, installation, other_files, times):
+    def with_rate(rate):
+        config_map = tenants(namespace, GOOD_OVERRIDES.replace("1000000", rate), "runtime")
+        config_map["data"] |= other_files
+        return config_map
+
+    def lines_with(rate):
+        lines = search_logs(*shell_blocks(OPERATE["Who changed a limit"]), reader, installation)
+        return [line for line in lines if f'"new":"{rate}"' in line]
+
     namespace = cluster.create_namespace("changed")
-    assert cluster.api.create(tenants(namespace, GOOD_OVERRIDES, "runtime")).ok
-    assert cluster.api.replace(tenants(namespace, GOOD_OVERRIDES.replace("1000000", "1500000"), "runtime")).ok
-    command, = shell_blocks(OPERATE["Who changed a limit"])
-    _, search = command.strip().split(" |\n")  # Only a kubelet could answer the first half.
-
-    def lines_about_the_change():
-        (reader.folder / "log").write_text("".join(replica.process.output() for replica in installation.replicas))
-        return [line for line in reader.type(f"{search} < log", exit_codes=(0, 1)).splitlines() if '"1500000"' in line]
-
-    record = json.loads(wait_until(lines_about_the_change, "the change to be logged")[0])
+    assert cluster.api.create(with_rate("1000000")).ok and cluster.api.replace(with_rate("1500000")).ok
+    for replica in installation.replicas:  # A replica writes out its whole log before it ends.
+        replica.terminate()
+    wait_until(lambda: not any(replica.process.running() for replica in installation.replicas), "the replicas to end", timeout=60)
+    assert len(lines_with("1500000")) == times
+    record = json.loads(lines_with("1500000")[0])
     assert record["user"] == cluster.kubectl("auth", "whoami", "--output=jsonpath={.status.userInfo.username}").stdout
     assert [(change["old"], change["new"]) for change in record["tenantChanges"]] == [("1000000", "1500000")]
 

@@ -7,9 +7,9 @@ import pytest
 import yaml
 from harness import charts, provisioning
 from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import INSTALL, follow, install_with_helm, merged, uninstall
+from harness.documented_steps import INSTALL, edit_values, follow, install_with_helm, load_policy_if_confirmed, merged, uninstall, upgrade
 from harness.gateway import Gateway
-from harness.installation import NAME, NAMESPACE, Installation
+from harness.installation import CONFIGURATIONS, NAME, NAMESPACE, Installation
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, tenants, unique
 from harness.owners import printed_commands
 from harness.policy_check import checking_policies
@@ -17,6 +17,7 @@ from harness.processes import wait_until
 from harness.release import INSTALLED
 
 PAGE = sections("emergencies.md")
+REPAIR = f"helm upgrade {NAME} charts/{NAME} --namespace {NAMESPACE} --reuse-values --set image.pullPolicy=Always --set failurePolicy=Ignore\n"
 STAND_IN = charts.FOLDER / "on-call"
 # No controller aggregates the built-in ClusterRoles here, so a user is bound to their parts.
 PARTS = {"edit": ("view", "edit"), "admin": ("view", "edit", "admin")}
@@ -189,9 +190,15 @@ def test_a_confirmed_rollback_reaches_the_pods(tempo):
     assert (tempo.limit("*", "compaction.block_retention"), tempo.generation()) == ("720h0m0s", 4)
 
 
-def test_the_webhook_is_turned_off_and_on_and_the_scan_finds_what_passed(cluster, installation, tempo):
+def failure_policies(cluster):
+    return {webhook["name"]: webhook["failurePolicy"] for webhook in cluster.api.get(CONFIGURATIONS[1], None, NAME).body["webhooks"]}
+
+
+@pytest.mark.parametrize("repair", ["", REPAIR], ids=["without an upgrade", "repaired with Ignore"])
+def test_the_webhook_is_turned_off_and_on_and_the_scan_finds_what_passed(cluster, installation, tempo, repair):
     engineer, admin = Engineer(tempo, "The webhook is down"), Engineer(tempo, "Turn the webhook on again")
-    (turn_off,), (turn_on,) = engineer.commands, admin.commands
+    (turn_off,), (read_failure_policy, turn_on) = engineer.commands, admin.commands
+    before = failure_policies(cluster)
     installation.route_to()
     try:
         assert "failed calling webhook" in cluster.api.create(tenants(tempo.namespace, GOOD_OVERRIDES)).message
@@ -199,20 +206,39 @@ def test_the_webhook_is_turned_off_and_on_and_the_scan_finds_what_passed(cluster
         wait_until(lambda: cluster.api.create(tenants(tempo.namespace, BAD_OVERRIDES)).ok, "writes to pass")
     finally:
         installation.route()
-    assert "overrides/unknown-field" in admin.type(turn_on, exit_code=1)
-    installation.wait_until_called()
+    assert "overrides/unknown-field" in admin.type(read_failure_policy + repair + turn_on, exit_code=1)
+    assert failure_policies(cluster) == before and "Fail" in before.values()
     assert tempo.accepts(GOOD_OVERRIDES) and not tempo.accepts(BAD_OVERRIDES)
 
 
+@pytest.fixture
+def audit_mode(reader, installation):
+    edit_values(reader, {"mode": None, "failurePolicy": None})
+    upgrade(reader, installation)
+    yield
+    follow(INSTALL["4. Enforce"], reader, installation)
+
+
+def test_a_release_in_audit_mode_still_fails_open_when_it_is_turned_on_again(cluster, installation, tempo, audit_mode):
+    engineer, admin = Engineer(tempo, "The webhook is down"), Engineer(tempo, "Turn the webhook on again")
+    engineer.type(*engineer.commands)
+    admin.type("".join(admin.commands))
+    assert set(failure_policies(cluster).values()) == {"Ignore"}
+    installation.route_to()
+    try:
+        assert tempo.accepts(GOOD_OVERRIDES)
+    finally:
+        installation.route()
+
+
 def test_an_exempt_user_restores_what_breaks_a_later_limit(cluster, installation, reader, tempo):
-    def change_policy(command, exit_code=0):
+    def change_policy(command):
         with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
-            said = admin.type(command, exit_code)
-        installation.sync_and_wait("policy")
-        return said
+            admin.type(command)
+        load_policy_if_confirmed(PAGE["Exempt the user who restores"], installation)
 
     engineer, admin = Engineer(tempo, "Restoring a backup"), Engineer(tempo, "Exempt the user who restores")
-    (restore,), (exempt, end_exemption) = engineer.commands, admin.commands
+    (restore,), (exempt, end_exemption, scan) = engineer.commands, admin.commands
     stored = tenants(tempo.namespace, f"{GOOD_OVERRIDES}    compaction: {{block_retention: 400d}}\n", "restored")
     (reader.folder / "backup.yaml").write_text(json.dumps(stored))
     change_policy(f"helm upgrade {NAME} charts/{NAME} --namespace {NAMESPACE} --reuse-values --set 'policy.retention[0].max=365d'")
@@ -220,6 +246,8 @@ def test_an_exempt_user_restores_what_breaks_a_later_limit(cluster, installation
     change_policy(exempt.replace("USER", engineer.name))
     engineer.type(restore)
     assert cluster.api.get("ConfigMap", tempo.namespace, "restored").body["data"] == stored["data"]
-    assert "tenants/above-maximum" in change_policy(end_exemption, exit_code=1)
+    change_policy(end_exemption)
+    report = admin.type(scan, exit_code=1)
+    assert "tenants/above-maximum" in report and "another policy" not in report
     assert "tenants/above-maximum" in engineer.type(restore, exit_code=1)
     assert cluster.api.merge("ConfigMap", tempo.namespace, "restored", {"metadata": {"labels": {"upgraded": "true"}}}).ok

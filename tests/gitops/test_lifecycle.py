@@ -1,5 +1,7 @@
 """Helm waits for the release as it does in a cluster, and takes all of it away again."""
 
+import json
+
 import pytest
 
 from cluster import NODES
@@ -35,3 +37,19 @@ def test_an_upgrade_on_the_nodes_network_ends_although_the_ports_of_all_nodes_ar
     release.install()
     release.upgrade("--set", "mode=enforce")
     assert replicas(release) == (2, 2, 2)
+
+
+def test_an_upgrade_with_unchanged_values_restores_a_wrong_ca_bundle(cluster, release, request):
+    """docs/troubleshooting.md gives this remedy for an unknown authority."""
+    release.install()
+    trusted = release.ca_bundles()
+    wrong = [{"op": "replace", "path": "/webhooks/0/clientConfig/caBundle", "value": "Cg=="}]
+    cluster.kubectl("patch", "validatingwebhookconfiguration", NAME, "--type=json", "--patch", json.dumps(wrong))
+    assert release.ca_bundles() != trusted
+    if request.node.callspec.params["cluster"] == "helm4":
+        with pytest.raises(AssertionError, match="conflict"):
+            release.upgrade()
+        release.upgrade("--force-conflicts")
+    else:
+        release.upgrade()
+    assert release.ca_bundles() == trusted
