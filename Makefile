@@ -135,7 +135,7 @@ soak: ## Mixed traffic, reloads and garbage for SOAK_SECONDS (1800): correct ans
 image: ## The container image, without a daemon or a registry; starts it and requests a decision (needs root)
 	@scripts/image.sh
 
-node: image ## The install page, a scan and provisioning on a real kubelet, in a virtual machine (needs root and micromamba)
+node: image ## The install page under a quota, scans, an outage and provisioning on a real kubelet, in a virtual machine (needs root and micromamba)
 	@scripts/setup.sh e2e node
 	@tests/node/run.sh
 

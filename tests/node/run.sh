@@ -28,7 +28,7 @@ make_debian() {
     rm -rf "$root"
     mkdir -p "$work"
     mmdebstrap --quiet --variant=minbase bookworm "$root" \
-        --include=linux-image-cloud-amd64,containerd,containernetworking-plugins,iproute2,iptables,conntrack,busybox-static,python3,curl
+        --include=linux-image-cloud-amd64,containerd,containernetworking-plugins,iproute2,iptables,conntrack,busybox-static,python3,curl,jq
     cp "$kubernetes"/{etcd,helm,kubeadm,kubectl,kubelet,kube-{apiserver,controller-manager,proxy,scheduler}} "$root/usr/local/bin"
     touch "$work/has-debian"
 }
@@ -60,7 +60,7 @@ add_project() {
 # The processor is emulated, so that the test also runs inside a virtual machine. With `-cpu max`, the kernel may not boot.
 # An emulator does not speculate, so the kernel's mitigations would only slow it down.
 boot() {
-    timeout 60m qemu-system-x86_64 -accel tcg -cpu qemu64 -smp 1 -m 4G -nic none -nographic -no-reboot -serial mon:stdio \
+    timeout 90m qemu-system-x86_64 -accel tcg -cpu qemu64 -smp 1 -m 4G -nic none -nographic -no-reboot -serial mon:stdio \
         -drive "file=$work/disk,format=raw,if=virtio,cache=unsafe" -kernel "$root"/boot/vmlinuz-* -initrd "$root"/boot/initrd.img-* \
         -append 'root=/dev/vda rw console=ttyS0 loglevel=4 panic=-1 mitigations=off init=/project/node/init.sh' </dev/null
 }

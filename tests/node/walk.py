@@ -1,4 +1,7 @@
-"""Types the pages' commands on a real node, and looks at what only a kubelet can show. Runs inside the virtual machine."""
+"""Types the pages' commands on a real node, and looks at what only a kubelet can show. Runs inside the virtual machine.
+
+Between two steps of a page, only the page's own commands wait for the webhook.
+"""
 
 import json
 import re
@@ -7,11 +10,17 @@ import time
 from pathlib import Path
 
 BLOCK = re.compile(r"^```(sh)?\n(.*?)^```$", re.DOTALL | re.MULTILINE)
-PATIENCE_SECONDS = 600
-CLEAN_UP = """\
-kubectl delete mutatingwebhookconfiguration,validatingwebhookconfiguration tempo-admission
-helm uninstall tempo-admission --namespace tempo-admission
-kubectl delete namespace tempo tempo-trial tempo-admission
+PATIENCE_SECONDS = 1200
+VALUES = Path("policy-values.yaml")
+RAISE_RATE = "sed s/15000000/{}/ tempo-runtime.yaml | kubectl replace --dry-run=server -f -\n".format
+PREPARE_CLUSTER = """\
+kubectl create namespace tempo
+kubectl create namespace tempo-admission
+kubectl label namespace tempo-admission pod-security.kubernetes.io/enforce=restricted
+"""
+STORE_TENANTS = """\
+kubectl -n tempo create configmap tenants --from-literal 'overrides.yaml=overrides: {}'
+kubectl -n tempo label configmap tenants app.kubernetes.io/name=tempo
 """
 # Tempo 3.0 has no `ingester`. Without replicas, the node needs no image of Tempo.
 UPGRADED_TEMPO = """\
@@ -36,23 +45,36 @@ spec:
 
 
 def sections(page):
-    return dict(section.split("\n", 1) for section in Path(page).read_text().split("\n## ")[1:])
+    parts = re.split(r"(?m)^##+ (.*)$", Path(page).read_text())
+    return dict(zip(parts[1::2], parts[2::2], strict=True))
 
 
-def first_commands(page, heading):
-    return BLOCK.search(sections(page)[heading])[2]
+def commands_of(page, heading):
+    return re.findall(r"(?ms)^```sh\n(.*?)^```$", sections(page)[heading])
+
+
+def shell(commands):
+    return subprocess.run(["bash", "-ec", commands.replace("REGISTRY", "localhost")], text=True, timeout=PATIENCE_SECONDS,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
 
 
 def run(commands):
-    done = subprocess.run(["bash", "-ec", commands.replace("REGISTRY", "localhost")], text=True, timeout=PATIENCE_SECONDS,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
-    return done.stdout
+    return shell(commands).stdout
 
 
-def typed(commands):
+def tried(commands):
+    """Shows the commands and returns their output, also if they fail."""
     printed = run(commands)
     print(f"$ {commands}{printed}")
     return printed
+
+
+def typed(commands):
+    """Shows the commands and returns their output. They must succeed."""
+    done = shell(commands)
+    print(f"$ {commands}{done.stdout}")
+    assert done.returncode == 0
+    return done.stdout
 
 
 def wait_until(condition, what):
@@ -67,11 +89,8 @@ def objects(kind):
     return json.loads(subprocess.check_output(["kubectl", "-n", "tempo-admission", "get", kind, "-o", "json"]))["items"]
 
 
-def settled_pods():
-    """Returns the pods once each Deployment has rolled out and its old pods have drained."""
-    typed("kubectl -n tempo-admission rollout status deployment\n")
-    wait_until(lambda: not any("deletionTimestamp" in pod["metadata"] for pod in objects("pods")), "no pod drains")
-    return objects("pods")
+def names(kinds):
+    return subprocess.check_output(["kubectl", "-n", "tempo-admission", "get", kinds, "-o", "name"], text=True)
 
 
 def follow(section):
@@ -81,40 +100,108 @@ def follow(section):
         if not is_command:
             assert block.strip("\n") in printed, f"the page shows\n{block}"
             continue
-        printed = typed(block)
+        printed = tried(block)
 
 
-def upgrade_with(page, heading):
-    """Appends the section's values, whose keys must be new to the file, and types its command."""
-    values, command = re.search(r"(?s)# Add to \S+\n(.*?)```\n\n```sh\n(.*?)```", sections(page)[heading]).groups()
-    file = Path("policy-values.yaml")
-    file.write_text(file.read_text() + values)
-    typed(command)
+def upgrade_with(page, heading, more_values=""):
+    """Appends the section's values, whose keys must be new to the file, and types its commands."""
+    values, commands = re.search(r"(?s)# Add to \S+\n(.*?)```\n\n```sh\n(.*?)```", sections(page)[heading]).groups()
+    VALUES.write_text(VALUES.read_text() + values + more_values)
+    typed(commands)
 
 
-def check_scan():
-    upgrade_with("docs/scan.md", "In the background")
-    address, = (pod["status"]["podIP"] for pod in settled_pods() if "scan" in pod["metadata"]["name"])
-    wanted = ("tempo_admission_scan_complete 1\n", "tempo_admission_scan_judged_objects 2\n")
+def requirements():
+    return sections("charts/tempo-admission/README.md")["Requirements"]
+
+
+def set_quota(column):
+    """Gives the webhook's namespace exactly the quota in that column of the chart's requirements."""
+    heading, _, *rows = ([cell.strip("` ") for cell in row.split("|")] for row in re.findall(r"(?m)^ *\|(.*)\|$", requirements()))
+    totals = ",".join(f"{row[0]}={row[heading.index(column)]}" for row in rows)
+    typed(f"kubectl -n tempo-admission create quota documented --hard {totals} --dry-run=client -o yaml | kubectl apply -f -\n")
+
+
+def install():
+    typed(*commands_of("docs/install.md", "2. Write your first policy"))
+    helm, scan = commands_of("docs/install.md", "3. Install in audit mode")
+    typed(helm)
+    assert "May I enforce? Yes." in typed(scan)
+
+
+def check_scan_in_a_pod():
+    scan, clean_up = commands_of("docs/scan.md", "In a pod")
+    report = typed(scan)
+    assert "May I enforce? Not known." in report and "Every namespace is ready." in report
+    answer = typed(*commands_of("docs/scan.md", "Test the webhook with kubectl"))
+    assert re.findall(r"probe: phase=(\w+) mode=audit", answer) == ["mutate", "validate"]
+    typed(clean_up)
+    assert "scan-by-hand" not in names("pods,serviceaccounts,clusterroles,clusterrolebindings")
+
+
+def check_scanner():
+    """The quota is on `limits.cpu` too, so the scanner gets the limit that the requirements give."""
+    set_quota("with the scanner")
+    resources = re.search(r"`scan: \{(resources: .*)\}`", requirements())[1]
+    upgrade_with("docs/scan.md", "In the background", f"  {resources}\n")
+    address, = (pod["status"]["podIP"] for pod in objects("pods") if "scan" in pod["metadata"]["name"])
+    wanted = ("tempo_admission_scan_complete 1\n", "tempo_admission_scan_judged_objects 3\n")
     wait_until(lambda: all(line in run(f"curl -s http://{address}:8080/metrics") for line in wanted),
-               "the scanner has judged the install page's two objects with its service account")
+               "the scanner has judged the three stored objects with its service account")
 
 
 def check_reload():
     """The line `severity` is deleted, or the low cap would refuse each tempo.yaml of the later steps."""
-    upgrade = first_commands("docs/install.md", "3. Install in audit mode")
-    before = {pod["metadata"]["uid"] for pod in settled_pods()}
+    upgrade, = commands_of("docs/operations.md", "Changing the policy")
+    confirm, = commands_of("docs/operations.md", "Confirm that the policy is loaded")
+    before = names("pods")
+    started = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime())
     typed(f"sed -i 's/max: 50MB/max: 1000/; /severity:/d' policy-values.yaml\n{upgrade}")
-    raise_rate = "sed s/15000000/16000000/ tempo-runtime.yaml | kubectl replace --dry-run=server -f -"
-    wait_until(lambda: "[tenants/" in run(raise_rate), "the kubelet's update of the policy has an effect")
-    assert {pod["metadata"]["uid"] for pod in objects("pods")} == before
+
+    def pods_with_a_newer_line():
+        return {pod for pod, logged in re.findall(r'(?m)^\[(\S+)\] .*"time":"([^"]+)"', tried(confirm)) if logged > started}
+
+    wait_until(lambda: len(pods_with_a_newer_line()) == 2, "the page's command shows that both pods have loaded the policy")
+    assert "[tenants/" in tried(RAISE_RATE(16000000))
+    assert names("pods") == before
+
+
+def check_logs_beside_a_waiting_pod():
+    """A wrong image leaves a new pod waiting, while the old ones serve. "Try it" has created the tenant `shop`."""
+    def is_waiting(pod):
+        return any("waiting" in container["state"] for container in pod["status"].get("containerStatuses", []))
+
+    typed("kubectl -n tempo-admission set image deployment/tempo-admission tempo-admission=localhost/tempo-admission:missing\n")
+    wait_until(lambda: any(map(is_waiting, objects("pods"))), "a pod waits for its image")
+    command, = commands_of("docs/operations.md", "Who changed a limit")
+    assert "BadRequest" in tried(command.replace(" --ignore-errors", ""))
+    assert '"namespace":"tempo-trial"' in typed(f"set -o pipefail\n{command}")
+    typed("kubectl -n tempo-admission rollout undo deployment/tempo-admission\n")
+    wait_until(lambda: not any(map(is_waiting, objects("pods"))), "the waiting pod is gone")
+
+
+def check_deleted_pods():
+    """With `failurePolicy: Fail`, the webhook must not stand in the way of its own pods. The cordon makes the outage last."""
+    typed("kubectl cordon node\nkubectl -n tempo-admission delete pods -l app.kubernetes.io/component=webhook\n")
+    assert "failed calling webhook" in tried(RAISE_RATE(60000000))
+    typed("kubectl uncordon node\n")
+    wait_until(lambda: "[tenants/" in run(RAISE_RATE(60000000)), "new pods enforce the policy, without any repair")
+    wait_until(lambda: all(one["status"].get("readyReplicas") == one["spec"]["replicas"] for one in objects("deployments")),
+               "all pods are back")
+
+
+def go_back_to_audit_mode():
+    """Each dry run may reach another pod, so it is sent several times."""
+    VALUES.write_text(re.sub(r"(?m)^(mode|failurePolicy): .*\n", "", VALUES.read_text()))
+    typed(*commands_of("docs/install.md", "4. Enforce"))
+    typed(RAISE_RATE(60000000) * 3)
+    assert "mode=audit" in typed(*commands_of("docs/scan.md", "Test the webhook with kubectl"))
 
 
 def check_rollout():
     """An emulated processor may miss the deadline for reading a ConfigMap, so the workload is created until it is refused."""
     Path("upgraded.yaml").write_text(UPGRADED_TEMPO)
     create = "kubectl -n tempo delete deployment upgraded --ignore-not-found; kubectl -n tempo apply -f upgraded.yaml\n"
-    wait_until(lambda: re.search(r"is invalid: .*manifest/would-not-start", typed(create)),
+    wait_until(lambda: re.search(r"is invalid: .*manifest/would-not-start", tried(create)),
                "the webhook has read a ConfigMap with its service account, and refused the workload")
 
 
@@ -125,7 +212,7 @@ def check_retry():
     typed(upgrade("720h"))
     wait_until(lambda: "720h" in run("kubectl -n tempo logs deployment/printer"), "the pod has printed its file")
     before = run(pods)
-    refusal = typed(upgrade("168h"))
+    refusal = tried(upgrade("168h"))
     assert "manifest/config-not-stored" in refusal and run(pods) == before
     typed(re.search(r"kubectl -n \S+ create configmap .*?--field-manager=[\w-]+", refusal)[0] + "\n")
     wait_until(lambda: "STATUS: deployed" in run(upgrade("168h")), "the confirmed upgrade has passed")
@@ -133,8 +220,8 @@ def check_retry():
 
 
 def check_provisioning():
-    install, secrets = (block for _, block in BLOCK.findall(sections("docs/provisioning.md")["Walk-through with the gateway"])[:2])
-    assert secrets in typed(install)
+    commands, secrets = (block for _, block in BLOCK.findall(sections("docs/provisioning.md")["Walk-through with the gateway"])[:2])
+    assert secrets in typed(commands)
 
 
 def processes():
@@ -163,23 +250,25 @@ def check_restrictions():
 
 
 def main():
-    typed("kubectl create namespace tempo\n")
-    for heading in ("2. Write your first policy", "3. Install in audit mode"):
-        typed(first_commands("docs/install.md", heading))
-    settled_pods()
+    typed(PREPARE_CLUSTER + STORE_TENANTS)
+    set_quota("without the scanner")
+    install()
     check_tokens()
+    check_scan_in_a_pod()
     upgrade_with("docs/install.md", "4. Enforce")
-    settled_pods()
-    check_tokens()
     follow(sections("docs/install.md")["Try it"])
     follow(sections("docs/validating-tenants.md")["Shorten a retention on purpose"])
-    check_scan()
+    check_logs_beside_a_waiting_pod()
+    check_scanner()
     check_reload()
     check_rollout()
     check_retry()
     check_provisioning()
     check_restrictions()
-    typed(CLEAN_UP)
+    check_deleted_pods()
+    go_back_to_audit_mode()
+    typed(*commands_of("docs/install.md", "5. Go back or uninstall"))
+    typed("kubectl delete namespace tempo tempo-trial tempo-admission\n")
     assert objects("pods") == []
 
 
