@@ -257,7 +257,7 @@ class GatewayPlanner {
                                .place = place_of(secret)};
       return changes_.push_back({"activate", {"token", token}, "user " + user});
     }
-    const bool is_lost = !rotates && !secret.password.empty() && !may_have_been_revoked(token);
+    const bool is_lost = !rotates && has_lost_password(secret, token);
     if (!rotates) {
       secret.username = user;
       retire(secret, secret.password, token);
@@ -272,9 +272,11 @@ class GatewayPlanner {
 
   // A password leaves the file only through a revocation, unless the file itself is deleted or
   // replaced. The file's record of revocations tells the two apart until the record is full.
-  [[nodiscard]] bool may_have_been_revoked(const std::string& token) const {
-    return file_.revoked.find(' ' + token + ": ") != std::string::npos ||
-           std::cmp_greater_equal(std::ranges::count(file_.revoked, '\n'), max_revoked_lines);
+  [[nodiscard]] bool has_lost_password(const Secret& secret, const std::string& token) const {
+    const bool may_have_been_revoked =
+        file_.revoked.find(' ' + token + ": ") != std::string::npos ||
+        std::cmp_greater_equal(std::ranges::count(file_.revoked, '\n'), max_revoked_lines);
+    return !secret.password.empty() && !may_have_been_revoked;
   }
 
   [[nodiscard]] std::string version_for(const std::string& token) const {

@@ -204,9 +204,7 @@ class Run {
       blocked_.back().is_tolerable = !step.may_restrict();
       return false;
     }
-    for (const Action& action : step.actions)
-      if (action.verb == "revoke" || action.verb == "deactivate")
-        dependencies_.announce(action, outcome_.hash);
+    announce_revocations(step);
     const auto written = carry_out(step.write, cluster_, admin_);
     for (Action action : step.actions) {
       action.detail += written.value_or("");
@@ -219,6 +217,12 @@ class Run {
     if (!may_retry(key, problem)) attempts_[key].given_up = problem;
     outcome_.problems.push_back(problem);
     return true;
+  }
+
+  void announce_revocations(const Step& step) {
+    for (const Action& action : step.actions)
+      if (action.verb == "revoke" || action.verb == "deactivate")
+        dependencies_.announce(action, outcome_.hash);
   }
 
   bool may_retry(const std::string& key, const Problem& problem) {
