@@ -1,9 +1,11 @@
 #include "policy/load/dropped_values.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <initializer_list>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "policy/load/policy_tree.hpp"
 #include "policy/model/text_rule.hpp"
@@ -28,19 +30,79 @@ bool takes_place_of(const PolicyTree& limit, const PolicyTree& later) {
   });
 }
 
-// Compares one list of the earlier file with the list that has replaced it.
+const PolicyTree* entry_of(const PolicyTree* mapping, std::string_view key) {
+  return mapping == nullptr ? nullptr : mapping->find(key);
+}
+
+// Returns the first item of the list that passes the test, or null. The list may be null.
+const PolicyTree* find_item(const PolicyTree* list, const auto& is_wanted) {
+  if (list == nullptr) return nullptr;
+  const auto found = std::ranges::find_if(list->children, is_wanted);
+  return found == list->children.end() ? nullptr : &*found;
+}
+
+// Returns whether `later` still covers all that `earlier` does. Its lists may have more items, and
+// it may have another mode, date or the like, because that is a change which the user has written.
+bool is_covered_by(const PolicyTree& earlier, const PolicyTree& later) {
+  if (earlier.is(yaml::NodeKind::sequence))
+    return std::ranges::all_of(earlier.children, [&](const PolicyTree& item) {
+      return find_item(&later, std::bind_front(is_covered_by, std::cref(item))) != nullptr;
+    });
+  if (!earlier.is(yaml::NodeKind::mapping)) return sorted_text(earlier) == sorted_text(later);
+  return std::ranges::all_of(earlier.children, [&](const PolicyTree& entry) {
+    if (is_one_of(entry.name(), {"mode", "until", "reason", "percent"})) return true;
+    const PolicyTree* successor = later.find(entry.name());
+    return successor != nullptr && is_covered_by(entry, *successor);
+  });
+}
+
+// Compares one list of the earlier file with the list that has replaced it. In each function,
+// `later` is null if nothing has taken the place of the first argument.
 class ReplacedList {
  public:
-  ReplacedList(std::string_view name, Diagnostics& warnings) : name_(name), warnings_(warnings) {}
+  ReplacedList(std::string path, Diagnostics& warnings)
+      : path_(std::move(path)), warnings_(warnings) {}
 
-  // `later` is null if nothing has taken the place of the limits, or of the rule.
+  void compare(const PolicyTree& list, const PolicyTree* later) {
+    if (path_ == "retention") return compare_limits(list, later);
+    if (!is_one_of(path_, {"services", "tenants", "configs"}))
+      return compare_items(list, later, "");
+    for (const PolicyTree& rule : list.children)
+      compare_rule(rule, find_item(later, [&](const PolicyTree& other) {
+                     return other.text_of("name") == rule.text_of("name");
+                   }));
+  }
+
+ private:
+  // `owner` says where an inner list is, as in " in 'except' of rule 'overrides'".
+  void compare_items(const PolicyTree& list, const PolicyTree* later, const std::string& owner) {
+    for (const PolicyTree& item : list.children)
+      if (find_item(later, std::bind_front(is_covered_by, std::cref(item))) == nullptr)
+        warn(item, "the entry " + flow_text(item) + owner);
+  }
+
+  // Compares the lists at and below this entry of a rule or a limit.
+  void compare_inner_lists(const PolicyTree& entry, const PolicyTree* later,
+                           const std::string& title) {
+    // A list under `forbidden` may give way to `true`, which forbids every value.
+    const bool has_become_scalar = later != nullptr && later->is(yaml::NodeKind::scalar);
+    if (entry.is(yaml::NodeKind::sequence) && !has_become_scalar)
+      compare_items(entry, later, " in " + in_quotes(entry.name()) + " of " + title);
+    if (!entry.is(yaml::NodeKind::mapping)) return;
+    for (const PolicyTree& child : entry.children)
+      compare_inner_lists(child, entry_of(later, child.name()), title);
+  }
+
   void compare_limits(const PolicyTree& limits, const PolicyTree* later) {
     for (const PolicyTree& limit : limits.children) {
-      const auto is_successor = [&](const PolicyTree& other) {
-        return takes_place_of(limit, other);
-      };
-      if (later == nullptr || std::ranges::none_of(later->children, is_successor))
+      const PolicyTree* successor =
+          find_item(later, std::bind_front(takes_place_of, std::cref(limit)));
+      if (successor == nullptr) {
         warn(limit, "the limit " + flow_text(limit));
+        continue;
+      }
+      for (const PolicyTree& entry : limit.children)
+        compare_inner_lists(entry, successor->find(entry.name()), "this limit");
     }
   }
 
@@ -48,45 +110,43 @@ class ReplacedList {
     const std::string title = "rule " + in_quotes(rule.text_of("name"));
     if (later == nullptr) warn(rule, "your " + title);
     for (const PolicyTree& entry : rule.children) {
-      const PolicyTree* successor = later == nullptr ? nullptr : later->find(entry.name());
+      const PolicyTree* successor = entry_of(later, entry.name());
       if (entry.name() == "limits")
         compare_limits(entry, successor);
-      else if (later != nullptr && successor == nullptr)
+      else if (successor != nullptr)
+        compare_inner_lists(entry, successor, title);
+      else if (later != nullptr)
         warn(rule, in_quotes(entry.name()) + " of " + title);
     }
   }
 
- private:
   void warn(const PolicyTree& item, const std::string& subject) {
     warnings_.push_back(diagnostic(
         code::policy_no_effect, item.value.position(),
-        subject + " is dropped, because a later file replaces the list " + in_quotes(name_),
-        "repeat it there, or keep that list in one file", std::string(name_)));
+        subject + " is dropped, because a later file replaces the list " + in_quotes(path_),
+        "repeat it there, or keep that list in one file", path_));
   }
 
-  std::string_view name_;
+  std::string path_;
   Diagnostics& warnings_;
 };
 
-const PolicyTree* namesake_of(const PolicyTree& rule, const PolicyTree* rules) {
-  if (rules == nullptr) return nullptr;
-  for (const PolicyTree& other : rules->children)
-    if (other.text_of("name") == rule.text_of("name")) return &other;
-  return nullptr;
+// Helm merges mappings, so this descends through them to the lists. `prefix` ends with a dot.
+void compare_mappings(const PolicyTree& earlier, const PolicyTree* merged,
+                      const std::string& prefix, Diagnostics& warnings) {
+  for (const PolicyTree& entry : earlier.children) {
+    const std::string path = prefix + std::string(entry.name());
+    const PolicyTree* later = entry_of(merged, entry.name());
+    if (entry.is(yaml::NodeKind::sequence)) ReplacedList(path, warnings).compare(entry, later);
+    if (entry.is(yaml::NodeKind::mapping)) compare_mappings(entry, later, path + '.', warnings);
+  }
 }
 
 }  // namespace
 
 void warn_of_dropped_values(const PolicyTree& earlier, const PolicyTree& merged,
                             Diagnostics& warnings) {
-  for (const PolicyTree& list : earlier.children) {
-    ReplacedList replaced(list.name(), warnings);
-    const PolicyTree* later = merged.find(list.name());
-    if (list.name() == "retention") replaced.compare_limits(list, later);
-    if (!is_one_of(list.name(), {"services", "tenants", "configs"})) continue;
-    for (const PolicyTree& rule : list.children)
-      replaced.compare_rule(rule, namesake_of(rule, later));
-  }
+  compare_mappings(earlier, &merged, "", warnings);
 }
 
 }  // namespace tempo_admission::policy

@@ -7,8 +7,8 @@
 
 namespace tempo_admission::policy {
 
-// Warns of each rule, limit and key of a rule that `earlier` has and `merged` lacks. Both are the
-// values below `policy`. A limit with another bound is changed, and not dropped.
+// Warns of each entry of a list, and each key of a rule, that `earlier` has and `merged` lacks.
+// Both are the values below `policy`. A limit with another bound is changed, and not dropped.
 void warn_of_dropped_values(const PolicyTree& earlier, const PolicyTree& merged,
                             Diagnostics& warnings);
 

@@ -46,6 +46,28 @@ def test_what_a_last_file_repeats_or_leaves_alone_is_not_dropped(validate):
     assert "warning" not in validate(SHARED, "policy: {tenants: []}", SHARED, "policy: {preset: recommended}")[1]
 
 
+def with_limit(limit):
+    return f"tenants: [{{name: overrides, limits: [{{path: ingestion.rate_strategy, {limit}}}]}}]"
+
+
+@pytest.mark.parametrize(("earlier", "later", "dropped"), [
+    ("namespaceModes: [{namespaces: [lab], mode: audit}]", "namespaceModes: [{namespaces: [dev], mode: warn}]", ["lab"]),
+    ("namespaceModes: [{namespaces: [lab], mode: audit}]", "namespaceModes: [{namespaces: [dev, lab], mode: warn}]", []),
+    ("exempt: {users: [ada, bo], namespaces: [lab]}", "exempt: {users: [bo]}", ["ada"]),
+    ("exempt: {namespaces: [lab]}", "exempt: null", ["lab"]),
+    ("suppressions: [{code: overrides/no-rate-limit, reason: a}]", "suppressions: []", ["overrides/no-rate-limit"]),
+    ("suppressions: [{code: overrides/no-rate-limit, reason: a}]", "suppressions: [{code: overrides/no-rate-limit, reason: b}]", []),
+    (with_limit("forbidden: [local, global]"), with_limit("forbidden: [global]"), ["local"]),
+    (with_limit("forbidden: [local]"), with_limit("forbidden: true"), []),
+    ("tenants: [{name: overrides, tenantIds: {deny: [test, demo]}}]", "tenants: [{name: overrides, tenantIds: {deny: [demo]}}]", ["test"]),
+])
+def test_each_entry_that_a_later_file_drops_from_any_list_is_named(validate, earlier, later, dropped):
+    code, printed = validate(f"policy: {{{earlier}}}", f"policy: {{{later}}}")
+    entries = re.findall(r"0.yaml:1:\d+: the entry (.*) is dropped", printed)
+    assert code == 0 and printed.count("is dropped") == len(dropped), printed
+    assert all(name in entry for name, entry in zip(dropped, entries, strict=True))
+
+
 @pytest.mark.parametrize("text", ["policy: {mode: loud}", "a: ]", "kind: Policy", "[a]", "a: b\n---\nc: d"])
 def test_an_error_names_its_own_file(validate, text):
     code, printed = validate(SHARED, text, "mode: audit")
