@@ -24,9 +24,12 @@ struct Reach {
   std::size_t config_maps = 0;
   std::size_t secrets = 0;
   std::size_t tenants = 0;
-  std::size_t defaults = 0;      // the number of tempo.yaml files whose defaults it limits
-  std::string why_nothing = {};  // empty unless all counts are 0
+  std::size_t defaults = 0;  // the number of tempo.yaml files whose defaults it limits
+  // This is set if all counts are 0, or if a retention for a misspelt tenant limits only defaults.
+  std::string why_nothing = {};
   std::optional<PolicyException> exception = {};  // if the limit is one
+
+  [[nodiscard]] bool is_empty() const { return services + config_maps + secrets + defaults == 0; }
 };
 
 // A Service or a ConfigMap of Tempo, or one that a rule selects.

@@ -51,7 +51,7 @@ std::set<std::string> exempt_namespaces_in_scan(const ReadyPolicy& ready,
 
 void list_exceptions(const ReadyPolicy& ready, const ScanCommand& command, ClusterReport& report) {
   std::erase_if(report.scan.reach, [&](const policy::Reach& reach) {
-    return report.is_partial() && reach.exception && !reach.why_nothing.empty();
+    return report.is_partial() && reach.exception && reach.is_empty();
   });
   auto& exceptions = report.exceptions;
   for (const std::string& user : exempt_users(ready.policy))
@@ -83,8 +83,9 @@ Table reach_table(const ClusterReport& report) {
   std::size_t idle = 0;
   for (const policy::Reach& reach : report.scan.reach) {
     std::string cell = counts_of_reach(reach);
-    if (cell.empty())
-      cell = ++idle > max_idle_rules_in_verdict ? "nothing: " + reach.why_nothing : "nothing";
+    if (cell.empty()) cell = "nothing";
+    if (!reach.why_nothing.empty() && ++idle > max_idle_rules_in_verdict)
+      cell += ": " + reach.why_nothing;
     rows.push_back({reach.rule + (reach.limit.empty() ? "" : ": " + reach.limit), cell});
   }
   return rows;
@@ -98,7 +99,8 @@ Lines lines_of_idle_rules(const ClusterReport& report) {
     if (reach.why_nothing.empty() || ++idle > max_idle_rules_in_verdict) continue;
     lines.push_back(
         (reach.limit.empty() ? "The rule " + reach.rule : "The limit " + in_quotes(reach.limit)) +
-        " reaches nothing" + where_scanned(report) + ": " + reach.why_nothing +
+        (reach.is_empty() ? " reaches nothing" : " reaches only the defaults") +
+        where_scanned(report) + ": " + reach.why_nothing +
         (reach.why_nothing.ends_with('?') ? "" : "."));
   }
   if (idle > lines.size())

@@ -73,12 +73,16 @@ std::optional<MissedTarget> missed_by_filter(const ObjectFilter& filter,
 
 }  // namespace
 
-std::string MissedTarget::text() const {
+std::optional<std::string_view> MissedTarget::similar_name() const {
   const std::vector<std::string_view> names(found.begin(), found.end());
   for (const std::string& name : wanted)
-    if (const auto meant = name_meant_by(name, names); meant && meant != name)
-      return words + "; did you mean " + in_quotes(*meant) + '?';
-  return words;
+    if (const auto meant = name_meant_by(name, names); meant && meant != name) return meant;
+  return std::nullopt;
+}
+
+std::string MissedTarget::text() const {
+  const auto meant = similar_name();
+  return meant ? words + "; did you mean " + in_quotes(*meant) + '?' : words;
 }
 
 MissedTarget missed_names(TestedCondition condition, const std::string& noun, const Globs& wanted,

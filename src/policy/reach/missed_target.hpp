@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
@@ -24,7 +25,8 @@ enum class TestedCondition : std::uint8_t {
   content,
   exemption,
   namespace_of_limit,
-  tenant
+  tenant,
+  readable_file  // The wanted tenant may be in a file that could not be read.
 };
 
 struct MissedTarget {
@@ -34,7 +36,9 @@ struct MissedTarget {
   std::set<std::string> found = {};  // what the objects have instead
   std::size_t met_labels = 0;  // the requirements of the selector before the one that is missed
 
-  // Returns the words, and a near name if one was found.
+  // Returns a found name that resembles a wanted one, and so may have been meant.
+  [[nodiscard]] std::optional<std::string_view> similar_name() const;
+  // Returns the words, and a similar name if one was found.
   [[nodiscard]] std::string text() const;
 };
 

@@ -13,6 +13,8 @@
 
 #include "policy/judge/files/config_map_text.hpp"
 #include "policy/judge/files/held_files.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/tempo_version.hpp"
 #include "policy/load/refusals.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
@@ -25,11 +27,17 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/exceptions.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 #include "tempo_admission/yaml/value.hpp"
@@ -48,16 +56,22 @@ bool is_own_rule(const Rule& rule, const auto& built_in_rules) {
          });
 }
 
-// Only the names matter, so the file counts even if Tempo would not load its fields.
-TenantNames tenant_names_in(std::string_view overrides, const yaml::Limits& limits) {
-  const auto document = yaml::read(overrides, limits);
-  if (!document || !document->root()) return {};
-  const auto file = yaml::to_value(document->root());
-  const yaml::Value* entries = file ? find_member(*file, "overrides") : nullptr;
-  TenantNames names;
-  if (entries != nullptr)
-    for (const yaml::Member& entry : entries->members) names.emplace(entry.written.text());
-  return names;
+// Returns the tenants as the rules see them, or nullopt if the file is unreadable. For example,
+// Tempo reads an unquoted 0042 as the tenant 34. The names count even if a field has an error.
+std::optional<TenantNames> tenant_names_in(std::string_view overrides, const ChosenVersion& version,
+                                           const Model& model) {
+  tempo::TempoProcess process = lenient_process(version, model);
+  process.yaml = model.text_limits;
+  // It is not known here whether Tempo expands variables, so either reading will do.
+  for (const bool expands_env : {false, true}) {
+    process.expand_env = expands_env;
+    const auto file = tempo::read_tenants_of(overrides, process, version.other_versions);
+    if (!is_readable(*file)) continue;
+    TenantNames names;
+    for (const tempo::Tenant& tenant : file->tenants) names.insert(tenant.name);
+    return names;
+  }
+  return std::nullopt;
 }
 
 // Unlike a row of the report, the list of exceptions has every name.
@@ -83,7 +97,9 @@ struct ReachTally {
 // What the rules make of one object that may hold Tempo's files.
 struct FileHolder {
   std::string_view namespace_name;
+  std::string_view name;
   bool is_secret = false;
+  bool has_unreadable_tenants = false;
   bool has_config = false;                                   // that a rule checks
   std::set<const TextRule*> limiting_defaults = {any_rule};  // of that tempo.yaml
   std::map<const TextRule*, TenantNames> tenants = {};  // for each rule that selects the object
@@ -97,6 +113,15 @@ bool limits_defaults_of(const FileHolder& holder, const ReachTally& tally) {
     return false;
   return tally.rule == any_rule ? !matches_any(tally.limit->except, "*")
                                 : binds_defaults(*tally.limit);
+}
+
+MissedTarget missed_tenants(const FileHolder& holder, const Limit& limit,
+                            const TenantNames& found) {
+  if (!holder.has_unreadable_tenants)
+    return missed_names(TestedCondition::tenant, "tenant", limit.tenants, found);
+  return {TestedCondition::readable_file, "finds no tenant, because the overrides file in " +
+                                              std::string(holder.namespace_name) + '/' +
+                                              std::string(holder.name) + " is unreadable"};
 }
 
 void count_reach(const FileHolder& holder, ReachTally& tally) {
@@ -116,9 +141,7 @@ void count_reach(const FileHolder& holder, ReachTally& tally) {
   const auto tenants = std::ranges::count_if(
       selected->second, [&](const std::string& name) { return is_under_limit(name, scope); });
   if (tenants == 0 && !scope.tenants.empty())
-    return keep_nearer(
-        missed_names(TestedCondition::tenant, "tenant", scope.tenants, selected->second),
-        tally.nearest);
+    return keep_nearer(missed_tenants(holder, scope, selected->second), tally.nearest);
   tally.reach.tenants += static_cast<std::size_t>(tenants);
   ++(holder.is_secret ? tally.reach.secrets : tally.reach.config_maps);
 }
@@ -126,7 +149,12 @@ void count_reach(const FileHolder& holder, ReachTally& tally) {
 // `target` is what the rule is for, such as "Service".
 Reach reach_in(const ReachTally& tally, const std::string& target) {
   Reach reach = tally.reach;
-  if (reach.services + reach.config_maps + reach.secrets + reach.defaults > 0) return reach;
+  // A retention for a tenant without an entry limits the defaults, which may be intended. It counts
+  // as a miss only if an entry has a similar name.
+  const bool has_misspelt_tenant = reach.tenants == 0 && tally.nearest &&
+                                   tally.nearest->condition == TestedCondition::tenant &&
+                                   tally.nearest->similar_name();
+  if (!reach.is_empty() && !has_misspelt_tenant) return reach;
   if (!tally.nearest)
     reach.why_nothing = "no " + target + " of Tempo was found";
   else if (tally.limit != nullptr && tally.nearest->condition < TestedCondition::namespace_of_limit)
@@ -164,11 +192,13 @@ class ReachCounter {
   }
 
   void add(const PlannedFile& file) {
-    FileHolder holder{.namespace_name = file.namespace_name, .is_secret = file.text.is_secret};
+    FileHolder holder{.namespace_name = file.namespace_name,
+                      .name = file.object.name,
+                      .is_secret = file.text.is_secret};
     for (const std::size_t index :
          rules_selecting(model_, file.text.format, file.object, file.namespace_name))
       if (const TextRule& rule = model_.texts[index]; rule.wants_secrets || !holder.is_secret)
-        add_file(rule, file.text.bytes, holder);
+        add_file(rule, file.text.bytes, kube::Object(), holder);
     // The limits on tenants hold for the defaults, even if the resource lists no tenant.
     for (const std::size_t index :
          rules_selecting(model_, TextFormat::overrides, {}, file.namespace_name))
@@ -222,7 +252,7 @@ class ReachCounter {
   }
 
   void add_config_map(const kube::AdmissionRequest& request, const ScannedObject& scanned) {
-    FileHolder holder{.namespace_name = request.namespace_name};
+    FileHolder holder{.namespace_name = request.namespace_name, .name = request.object.name()};
     for (const TextRule& rule : model_.texts) {
       if (rule.mode == Mode::off) continue;
       if (rule.format == TextFormat::overrides && is_one_of("overrides.yaml", rule.keys) &&
@@ -242,14 +272,21 @@ class ReachCounter {
     allowance.effort = &effort;
     for (const std::string& key : rule.keys)
       for (const ConfigMapText& file : find_texts(config_map, key, allowance))
-        add_file(rule, file.text(), holder);
+        add_file(rule, file.text(), config_map, holder);
   }
 
-  void add_file(const TextRule& rule, std::string_view text, FileHolder& holder) const {
+  // `config_map` is absent for a planned file.
+  void add_file(const TextRule& rule, std::string_view text, const kube::Object& config_map,
+                FileHolder& holder) const {
     TenantNames& tenants = holder.tenants[&rule];
     holder.has_config |= rule.format == TextFormat::config;
     if (rule.format != TextFormat::overrides) return;
-    tenants.merge(tenant_names_in(text, model_.text_limits));
+    const ChosenVersion version =
+        choose_version({model_.tempo, unknown_setup, Terms()}, rule, config_map);
+    if (auto names = tenant_names_in(text, version, model_))
+      tenants.merge(*names);
+    else
+      holder.has_unreadable_tenants = true;
     holder.tenants[any_rule].insert(tenants.begin(), tenants.end());
   }
 

@@ -6,7 +6,7 @@ import random
 import pytest
 import yaml
 from fake_api_server import FakeApiServer
-from stored_objects import report_of
+from stored_objects import codes, report_of
 from support.objects import TEMPO, config_map, in_namespace, service, tempo_stack, with_labels, with_metadata, with_spec
 from support.program import run
 from support.without_chart import CONFIG
@@ -69,6 +69,31 @@ def test_defaults_an_empty_file_and_the_operators_resource_are_reached(api, unde
     api.store(holder)
     row, = report_of(api, *under(limits(RATE | {"namespaces": ["tempo"]})))["reach"]["rules"]
     assert (row[count], row["whyNothing"]) == (1, None)
+
+
+def reach_of_cap(api, under, tenant, text):
+    api.store(config_map({"overrides.yaml": text}, with_metadata(namespace="lab", uid="lab")))
+    report = report_of(api, *under(limits(RATE | {"max": "1MB", "tenants": [tenant]})))
+    return report["reach"]["rules"][0], "tenants/above-maximum" in codes(report)
+
+
+@pytest.mark.parametrize(("written", "limited", "is_reached"), [("0017", "15", True), ("0017", "0017", False), ("'0017'", "0017", True)])
+def test_a_limit_reaches_a_tenant_by_the_name_that_tempo_reads(api, under, written, limited, is_reached):
+    row, is_violated = reach_of_cap(api, under, limited, f"overrides:\n  {written}: {json.dumps(ENTRY)}\n")
+    assert (row["tenants"], is_violated) == (is_reached, is_reached)
+
+
+def test_an_unreadable_file_is_blamed_instead_of_the_limit(api, under):
+    row, _ = reach_of_cap(api, under, "wiki", "overrides:\n  wiki:\n    ingestion: {}\n   global: {}\n")
+    assert "lab/" in row["whyNothing"] and "unreadable" in row["whyNothing"] and "only for" not in row["whyNothing"]
+
+
+@pytest.mark.parametrize(("tenant", "is_misspelt"), [("chekout", True), ("checkout", False), ("archive", False)])
+def test_a_retention_for_a_misspelt_tenant_is_named_although_it_limits_the_defaults(api, under, tenant, is_misspelt):
+    api.store(config_map({"tempo.yaml": CONFIG}))
+    report = report_of(api, *under({"retention": [{"max": "90d", "tenants": [tenant]}]}))
+    assert report["reach"]["rules"][0]["defaults"] == 1
+    assert ("did you mean 'checkout'?" in report["verdict"]["reasons"][-1]) == is_misspelt
 
 
 EXCEPTIONS = limits(RATE, RATE | {"max": "80MB", "tenants": ["checkout"], "until": "2999-01-02", "reason": "sale<b>"}) | {
