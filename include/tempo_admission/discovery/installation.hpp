@@ -68,6 +68,8 @@ struct Release : helm::Release {
   std::vector<Layer> layers = {};  // a later one wins
   // Of the dependencies that lead to the chart. Each lists paths of values that may turn it off.
   std::vector<std::string> conditions = {};
+  // If the chart is not known, this is its path in another repository, such as "charts/tempo".
+  std::string chart_directory = {};
 };
 
 // A file or directory in a container, and where it comes from.

@@ -363,6 +363,16 @@ bool ValuesResolver::is_chart_guessed(const Installation& installation,
          !helm::is_in_table(installation.chart.name);
 }
 
+// Grafana's repository keeps each chart in charts/NAME. Such a path says more about the chart than
+// the keys of the values do, because one stray key can decide that guess.
+std::string chart_to_suggest(const Installation& installation, const helm::TenantFiles& made) {
+  constexpr std::string_view folder = "charts/";
+  const std::string path = installation.release ? installation.release->chart_directory : "";
+  const std::string name(helm::base_name(path));
+  if (path.ends_with(std::string(folder) + name) && helm::is_in_table(name)) return name;
+  return std::string(made.configs.front().back().tempo.chart);
+}
+
 // The chart and the values say which Tempo it is.
 void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made) {
   CheckReport& report = known_.report;
@@ -371,7 +381,7 @@ void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made
     gaps.push_back({{},
                     "its chart is a guess, so its keys are not checked; pass --chart, or add a "
                     "comment such as '# tempo-admission/chart: " +
-                        std::string(made.configs.front().back().tempo.chart) + "@VERSION'",
+                        chart_to_suggest(*group.installations.front(), made) + "@VERSION'",
                     GapKind::file});
   if (gaps.empty() && !made.configs.empty() && helm::is_after_records(made.newest_config().chart))
     gaps.push_back({{},

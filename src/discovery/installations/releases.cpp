@@ -172,6 +172,7 @@ class Resolver {
     const auto name = reference.source + reference.directory;
     release.is_chart_unknown = !says_tempo(name + ' ' + reference.name);
     release.chart = {};
+    release.chart_directory = reference.directory;
     if (release.is_chart_unknown) release.chart.name = name.empty() ? reference.name : name;
     found.is_tempos =
         !reference.layers.empty() && (installs_tempo(reference.name) || installs_tempo(name));

@@ -8,10 +8,14 @@ from support.program import run
 VALUES = "multitenancyEnabled: true\nper_tenant_" + GOOD_TENANT
 NAMED = {"values.yaml": "# tempo-admission/chart: tempo-distributed@2.26.2\n" + VALUES}
 TEAMS = {"teams.yaml": "tenantsByName: {search: {expiration: soon}}\n"}
+FROM_GIT = {"app.yaml": {"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": {"name": "traces"}, "spec": {"source": {
+    "repoURL": "https://git.example.com/charts.git", "path": "charts/tempo", "targetRevision": "main",
+    "helm": {"valuesObject": {"tempo": {"retention": "48h"}, "ingester": {"replicas": 2}}}}}}}
 
 
 @pytest.mark.parametrize(("files", "command", "said", "not_said"), [
     ({"tempo-values.yaml": VALUES}, "check", "chart: tempo-distributed@VERSION", "tempo@"),
+    (FROM_GIT, "check", "chart: tempo@VERSION", "tempo-distributed"),
     ({"a.yaml": service()}, "check --mode=audit a.yaml", "3 warnings", "missing-annotation"),
     (NAMED, "check --format=markdown", "1 Tempo installation: ", "denied"),
     (NAMED, "check values.yaml", "(chart)", "(label)"),
