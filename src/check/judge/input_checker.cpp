@@ -94,7 +94,7 @@ std::string advice_on_webhook(const CheckResult& of_tempo, const CheckResult& of
   if (refusal.what.code == code::overrides_legacy_format.code &&
       of_webhook.tempo_version == of_tempo.tempo_version)
     return "the webhook sees enable_legacy_overrides in another ConfigMap only with "
-           "--read-configmaps; set tempo.legacyOverrides: true in its policy";
+           "--read-configmaps; set 'tempo.legacyOverrides' to true in its policy";
   if (of_webhook.tempo_version == of_tempo.tempo_version)
     return "the webhook sees neither image nor flags; set tempoVersion and tempo.expandEnv in its "
            "policy";

@@ -36,9 +36,9 @@ std::string offer_to_stop_undeclared(const TenantLimits& limits) {
   if (limits.installation.mounted_limits.empty() || retention.size == 0 ||
       stops_tenant(limits, "*"))
     return {};
-  return "; until then, this stops undeclared tenants: limits.otherTenants: {\"*\": {ingestion: "
+  return "; until then, this stops undeclared tenants: limits: {otherTenants: {\"*\": {ingestion: "
          "{rate_limit_bytes: 0, burst_size_bytes: 0}, compaction: {block_retention: " +
-         retention.text + "}}}";
+         retention.text + "}}}}";
 }
 
 Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limits) {
@@ -54,7 +54,7 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
     case no_network_policy:
       return diagnostic(
           code::manifest_no_network_policy, {}, "Tempo has no NetworkPolicy" + any_pod,
-          "set networkPolicy.enabled: true for tempo-tenants once all clients use the gateway" +
+          "set 'networkPolicy.enabled' to true for tempo-tenants once all clients use the gateway" +
               offer_to_stop_undeclared(limits));
     case unselected_pods:
       return diagnostic(
@@ -118,7 +118,7 @@ void check_teams(const auto& declared, const TenantLimits& limits,
       diagnostic(
           code::manifest_no_retry_hint, {},
           "spans above the rate are refused without a retry hint, so clients over gRPC drop them",
-          "add ingestion.retry_info_enabled: true to limits.common, or to each tenant's entry"),
+          "set 'ingestion.retry_info_enabled' to true in limits.common, or in each tenant's entry"),
       collector, found);
 }
 

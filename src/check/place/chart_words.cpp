@@ -59,6 +59,11 @@ void add_own_key(ReportedFinding& found, const TenantFile& file) {
   // The remedy for these is in the pod, not in the field that the finding is about.
   if (what.code == code::config_closed_port.code || what.code == code::config_unwritable_path.code)
     return;
+  // The chart's own value is a null. Another null removes it in Helm 3, but keeps it in Helm 4.
+  if (file.tempo.chart == "tempo" && what.path == "distributor.receivers.opencensus") {
+    what.hint = "use chart 2.2.2 or later, which does not write this receiver";
+    return;
+  }
   const bool needs_other_chart = is_rejection(found) && what.code != code::config_dies_on_null.code;
   if (hint_with_reasons(what).empty() || needs_other_chart || !is_in_config(what.path) ||
       what.path == "target")

@@ -37,7 +37,7 @@ struct PrometheusChart {
 
 constexpr auto prometheus_charts = std::to_array<PrometheusChart>({
     {"kube-prometheus-stack", 26, "-prometheus", prometheus_port,
-     "set prometheus.prometheusSpec.enableRemoteWriteReceiver: true in its values"},
+     "set 'prometheus.prometheusSpec.enableRemoteWriteReceiver' to true in its values"},
     {"prometheus", 63, "-server", 80,
      "add web.enable-remote-write-receiver to server.extraFlags in its values"},
 });
@@ -196,7 +196,7 @@ class PrometheusReader {
     labels.insert({"prometheus=" + name, "operator.prometheus.io/name=" + name,
                    port_label(std::to_string(prometheus_port))});
     labels.merge(labels_in(document_, "spec.podMetadata.labels"));
-    add_deployed(document_, labels, "set spec.enableRemoteWriteReceiver: true in its resource");
+    add_deployed(document_, labels, "set 'spec.enableRemoteWriteReceiver' to true in its resource");
     add_name("prometheus-operated", prometheus_port, of_all);
     return true;
   }

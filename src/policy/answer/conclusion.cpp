@@ -108,10 +108,13 @@ std::string_view note_on_age(const Finding& finding) {
                 {code::tenants_name_denied.code, code::tenants_name_reserved.code}))
     return "an edit may only lower this tenant's quotas, until the policy's tenantIds allow its "
            "name";
+  if (evidence.has(Evidence::kept_by_edit) && finding.what.tenant_name.empty()) return {};
+  // The ratchet lets no edit keep a fault that stops Tempo, not even one that only lowers quotas.
   if (evidence.has(Evidence::kept_by_edit))
-    return finding.what.tenant_name.empty() ? ""
-                                            : "the violation is already present, but this edit of "
-                                              "the tenant must fix it, or only lower quotas";
+    return finding.what.counts_as_stopping()
+               ? "the error is already present, but any edit of the file must fix it"
+               : "the violation is already present, but this edit of the tenant must fix it, or "
+                 "only lower quotas";
   if (evidence.has(Evidence::just_corrected))
     return "this value was just corrected in the cluster, so change it in Git too";
   return {};

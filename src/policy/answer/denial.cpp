@@ -162,6 +162,15 @@ std::string message_of(const Denying& denying, const Decision& decision,
   return message + line_of_rest(denying, decision, max_lines);
 }
 
+// Two findings about one lower retention can have the same words, and one confirmation for both.
+bool repeats_a_loss(const Finding& finding, const Denying& earlier) {
+  return is_about_loss(finding.what) && std::ranges::any_of(earlier, [&](const Finding* other) {
+           return other->what.message == finding.what.message &&
+                  other->what.position == finding.what.position &&
+                  other->confirmation == finding.confirmation;
+         });
+}
+
 // With `force: true`, Flux deletes an object if the error has one of these phrases, whatever its
 // status (fluxcd/pkg/ssa, IsImmutableError). Files, names and the policy can all bring them.
 std::string without_deleting_phrases(std::string text) {
@@ -186,7 +195,7 @@ std::optional<kube::Status> denial_of(const Decision& decision,
                                       const std::string& note) {
   Denying denying;
   for (const auto& finding : decision.findings)
-    if (denies(finding)) denying.push_back(&finding);
+    if (denies(finding) && !repeats_a_loss(finding, denying)) denying.push_back(&finding);
   if (denying.empty()) return std::nullopt;
 
   kube::Status status;

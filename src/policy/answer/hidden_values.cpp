@@ -27,7 +27,7 @@ struct CaseWords {
 constexpr auto case_words = std::to_array<CaseWords>({
     {Detail::escapes_disabled_compaction,
      "the defaults' compaction_disabled misses this tenant, so its traces still expire",
-     "set compaction.compaction_disabled: true in the tenant"},
+     "set 'compaction.compaction_disabled' to true in the tenant"},
     {Detail::lacks_processors, "the metrics-generator has no processors, and makes no metrics",
      "set metrics_generator.processors in overrides.defaults, and in each tenant"},
     {Detail::lacks_receivers, "the distributor has no receiver that other pods can reach",
@@ -106,9 +106,13 @@ void forget_original(std::string_view original, const Decision& creation, Decisi
   for (const Finding& finding : creation.findings) own.insert(identity_in_text(finding));
   for (const SuppressedFinding& one : creation.suppressed)
     own.insert(identity_in_text(one.finding));
-  // The rule about losses knows what it must not show.
+  // The rule about losses knows what it must not show, and so does the advice that rests on Tempo's
+  // other ConfigMap.
   const auto forget = [&](Finding& finding) {
-    if (!is_about_loss(finding.what) && !own.contains(identity_in_text(finding)))
+    const bool is_safe_to_show =
+        is_about_loss(finding.what) ||
+        (finding.evidence.has(Evidence::fetched_file) && finding.evidence.has(Evidence::advice));
+    if (!is_safe_to_show && !own.contains(identity_in_text(finding)))
       say_only_the_code(original, finding);
   };
   for (Finding& finding : update.findings) forget(finding);

@@ -34,9 +34,10 @@ struct LossCause {
   };
   // This says whose retention changes.
   enum class Affects : std::uint8_t {
-    tenant,                      // The member `tenant` names the one affected tenant.
-    others,                      // All tenants without a block are affected.
-    overrides_without_retention  // A tenant is affected if its block sets no retention.
+    tenant,                       // The member `tenant` names the one affected tenant.
+    others,                       // All tenants without a block are affected.
+    overrides_without_retention,  // A tenant is affected if its block sets no retention.
+    all_without_retention  // Both of the last two. This only words a finding that speaks for both.
   };
 
   Kind kind = Kind::retention;

@@ -80,6 +80,8 @@ std::string short_digest(std::string_view text) {
 std::string affected_tenants_text(std::span<const LossCause> causes) {
   if (causes.front().affects == LossCause::Affects::overrides_without_retention)
     return "tenants whose overrides set no retention";
+  if (causes.front().affects == LossCause::Affects::all_without_retention)
+    return "tenants without a retention of their own";
   const auto named_count = static_cast<std::size_t>(
       std::ranges::count(causes, LossCause::Affects::tenant, &LossCause::affects));
   std::vector<std::string> names;
@@ -188,8 +190,8 @@ constexpr auto fixed_words = std::to_array<FixedWords>({
      .new_value = "no-minio"},
     {.kind = LossCause::Kind::claims,
      .message = "with fewer replicas, Kubernetes would delete a claim that holds traces",
-     .hint = "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain (in the tempo chart: "
-             "persistence.enableStatefulSetAutoDeletePVC: false)"},
+     .hint = "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain (in the tempo chart, "
+             "set 'persistence.enableStatefulSetAutoDeletePVC' to false)"},
     {.kind = LossCause::Kind::config_file,
      .message = "tempo.yaml would be removed",
      .hint = "keep the key",
@@ -261,7 +263,7 @@ std::string how_to_set_for_all(const LossCause& cause, std::string_view chart_or
     return row.chart_or_kind == chart_or_kind && row.field == cause.after->field;
   });
   if (key_row != retention_keys.end())
-    return "to keep them, set " + std::string(key_to_recommend(*key_row, *cause.after)) + ": " +
+    return "to keep them, set " + in_quotes(key_to_recommend(*key_row, *cause.after)) + " to " +
            value + " in " + std::string(key_row->location);
   const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
   return "to keep them, set " + field + " to " + value;
@@ -275,16 +277,17 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view chart
     return "to keep them, leave compaction disabled, or set a retention that covers them all";
   const auto value =
       in_largest_unit(static_cast<std::uint64_t>(cause.before->number), units_for_go);
-  const std::string entry = "compaction.block_retention: " + value;
   if (chart_or_kind == "TempoStack" && !cause.edited_tenant.empty())
-    return "to keep them, set spec.retention.perTenant." + std::string(cause.edited_tenant) +
-           ".traces: " + value + ", beside the tenant's limits";
+    return "to keep them, set 'spec.retention.perTenant." + std::string(cause.edited_tenant) +
+           ".traces' to " + value + ", beside the tenant's limits";
   // The change removes the tenant's overrides. The hint asks for its limits too: with only a
   // retention, the tenant would have no rate limit, and Tempo would refuse all its spans.
   if (cause.removes_overrides)
-    return "to keep them, keep the tenant's overrides, with its limits and " + entry;
+    return "to keep them, keep the tenant's overrides, with its limits, and set "
+           "'compaction.block_retention' to " +
+           value;
   if (!cause.edited_tenant.empty())
-    return "to keep them, set " + entry +
+    return "to keep them, set 'compaction.block_retention' to " + value +
            (cause.edited_tenant == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
   return how_to_set_for_all(cause, chart_or_kind, value);
 }

@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -49,6 +50,9 @@ struct CauseGroup {
   const Suppression* confirmed_by = nullptr;
   std::vector<LossCause> causes = {};
   bool is_uniform = true;
+  // The index of another group whose words describe this one too. See share_explanations().
+  std::optional<std::size_t> explained_by = {};
+  bool explains_another = false;
 };
 
 // A value or a tenant's name is hidden if it comes from a ConfigMap that the webhook has fetched.
@@ -136,6 +140,40 @@ std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Mo
   return groups;
 }
 
+bool is_cut_by_tempo_yaml(const LossCause& cause) {
+  return cause.kind == LossCause::Kind::retention && cause.is_certain() && !edits_an_entry(cause);
+}
+
+// Returns whether the cause is about a tenant of the neighbour, which loses traces only because it
+// inherits the retention that `default_cut` is about.
+bool inherits_cut(const LossCause& cause, const LossCause& default_cut) {
+  return cause.hidden.tenant && is_cut_by_tempo_yaml(cause) &&
+         cause.is_undo() == default_cut.is_undo() &&
+         cause.after->field == default_cut.after->field &&
+         cause.after->is_same(*default_cut.after) &&
+         (default_cut.hidden.before || cause.before->is_same(*default_cut.before));
+}
+
+bool inherits_loss(const CauseGroup& group, const CauseGroup& of_default) {
+  const LossCause& cut = of_default.causes.front();
+  const bool cuts_default = of_default.causes.size() == 1 && is_cut_by_tempo_yaml(cut) &&
+                            cut.affects == LossCause::Affects::others && !cut.hidden.after;
+  return cuts_default && group.confirmed_by == of_default.confirmed_by &&
+         std::ranges::all_of(group.causes,
+                             [&cut](const LossCause& cause) { return inherits_cut(cause, cut); });
+}
+
+// A lower default retention makes two findings if the tenants are in another ConfigMap, because
+// the evidence for them differs. Both get the same words, which an answer then prints only once.
+void share_explanations(std::vector<CauseGroup>& groups) {
+  for (CauseGroup& group : groups)
+    for (std::size_t index = 0; index < groups.size(); ++index) {
+      if (!inherits_loss(group, groups[index])) continue;
+      group.explained_by = index;
+      groups[index].explains_another = true;
+    }
+}
+
 // Sets the file and the position at which the finding points.
 void locate_loss(const LossCause& cause, Loss& loss) {
   const auto& new_setting = *cause.after;
@@ -159,9 +197,13 @@ void locate_loss(const LossCause& cause, Loss& loss) {
 }
 
 Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context) {
-  return std::ranges::any_of(group.causes, hides_something)
-             ? describe_hidden_loss(group.causes, context.writer, context.namespace_name)
-             : describe_loss(group.causes, context.writer);
+  std::span<const LossCause> causes = group.causes;
+  LossCause for_both = causes.front();
+  for_both.affects = LossCause::Affects::all_without_retention;
+  if (group.explains_another) causes = std::span(&for_both, 1);
+  return std::ranges::any_of(causes, hides_something)
+             ? describe_hidden_loss(causes, context.writer, context.namespace_name)
+             : describe_loss(causes, context.writer);
 }
 
 // A group gets the evidence of its strictest cause, so that grouping never weakens the verdict.
@@ -323,11 +365,18 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
       context.namespace_name.empty() ? std::nullopt : std::optional(context.namespace_name);
   const std::vector<Limit> retention_limits =
       limits_at(known_namespace, context.now, model.retention);
-  for (const CauseGroup& group : in_groups(causes, model, context)) {
+  std::vector<CauseGroup> groups = in_groups(causes, model, context);
+  share_explanations(groups);
+  for (const CauseGroup& group : groups) {
     losses.push_back(loss_of(group, model, context));
     if (!context.has_secret)
       add_minimum_to_message(group, retention_limits, context, losses.back().finding.what);
   }
+  for (std::size_t index = 0; index < groups.size(); ++index)
+    if (const auto source = groups[index].explained_by) {
+      losses[index].finding.what.message = losses[*source].finding.what.message;
+      losses[index].finding.what.hint = losses[*source].finding.what.hint;
+    }
   // Certain losses come before possible losses.
   std::ranges::stable_partition(losses, [](const Loss& loss) {
     return loss.finding.what.code == code::change_loses_traces.code;

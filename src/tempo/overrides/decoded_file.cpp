@@ -36,7 +36,7 @@ std::string root_hint(std::string_view name, GoNode value) {
     return "set defaults in tempo.yaml under overrides:, or write \"*\" under overrides: here, for "
            "all tenants that are not listed";
   if (schema.scoped().child(name) != nullptr || schema.legacy().child(name) != nullptr)
-    return "put it under a tenant: overrides: {\"team-a\": {" + std::string(name) + ": ...}}";
+    return "move it below a tenant's name, as in 'overrides.team-a." + std::string(name) + "'";
   if (const auto nearest = nearest_name(name, known))
     return "did you mean '" + std::string(*nearest) + "'?";
   if (is_config_section(name)) return "this looks like a tempo.yaml: use check --config";

@@ -72,7 +72,7 @@ void check_level(yaml::GoNode key, yaml::GoNode block, Report& report, const Pat
   report.add(code::overrides_tenant_named_field, position_of(key), path, [&] {
     return Message{
         quoted_excerpt(name) + " is a tenant here, not a field: a level is missing above it",
-        "put it under a tenant: overrides: {\"team-a\": {" + std::string(name) + ": ...}}"};
+        "move it below a tenant's name, as in 'overrides.team-a." + std::string(name) + "'"};
   });
 }
 

@@ -301,8 +301,8 @@ def test_the_rules_on_changes_apply_as_in_the_webhook(tmp_path, policy, form, af
     ("before", "after", "advice"),
     [
         (PLAIN, Tempo(flag="120h"), "set the flag -compactor.compaction.compaction.block-retention to 1440h"),
-        (OWN, PLAIN, "keep the tenant's overrides, with its limits and compaction.block_retention: 2400h"),
-        (PLAIN, Tempo(tenants={"*": kept("120h")}), "set compaction.block_retention: 1440h in the overrides of '*'"),
+        (OWN, PLAIN, "keep the tenant's overrides, with its limits, and set 'compaction.block_retention' to 2400h"),
+        (PLAIN, Tempo(tenants={"*": kept("120h")}), "set 'compaction.block_retention' to 1440h in the overrides of '*'"),
     ],
     ids=["a flag wins over the file", "a block without limits takes no spans", "the wildcard"],
 )
@@ -356,4 +356,4 @@ def test_a_written_retention_is_corrected_where_it_stands(tmp_path, files_with):
 @pytest.mark.parametrize(("files_with", "key"), WAYS_TO_SET_A_RETENTION.values(), ids=WAYS_TO_SET_A_RETENTION)
 def test_the_hint_for_a_removed_retention_names_a_key_of_the_users_file(tmp_path, files_with, key):
     [found] = [one for one in PullRequest(tmp_path, files_with("1440h"), files_with(None)).findings() if one["code"] == LOSS]
-    assert found["hint"].startswith(f"to keep them, set {key}: 1440h in the ") and found["fileLine"] is None
+    assert found["hint"].startswith(f"to keep them, set '{key}' to 1440h in the ") and found["fileLine"] is None

@@ -82,7 +82,7 @@ def test_a_config_map_that_is_created_is_not_compared(policy):
 def test_the_hint_names_the_value_of_the_new_chart(policy):
     before, after, _ = LOSSES["an upgrade of the chart"]
     message = update(before, after, "--policy", policy(REFUSE_LOSSES))["status"]["message"]
-    assert "set backendWorker.config.compaction.block_retention: 1440h" in message
+    assert "set 'backendWorker.config.compaction.block_retention' to 1440h" in message
 
 
 def test_refusing_losses_enforces_nothing_else_in_tempo_yaml(policy):

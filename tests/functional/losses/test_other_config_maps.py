@@ -158,7 +158,7 @@ def test_flat_tenants_pass_beside_a_neighbour_that_enables_them(ask):
 @pytest.mark.parametrize("stored", [None, [], [with_legacy("false")]], ids=["no right", "absent", "off"])
 def test_the_refusal_of_flat_tenants_names_a_way_out_that_works(ask, stored):
     refused = ask(flat(), stored=stored)
-    assert "set tempo.legacyOverrides: true" in refused["status"]["message"]
+    assert "set 'tempo.legacyOverrides' to true" in refused["status"]["message"]
     assert (NOT_READ in found_in(refused)) == (stored == [])
     assert ask(flat(), stored=stored, rules="extends: default\ntempo: {legacyOverrides: true}\n")["allowed"]
 

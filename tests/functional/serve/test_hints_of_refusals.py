@@ -1,13 +1,16 @@
 """Whoever does what the webhook's hint says gets a write that passes, and a Tempo that works."""
 
 import re
+from dataclasses import replace
 
 import pytest
 import yaml
 from components import STORAGE, found
 from components import cluster as cluster
+from guarded_cluster import RECOMMENDED, GuardedCluster, preflight_copy_of
 from repositories import flux
 from support import objects
+from support.sequences.releases import Values, config_maps_of, config_of
 
 
 @pytest.mark.parametrize(("text", "words"), [("apiVersion: 1\ndatasources: [{name: traces}]", "data source"), ("groups: []", "alert")])
@@ -42,3 +45,39 @@ def test_only_a_string_is_told_to_move_to_the_charts_template(tmp_path, chart, v
         return str(found(tmp_path, "values/ignored-key", flux(version, chart=chart, values={"tempo": {"config": value}})))
 
     assert "did you mean" in advice("server: {log_level: warn}") and "move " in advice({"server": {"log_level": "warn"}})
+
+
+@pytest.mark.parametrize(("field", "may_only_lower"), [("burst_sise_bytes", False), ("max_traces_per_user", True)])
+def test_only_a_tenant_that_may_be_throttled_is_told_so(certs, tmp_path, field, may_only_lower):
+    def with_rate(rate, **more):
+        ingestion = {"rate_limit_bytes": rate, "burst_size_bytes": 9_000_000, "max_traces_per_user": 50} | {field: 5000}
+        return objects.config_map({"overrides.yaml": yaml.safe_dump({"overrides": {"mail": {"ingestion": ingestion} | more}})})
+
+    rules = RECOMMENDED + "tenants: [{name: overrides, limits: [{path: ingestion.max_traces_per_user, max: 100}]}]\n"
+    with GuardedCluster(certs, tmp_path, rules) as guarded:
+        guarded.store(with_rate(5_000_000))
+        refusal = guarded.write(with_rate(5_000_000, read={"max_search_duration": "1h"})).refusal
+        assert "already present" in refusal
+        assert ("lower quotas" in refusal) == guarded.write(with_rate(4_000_000)).is_allowed == may_only_lower
+
+
+@pytest.mark.parametrize("as_sent", [lambda config: config, preflight_copy_of], ids=["itself", "preflight copy"])
+def test_a_lower_default_retention_is_explained_once_and_confirmed_once(certs, tmp_path, as_sent):
+    before = Values(retention=20, tenants={"mail": None, "wiki": 40}, chart="tempo-distributed")
+    shorter = as_sent(config_of(replace(before, retention=5)))
+    with GuardedCluster(certs, tmp_path) as guarded:
+        guarded.store(*config_maps_of(before))
+        refused = guarded.write(shorter)
+        assert refused.refusal.startswith("1 error") and refused.refusal.count("The retention of") == 1
+        assert "tenants without a retention of their own" in refused.refusal
+        guarded.confirm(refused.confirmations)
+        assert guarded.write(shorter).is_allowed
+
+
+def test_the_receiver_of_an_old_chart_is_cured_by_a_later_chart(tmp_path):
+    def hints(version):
+        release = flux(version, chart="tempo", values={"tempo": {"tag": "2.10.8"}})
+        return found(tmp_path, "config/unknown-value", release)
+
+    hint, = hints("1.23.3")
+    assert "tempo.receivers" not in hint and hints(re.search(r"chart (\S+) or later", hint)[1]) == []

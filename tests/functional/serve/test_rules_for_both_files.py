@@ -17,7 +17,7 @@ def with_defaults(text):
 @pytest.mark.parametrize(("config", "words"), [
     (edited(PIER, "multitenancy_enabled: true", "multitenancy_enabled: false"), "configmap/single-tenant"),
     (with_defaults("{metrics_generator: {processors: [span-metrics]}}"), "configmap/defaults-lost"),
-    (with_defaults("{compaction: {compaction_disabled: true}}"), "Set compaction.compaction_disabled: true"),
+    (with_defaults("{compaction: {compaction_disabled: true}}"), "Set 'compaction.compaction_disabled' to true"),
 ])
 def test_the_second_of_two_config_maps_gets_the_warnings_about_both(pier, config, words):
     for first, second, unquoted in ((RUNTIME, config, "billing"), (config, RUNTIME, "span-metrics")):

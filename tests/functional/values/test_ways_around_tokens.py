@@ -92,7 +92,7 @@ def test_the_offered_block_shortens_no_retention(tmp_path):
     before = FLAWS[NO_POLICY] | {"tempo.compactor.config.compaction.block_retention": "500h",
                                  "teams.limits.common.compaction.block_retention": "24h"}
     found, = findings_in(check_json(repository(tmp_path / "a", *releases(before)))[1])
-    offered = yaml.safe_load(found["hint"].split("limits.otherTenants: ")[1])
+    offered = yaml.safe_load(found["hint"].split("undeclared tenants: ")[1])["limits"]["otherTenants"]
     after = repository(tmp_path / "b", *releases(before | {"teams.limits.otherTenants": offered}))
     assert run("check", ".", "--base", "../a", "--fail-on", "loss", cwd=after).returncode == 0
     assert ["otherTenants" in one["hint"] for one in findings_in(check_json(after)[1])] == [False]

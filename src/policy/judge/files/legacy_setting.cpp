@@ -118,8 +118,8 @@ std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
   if (review.neighbour != nullptr) tell_user_if_unread(*review.neighbour);
   Diagnostic advised = problem;
   advised.hint.insert(0,
-                      "if Tempo runs with enable_legacy_overrides, set tempo.legacyOverrides: true "
-                      "in the webhook's policy; otherwise ");
+                      "if Tempo runs with enable_legacy_overrides, set 'tempo.legacyOverrides' to "
+                      "true in the webhook's policy; otherwise ");
   return advised;
 }
 

@@ -137,7 +137,8 @@ constexpr auto rows = std::to_array<Row>({
     {zipkin, http_server, ""},
     {zipkin, flag, "parse_string_tags"},
 
-    {receivers, opencensus, "opencensus", ~since_150, 55678, "remove it, and send OTLP"},
+    {receivers, opencensus, "opencensus", ~since_150, 55678,
+     "remove it, and send OTLP; if the tempo chart writes it, use chart 2.2.2 or later"},
     {opencensus, grpc_server, ""},
     {opencensus, list, "cors_allowed_origins"},
 
