@@ -10,12 +10,16 @@
 
 namespace tempo_admission::policy {
 
+bool stands_for_whole_file(const Diagnostic& problem) {
+  // The same code in tempo.yaml is about the defaults, and has no tenant.
+  if (problem.code == code::config_message_size.code) return !problem.tenant_name.empty();
+  return is_one_of(problem.code,
+                   {code::overrides_legacy_deprecated.code, code::configmap_single_tenant.code});
+}
+
 // Returns a key that is equal if the same value of the same field has the same problem.
 std::string identity_across_states(const Diagnostic& problem) {
-  // These are about the whole file, and are placed at whichever tenant comes first.
-  if (is_one_of(problem.code,
-                {code::overrides_legacy_deprecated.code, code::configmap_single_tenant.code}))
-    return problem.code;
+  if (stands_for_whole_file(problem)) return problem.code;
   std::string identity =
       problem.code + '\0' + problem.tenant_name + '\0' + problem.offending_value + '\0';
   // The path is appended without its indexes, so "forwarders[12].name" becomes "forwarders[].name".

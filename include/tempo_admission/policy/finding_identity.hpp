@@ -24,6 +24,10 @@ namespace tempo_admission::policy {
   return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule, finding.mode));
 }
 
+// Some problems of an overrides file are reported only once, at a tenant that serves as an example.
+// Returns whether this is such a problem.
+[[nodiscard]] bool stands_for_whole_file(const Diagnostic& problem);
+
 // Returns a key that recognizes a problem before and after an edit of the file. The key leaves out
 // the wording, the position and the indexes of lists, because unrelated edits change them.
 [[nodiscard]] std::string identity_across_states(const Diagnostic& problem);

@@ -13,11 +13,12 @@
 
 namespace tempo_admission::tempo {
 
+inline constexpr std::int64_t default_trace_bytes = 5'000'000;
+
 // `size_of` returns the number in such a field, or nullopt. Tempo's default limit is never
 // reported.
 [[nodiscard]] std::optional<Diagnostic> check_message_sizes(std::int64_t trace_bytes,
                                                             const auto& size_of) {
-  constexpr std::int64_t default_trace_bytes = 5'000'000;
   if (trace_bytes <= default_trace_bytes) return std::nullopt;
   Diagnostic what =
       diagnostic(code::config_message_size, {},

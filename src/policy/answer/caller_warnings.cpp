@@ -11,6 +11,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/shared_causes.hpp"
 
 namespace tempo_admission::policy {
@@ -211,7 +212,18 @@ bool is_tolerated(const Finding& finding) {
 }
 
 bool is_violation_of_tenant(const Finding& finding) {
-  return !finding.what.counts_as_stopping() && !shown_tenant(finding.what).empty();
+  return !finding.what.counts_as_stopping() && !shown_tenant(finding.what).empty() &&
+         !stands_for_whole_file(finding.what);
+}
+
+// The finding's tenant only stands for the file, and may be new, so this line does not name it.
+std::string line_of_old_file(const Finding& finding, const std::vector<Finding>& findings,
+                             std::string_view object_name) {
+  const bool is_refused = std::ranges::any_of(findings, denies);
+  return kube::clean_warning(
+      shortened(object_name, max_name_characters) + ": The file " +
+      shortened(finding.key, max_name_characters) + " already violates the policy." +
+      (is_refused ? "" : " That does not block this change.") + " [" + finding.what.code + ']');
 }
 
 // The writer is rarely the one to fix these, so they get no details and no advice.
@@ -245,7 +257,7 @@ const Finding* worst_tolerated(const std::vector<Finding>& findings) {
   for (const Finding& one : findings) {
     if (!is_tolerated(one)) continue;
     if (one.what.counts_as_stopping()) return &one;
-    if (worst == nullptr) worst = &one;
+    if (worst == nullptr || stands_for_whole_file(worst->what)) worst = &one;
   }
   return worst;
 }
@@ -273,6 +285,8 @@ void add_summaries(const std::vector<Finding>& findings, std::string_view object
   if (const Finding* tolerated = worst_tolerated(findings)) {
     if (is_violation_of_tenant(*tolerated))
       warnings.push_back(line_of_old_violations(findings, object_name));
+    else if (stands_for_whole_file(tolerated->what) && !tolerated->what.counts_as_stopping())
+      warnings.push_back(line_of_old_file(*tolerated, findings, object_name));
     else
       add({tolerated}, object_name, warnings, more);
   }

@@ -280,6 +280,7 @@ void judge_config_map(const Review& review, Decision& decision) {
     decision = check_copy(review, effort);
   else
     check_write(review, effort, decision);
+  replace_advice_to_scan(review, decision);
 }
 
 }  // namespace tempo_admission::policy

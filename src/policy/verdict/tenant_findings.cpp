@@ -241,6 +241,13 @@ std::vector<const Diagnostic*> TenantFindings::refusals() const {
   return errors;
 }
 
+std::vector<Diagnostic*> TenantFindings::refusals_with(const FindingInfo& info) {
+  std::vector<Diagnostic*> errors;
+  for (Finding& finding : noted_.findings)
+    if (denies(finding) && finding.what.code == info.code) errors.push_back(&finding.what);
+  return errors;
+}
+
 // Only if nothing else in its group denies: described findings are more useful.
 void TenantFindings::list_unlisted_error() {
   const Group group = group_of(*unlisted_error_);

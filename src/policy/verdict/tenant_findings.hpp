@@ -91,6 +91,9 @@ class TenantFindings {
   [[nodiscard]] std::span<const Finding> listed() const { return noted_.findings; }
   // Those that refuse the write. They are valid until the next add().
   [[nodiscard]] std::vector<const Diagnostic*> refusals() const;
+  // The listed refusals with this code, for a later rule that adds to their hints. They are valid
+  // until the next add().
+  [[nodiscard]] std::vector<Diagnostic*> refusals_with(const FindingInfo& info);
 
   // Appends the findings in the order they were added, the suppressed ones, and for each mode a
   // finding that counts those beyond the cap.

@@ -59,11 +59,11 @@ def test_excused_tenants_hide_no_lifted_cap(tmp_path, count):
     assert Policy(tmp_path, {"severity": {LIFTED: "error"}, "suppressions": suppressions}).refusals(written, tenants({}))
 
 
-def test_new_tenants_share_one_line_whose_values_end_the_warning(cluster):
+def test_new_tenants_share_one_line_with_the_values_to_set(cluster):
     cluster.store(tenants({}))
     (warning,) = warnings_of(cluster, LIFTED, tenants({"checkout": PLAIN, "payments": PLAIN}))
     pasted = {"ingestion": dict(RATE), "global": {}}
-    for section, name, value in re.findall(r"(\w+)\.(max_\w+): (\d+)", warning):
+    for section, name, value in re.findall(r"'(\w+)\.(max_\w+)' to (\d+)", warning):
         pasted[section][name] = int(value)
     assert pasted == {"ingestion": RATE | {"max_traces_per_user": 10_000}, "global": {"max_bytes_per_trace": 5_000_000}}
     cluster.store(tenants({}))

@@ -129,22 +129,34 @@ void check_processors(const BothFiles& files, Diagnostics& found) {
 
 // The tenant with the largest traces stands for the rest.
 void check_trace_sizes(const BothFiles& files, Diagnostics& found) {
-  const tempo::Field* largest = nullptr;
-  std::int64_t most = 0;
+  const std::string field = "global.max_bytes_per_trace";
+  Diagnostic largest;  // It has the tenant, the path and the position.
+  // A tenant whose finding is suppressed ranks below all others, so that it hides none of them.
+  std::pair<bool, std::int64_t> highest_rank{false, 0};
   for (const tempo::Tenant& tenant : files.tenants) {
-    const tempo::Field* limit = tenant.field("global.max_bytes_per_trace");
+    const tempo::Field* limit = tenant.field(field);
     const auto* bytes = limit ? std::get_if<std::int64_t>(&limit->value.value) : nullptr;
-    if (bytes == nullptr || *bytes <= most) continue;
-    most = *bytes;
-    largest = limit;
+    if (bytes == nullptr || *bytes <= tempo::default_trace_bytes ||
+        std::pair(true, *bytes) <= highest_rank)
+      continue;
+    Diagnostic candidate = warning_of(code::config_message_size, {}, &tenant, {});
+    candidate.path += '.' + field;
+    candidate.position = limit->value.position;
+    const std::pair rank(!files.collector.suppresses(candidate), *bytes);
+    if (rank <= highest_rank) continue;
+    highest_rank = rank;
+    largest = std::move(candidate);
   }
-  const auto size_of = [&](std::string_view field) {
-    const tempo::Setting size = files.config.effective().value(field);
+  const auto size_of = [&](std::string_view setting) {
+    const tempo::Setting size = files.config.effective().value(setting);
     return size.is_on() ? std::optional(size.number) : std::nullopt;
   };
-  if (largest == nullptr) return;
-  if (auto what = tempo::check_message_sizes(most, size_of))
-    found.emplace_back(*std::move(what)).position = largest->value.position;
+  auto warning = tempo::check_message_sizes(highest_rank.second, size_of);
+  if (!warning) return;
+  warning->tenant_name = largest.tenant_name;
+  warning->path = largest.path;
+  warning->position = largest.position;
+  found.push_back(*std::move(warning));
 }
 
 bool are_forwarders_known(const ReadConfig& config) {

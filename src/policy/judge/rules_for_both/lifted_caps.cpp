@@ -46,10 +46,19 @@ bool sets_above_zero(const tempo::Tenant& entry, std::string_view path) {
 }
 
 // A variable or a misspelled key may stand for the cap, and a variable for a stored name.
-bool takes_spans_as_written(const tempo::Tenant& entry) {
-  return !entry.name_has_placeholder && entry.placeholders.empty() &&
-         entry.mistaken_paths.empty() && sets_above_zero(entry, rate_path) &&
-         sets_above_zero(entry, burst_path);
+bool is_fully_known(const tempo::Tenant& entry) {
+  return !entry.name_has_placeholder && entry.placeholders.empty() && entry.mistaken_paths.empty();
+}
+
+bool accepts_spans(const tempo::Tenant& entry) {
+  return sets_above_zero(entry, rate_path) && sets_above_zero(entry, burst_path);
+}
+
+Diagnostic warning_about(const tempo::Tenant& entry, std::string hint = {}) {
+  Diagnostic warning = diagnostic(code::configmap_cap_lifted, entry.position,
+                                  "omitted caps are unlimited", std::move(hint), entry.name);
+  warning.tenant_name = entry.name;
+  return warning;
 }
 
 bool is_raised_to_error(const ConfigMapUnderRule& config_map) {
@@ -68,25 +77,54 @@ class LiftedCaps {
   LiftedCaps(ConfigMapUnderRule& config_map, const TempoFile& stored, const TempoFile& written)
       : config_map_(config_map), stored_(stored.tenants().tenants), written_(written) {}
 
+  // An entry that is refused for its missing rate or burst would get the warning at the next
+  // attempt. The refusal names the same caps, so that one correction is enough.
+  void add_to_refusals() {
+    const auto refusals = config_map_.findings.refusals_with(code::overrides_no_rate_limit);
+    if (refusals.empty()) return;
+    Effort effort = config_map_.spare_effort();
+    const TenantsByName entries = by_name(written_.tenants().tenants);
+    for (Diagnostic* refusal : refusals) {
+      const auto found = entries.find(refusal->tenant_name);
+      if (found == entries.end() || !is_fully_known(*found->second)) continue;
+      const tempo::Tenant& entry = *found->second;
+      if (!pay_for(entry, effort)) return;
+      const std::string settings =
+          settings_to_keep(entry, omitted_caps(entry, earlier_entry(entry.name)));
+      if (settings.empty() || config_map_.findings.collector().suppresses(warning_about(entry)))
+        continue;
+      // No full stop may follow YAML that the user will paste.
+      if (refusal->hint.ends_with('}')) refusal->hint += " in the entry";
+      end_hint_with(*refusal, "omitted caps are unlimited, so also set " + settings);
+    }
+  }
+
   void report() {
-    constexpr std::uint64_t instructions_per_entry = 20'000;
     Effort effort = config_map_.spare_effort();
     const std::vector<tempo::Tenant>& entries = written_.tenants().tenants;
     for (std::size_t index = 0; index < entries.size(); ++index) {
       const tempo::Tenant& entry = entries[index];
+      // Most updates keep the order of the entries.
+      const bool has_kept_place = index < stored_.size() && stored_[index].name == entry.name;
       const std::vector<std::string_view> caps =
-          omitted_caps(entry, earlier_entry(entry.name, index));
-      if (caps.empty() || !takes_spans_as_written(entry)) continue;
-      if (!effort.spend(steps_for_limits(config_map_.rule.limits, {&entry, 1}) +
-                            steps_of(instructions_per_entry +
-                                     config_map_.findings.collector().instructions()),
-                        "comparing the tenants"))
-        return give_up(effort);
-      warn(entry, caps);
+          omitted_caps(entry, has_kept_place ? &stored_[index] : earlier_entry(entry.name));
+      if (caps.empty() || !is_fully_known(entry) || !accepts_spans(entry)) continue;
+      if (!pay_for(entry, effort)) return give_up(effort);
+      if (const std::string settings = settings_to_keep(entry, caps); !settings.empty())
+        config_map_.findings.note(written_.text->key,
+                                  warning_about(entry, "to keep Tempo's, set " + settings));
     }
   }
 
  private:
+  [[nodiscard]] bool pay_for(const tempo::Tenant& entry, Effort& effort) const {
+    constexpr std::uint64_t instructions_per_entry = 20'000;
+    return effort.spend(
+        steps_for_limits(config_map_.rule.limits, {&entry, 1}) +
+            steps_of(instructions_per_entry + config_map_.findings.collector().instructions()),
+        "comparing the tenants");
+  }
+
   // An error must not hide behind other tenants.
   void give_up(const Effort& effort) {
     if (is_raised_to_error(config_map_))
@@ -95,10 +133,8 @@ class LiftedCaps {
       config_map_.findings.leave_rest();
   }
 
-  // Returns the stored entry that applied to the tenant, or null if the defaults did. Most updates
-  // keep the order of the entries.
-  const tempo::Tenant* earlier_entry(std::string_view name, std::size_t index) {
-    if (index < stored_.size() && stored_[index].name == name) return &stored_[index];
+  // Returns the stored entry that applied to the tenant, or null if the defaults did.
+  const tempo::Tenant* earlier_entry(std::string_view name) {
     if (stored_by_name_.empty()) stored_by_name_ = by_name(stored_);
     auto found = stored_by_name_.find(name);
     if (found == stored_by_name_.end()) found = stored_by_name_.find("*");
@@ -136,23 +172,21 @@ class LiftedCaps {
     });
   }
 
-  void warn(const tempo::Tenant& entry, std::span<const std::string_view> caps) {
+  // Returns a text such as "'global.max_bytes_per_trace' to 5000000", or "" if the entry needs none
+  // of these caps.
+  std::string settings_to_keep(const tempo::Tenant& entry, std::span<const std::string_view> caps) {
+    if (caps.empty()) return {};
     const tempo::EffectiveConfig& settings = config();
-    if (has_one_tenant_ && !is_one_of(entry.name, {"single-tenant", "*"})) return;
+    if (has_one_tenant_ && !is_one_of(entry.name, {"single-tenant", "*"})) return {};
     std::vector<std::string> fields;
     for (const std::string_view cap : caps) {
       const tempo::Setting value = settings.limit(nullptr, cap);
       if (value.origin != tempo::Setting::Origin::builtin || is_left_to_policy(entry, cap))
         continue;
-      fields.push_back(std::string(is_flat(entry) ? cap.substr(cap.find('.') + 1) : cap) + ": " +
+      fields.push_back(in_quotes(is_flat(entry) ? cap.substr(cap.find('.') + 1) : cap) + " to " +
                        std::to_string(value.number));
     }
-    if (fields.empty()) return;
-    Diagnostic warning =
-        diagnostic(code::configmap_cap_lifted, entry.position, "omitted caps are unlimited",
-                   "to keep Tempo's, write " + joined(fields, " and "), entry.name);
-    warning.tenant_name = entry.name;
-    config_map_.findings.note(written_.text->key, std::move(warning));
+    return joined(fields, " and ");
   }
 
   ConfigMapUnderRule& config_map_;
@@ -169,15 +203,16 @@ class LiftedCaps {
 
 void warn_of_lifted_caps(FilesOfWrite& files) {
   ConfigMapUnderRule* config_map = files.evaluation_of(TextFormat::overrides);
-  if (config_map == nullptr || !config_map->was_selected || !config_map->is_selected ||
-      config_map->review.is_of_copy)
-    return;
+  if (config_map == nullptr || !config_map->was_selected || !config_map->is_selected) return;
   if (is_spared_as_operators(*config_map)) return;
   const TempoFile stored = files.in_object(TextFormat::overrides, Side::stored);
   const TempoFile written = files.in_object(TextFormat::overrides, Side::written);
   if (written.text == nullptr || stored.has_same_text(written) || !written.is_usable()) return;
   if (stored.is_unreadable() || stored.is_refused() || stored.tenants().hides_tenants) return;
-  LiftedCaps(*config_map, stored, written).report();
+  LiftedCaps caps(*config_map, stored, written);
+  caps.add_to_refusals();
+  // The original of a preflight copy is written next, and gets the warnings then.
+  if (!config_map->review.is_of_copy) caps.report();
 }
 
 }  // namespace tempo_admission::policy

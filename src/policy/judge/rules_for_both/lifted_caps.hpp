@@ -7,7 +7,8 @@
 namespace tempo_admission::policy {
 
 // Warns of each tenant that loses such a cap by this update. A cap that tempo.yaml sets is left to
-// configmap/defaults-lost.
+// configmap/defaults-lost. If an entry is refused for its missing rate or burst, the refusal names
+// the caps instead.
 void warn_of_lifted_caps(FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

@@ -19,10 +19,12 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/rule_for_file.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -60,14 +62,26 @@ Diagnostics findings_of_pair(const FilePair& files, const ConfigMapUnderRule& co
   return warnings;
 }
 
+std::string advice_to_scan(const Review& review) {
+  return "for details, run: " + scan_command(review.request.namespace_name).text();
+}
+
+// Returns whether the warning says that a written entry lacks settings of the neighbour's defaults.
+bool is_about_written_entry(const Review& review, const Diagnostic& warning) {
+  return warning.code == code::configmap_defaults_lost.code && has_config_elsewhere(review);
+}
+
 // Replaces all that could quote the neighbour with general words. A tenant of the neighbour is
 // identified only by its line.
 void hide_neighbour(const Review& review, Diagnostic& warning) {
   const std::string name = in_quotes(review.neighbour->name);
   warning.message = meaning_of(warning);
   warning.hint = advice_for(warning.detail);
-  if (warning.hint.empty())
-    warning.hint = "for details, run: " + scan_command(review.request.namespace_name).text();
+  if (warning.hint.empty() && is_about_written_entry(review, warning)) {
+    warning.message = "the entry does not inherit overrides.defaults";
+    warning.hint = "copy those settings, such as processors, into the entry";
+  }
+  if (warning.hint.empty()) warning.hint = advice_to_scan(review);
   warning.edits.clear();
   warning.offending_value.clear();
   // The position, the tenant and the path refer to the overrides file. They need hiding only if
@@ -120,8 +134,10 @@ void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files
   if (evaluation == nullptr || !evaluation->is_selected) return;
   ConfigMapUnderRule& config_map = *evaluation;
   // A deployment tool can create a copy of a ConfigMap, to learn whether the real write would be
-  // refused. These warnings never refuse, and are left to the real write.
-  if (config_map.review.is_of_copy) return;
+  // refused. These warnings never refuse, and are left to the real write. After a refused copy no
+  // real write follows, so its answer says which entries lack the defaults.
+  const bool is_copy = config_map.review.is_of_copy;
+  if (is_copy && config_map.findings.refusals().empty()) return;
   const auto [before, after] = files.in_object();
   const TempoFile& written = after.file(config_map.rule.format);
   const TempoFile& stored = before.file(config_map.rule.format);
@@ -129,12 +145,27 @@ void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files
   const TempoFile fetched = files.in_neighbour(neighbour.rule.format);
   if (!fetched.is_present()) return;
   Diagnostics warnings = findings_of_pair(after.with(fetched), config_map);
+  std::erase_if(warnings, [&](const Diagnostic& warning) {
+    return is_copy && !is_about_written_entry(config_map.review, warning);
+  });
   if (!warnings.empty() && stored.is_present())
     warnings =
         with_old_marked(std::move(warnings), findings_of_pair(before.with(fetched), config_map));
   // The checks stop halfway if they use up their budget of work, and their result is then dropped.
   if (neighbour.effort.is_spent()) return;
   keep_neighbour_warnings(std::move(warnings), written, config_map);
+}
+
+void replace_advice_to_scan(const Review& review, Decision& decision) {
+  if (std::ranges::none_of(decision.findings, denies)) return;
+  const std::string scan_for_details = advice_to_scan(review);
+  for (Finding& finding : decision.findings) {
+    std::string& hint = finding.what.hint;
+    if (hint == scan_for_details)
+      hint = "for details, give both ConfigMaps to tempo-admission check";
+    if (hint == advice_for_other_key)
+      hint = "add the rule that tempo-admission check prints for it";
+  }
 }
 
 }  // namespace tempo_admission::policy

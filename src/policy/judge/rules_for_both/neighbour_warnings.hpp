@@ -5,6 +5,8 @@
 
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/review.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
 
@@ -12,5 +14,9 @@ namespace tempo_admission::policy {
 // because the user may be about to update the neighbour too. The warnings never quote the
 // neighbour, because the user may have no right to read it.
 void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files);
+
+// Some warnings about a ConfigMap send the user to `scan`, which sees only stored objects. If the
+// decision refuses the write, this sends the user to `check` instead.
+void replace_advice_to_scan(const Review& review, Decision& decision);
 
 }  // namespace tempo_admission::policy
