@@ -53,6 +53,7 @@ add_room(app
     report/junit_report.cpp
     report/markdown_report.cpp
     report/old_findings.cpp
+    report/pending_annotations.cpp
     report/policy_tables.cpp
     report/readiness_report.cpp
     report/report.cpp
@@ -62,6 +63,7 @@ add_room(app
     report/table.cpp
     report/tempo_verdict.cpp
     report/text_report.cpp
+    report/unannotated_services.cpp
     report/upgrade_report.cpp
     report/verdict.cpp
     run.cpp

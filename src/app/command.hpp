@@ -113,6 +113,7 @@ struct ScanCommand : ReportCommand {
   check::InstalledWebhook webhook;
   client::ClusterAccess cluster;
   std::vector<std::string> namespaces;  // none, or an empty name: all
+  bool names_policy = false;            // --policy is given
   bool skips_service_monitors = false;
   bool writes_reports = false;
   std::chrono::milliseconds timeout{300'000};

@@ -229,7 +229,8 @@ void add_scan_writes(CLI::App& sub, ScanCommand& scan) {
 }
 
 void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
-  auto& scan = command_of<ScanCommand>(sub, chosen, [](ScanCommand& all) {
+  auto& scan = command_of<ScanCommand>(sub, chosen, [&sub](ScanCommand& all) {
+    all.names_policy = sub.count("--policy") > 0;
     judge_for_upgrade(all);
     refuse_fail_on_loss(all, "check or tenants; scan compares nothing");
     if (all.plans_upgrade && (all.writes_reports || all.webhook.annotates))

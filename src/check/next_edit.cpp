@@ -122,7 +122,7 @@ bool is_certain_wrong_scrape(const ReportedFinding& found) {
 // No command is printed that would do harm, or nothing.
 void withhold_patch_command(const std::string& why, CheckResult& result) {
   for (ReportedFinding& found : result.findings) {
-    if (!is_about_missing_annotation(found.finding)) continue;
+    if (!is_about_missing_annotation(found.finding) && found.finding.update.empty()) continue;
     const bool is_required = found.finding.what.severity == Severity::error;
     found.finding.what.hint =
         (is_required ? "write them in the Service; the scan does not have them added, because "
@@ -228,10 +228,11 @@ void StoredObjects::plan_annotations(const kube::Object& service, const policy::
                                      CheckResult& result) {
   std::string risk = risk_of_annotating(service, result);
   if (!risk.empty()) withhold_patch_command(risk, result);
+  result.lacks_tempo_labels = !is_recognized(policy_, service);
   const bool lacks_some = std::ranges::any_of(of_edit.rules, &policy::RuleHit::would_patch);
   if (!webhook_.annotates || webhook_.mode.value_or(enforce) != enforce || of_edit.patch.empty())
     return;
-  if (risk.empty() && !is_recognized(policy_, service))
+  if (risk.empty() && result.lacks_tempo_labels)
     risk = "the scanner may patch only Services with Tempo's name or chart label";
   if (!risk.empty()) {
     if (!lacks_some) return;

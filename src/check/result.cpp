@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -41,13 +40,6 @@ bool is_failing_probe(const Diagnostic& problem) {
 
 bool fails_new_pods(const ReportedFinding& found) {
   return prevents_restart(found) || is_failing_probe(found.finding.what);
-}
-
-std::vector<std::string> blocked_tenants(const CheckResult& result) {
-  std::set<std::string> tenants;
-  for (const BlockedEdit& edit : result.blocked_edits)
-    if (!edit.tenant.empty()) tenants.insert(edit.tenant);
-  return {tenants.begin(), tenants.end()};
 }
 
 bool has_tempo_verdict(const CheckResult& result) {

@@ -1,5 +1,6 @@
 // Finds the stored files whose settings Tempo's pods may not run with.
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -43,12 +44,24 @@ void StoredObjects::note_unread_retention(const discovery::Installation& one, Na
   }
 }
 
+// Returns whether a finding about one of this Tempo's files or workloads would make new pods fail.
+bool StoredObjects::cannot_restart(const discovery::Installation& tempo) const {
+  std::set<std::string> own_objects;
+  for (const discovery::TempoFile& file : tempo.files) own_objects.insert(file_of_text(file.file));
+  for (const discovery::WorkloadContainer& reader : tempo.readers)
+    own_objects.insert(file_of_text(reader.place.file));
+  return std::ranges::any_of(stored_.report.results, [&](const CheckResult& result) {
+    return own_objects.contains(result.file) &&
+           std::ranges::any_of(result.findings, fails_new_pods);
+  });
+}
+
 // A manager has one time for all its keys. So where the tenants share the ConfigMap, that time
 // counts only for a workload that rolls for them too.
 void StoredObjects::note_not_restarted(const discovery::Installation& one, Namespace& objects) {
   using discovery::TempoFile;
   const auto config = std::ranges::find(one.files, discovery::Content::config, &TempoFile::kind);
-  if (config == one.files.end() || options_.tempo.upgraded_from) return;
+  if (config == one.files.end()) return;
   const auto& updated = objects[file_of_text(config->file)].updated;
   if (!updated.contains(config->key)) return;
   const bool holds_tenants = std::ranges::any_of(one.files, [&](const TempoFile& file) {

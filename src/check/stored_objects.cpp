@@ -486,6 +486,19 @@ void StoredObjects::note_kept_findings(Namespace& objects) {
   }
 }
 
+void StoredObjects::list_installation(const discovery::Installation& tempo,
+                                      const Namespace& objects) {
+  const std::string file = file_of_text(tempo.place.file);
+  const auto kept = objects.find(file);
+  const std::string release = kept == objects.end() ? "" : kept->second.reference.release;
+  stored_.report.installations.push_back({.place = {file, tempo.place.line},
+                                          .tool = tempo.tool,
+                                          .chart = tempo.chart,
+                                          .tempo_version = tempo.tempo_version,
+                                          .is_complete = tempo.gaps.empty(),
+                                          .name = release.empty() ? tempo.name : release});
+}
+
 void StoredObjects::judge_namespace(Namespace& objects) {
   Manifests manifests;
   for (const auto& [file, kept] : objects) manifests.emplace(text_name(file), kept.manifest);
@@ -496,14 +509,9 @@ void StoredObjects::judge_namespace(Namespace& objects) {
     if (one.release) continue;
     installations.push_back(&one);
     note_unread_retention(one, objects);
-    note_not_restarted(one, objects);
     exposed_services_.push_back(with_stored_files(one.exposed));
     if (options_.wants_parts) stored_.parts.push_back({one});
-    stored_.report.installations.push_back({{file_of_text(one.place.file), one.place.line},
-                                            one.tool,
-                                            one.chart,
-                                            one.tempo_version,
-                                            one.gaps.empty()});
+    list_installation(one, objects);
     note_gaps(one, objects);
   }
   std::vector<NamedText> texts = texts_of(std::move(manifests));
@@ -518,6 +526,7 @@ void StoredObjects::judge_namespace(Namespace& objects) {
   for (const discovery::Installation* one : installations) {
     note_frozen_overrides(*one, objects);
     trust_ready_pods(*one, objects);
+    if (!cannot_restart(*one)) note_not_restarted(*one, objects);
     if (one->provisioning.is_used()) parts.push_back({*one});
   }
   ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));

@@ -67,6 +67,7 @@ void reword_by_author(const std::vector<policy::Finding>& different_values, Chec
         continue;
       finding.what.hint = known.what.hint;
       finding.step = known.step;
+      finding.update = known.update;
     }
 }
 

@@ -129,8 +129,9 @@ struct CheckResult {
   bool is_preview = false;    // the result is that of a corrected text which was not saved
   bool is_partial = false;    // there is no verdict, because its installation lacks something
   bool is_unguarded = false;  // of a stored object: no rule applies to an edit of it, or of a file
-  bool is_upgraded = false;   // it runs the Tempo that an upgrade leads to, or a newer one
-  std::string installation = {};  // the place of the nearest one that it belongs to; may be empty
+  bool lacks_tempo_labels = false;  // of a stored Service, which `scan --annotate` then skips
+  bool is_upgraded = false;         // it runs the Tempo that an upgrade leads to, or a newer one
+  std::string installation = {};    // the place of the nearest one that it belongs to; may be empty
   // `tempo_version` with its patch, if a flag or the policy has decided it; otherwise empty.
   std::string judged_as = {};
   // The file that a chart or the operator makes of this part of a file; otherwise empty.
@@ -160,9 +161,6 @@ struct CheckResult {
 [[nodiscard]] bool is_failing_probe(const Diagnostic& problem);
 // True if either of these two holds.
 [[nodiscard]] bool fails_new_pods(const ReportedFinding& found);
-
-// The tenants that the result's blocked edits name, sorted.
-[[nodiscard]] std::vector<std::string> blocked_tenants(const CheckResult& result);
 
 // "KIND/NAME" of a CheckResult or a NotJudgedObject.
 [[nodiscard]] std::string name_in_namespace(const auto& object) {
@@ -235,6 +233,7 @@ struct ListedInstallation {
   std::string tempo_version = {};  // empty: not known
   bool is_complete = true;         // otherwise the report lists what it lacks as not judged
   bool is_unpinned = false;        // its image has the tag `latest`, or none
+  std::string name = {};           // in a scan: of its Helm release, or else of its workload
 };
 
 struct CheckReport {

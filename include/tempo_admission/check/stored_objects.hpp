@@ -106,6 +106,7 @@ struct NamespaceReadiness {
   bool is_exempt = false;         // the policy leaves the namespace alone
   bool is_complete = false;       // the scan has listed and judged everything
   bool has_other_policy = false;  // in the installed webhook
+  bool runs_webhook = false;      // so the installed webhook checks nothing here
   bool has_unsent_rule = false;   // whose objects here the API server does not send
   bool lacks_answer = false;      // the webhook is known not to answer
 };
@@ -214,6 +215,7 @@ class StoredObjects {
                        std::vector<std::string> keys_to_remove = {});
   void note_unread_retention(const discovery::Installation& one, Namespace& objects);
   void trust_ready_pods(const discovery::Installation& tempo, Namespace& objects);
+  [[nodiscard]] bool cannot_restart(const discovery::Installation& tempo) const;
   void note_not_restarted(const discovery::Installation& one, Namespace& objects);
   void note_frozen_overrides(const discovery::Installation& tempo, Namespace& objects);
   [[nodiscard]] bool is_guarded_secret(const NotJudgedObject& file, const Kept& workload) const;
@@ -236,6 +238,7 @@ class StoredObjects {
   void note_files_of_resource(const std::string& namespace_name, std::string manifest);
   void note_used_suppressions(const CheckResult& result);
   void sum_up_policy();
+  void list_installation(const discovery::Installation& tempo, const Namespace& objects);
   void judge_namespace(Namespace& objects);
   void judge_provisioning(const ResolvedInstallations& all, Namespace& objects);
   void judge_neighbours();

@@ -78,6 +78,8 @@ struct Finding {
   // Every error has this for the webhook's answer. For a report, only one has it in `what.reasons`.
   std::string reason_of_rule = {};
   std::vector<std::string> keys_to_remove = {};  // of a Service's leftover annotations
+  // "key=value", if the finding is that the webhook would replace a value that it has added.
+  std::string update = {};
 };
 
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";

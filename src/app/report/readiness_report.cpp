@@ -174,9 +174,8 @@ Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
 
 Table readiness_table(const ClusterReport& report, Tenants tenants) {
   const bool enforces = enforces_everything(report);
-  Table rows{{"namespace", "mode", "errors", enforces ? "refuses" : "would refuse",
-              enforces ? "patches" : "would patch", "not guarded",
-              enforces ? "state" : "to enforce"}};
+  Table rows{{"namespace", "mode", "errors", enforces ? "blocked edits" : "would refuse",
+              "lack annotations", "not guarded", enforces ? "state" : "to enforce"}};
   for (const auto& [name, row] : report.scan.namespaces)
     rows.push_back({name, std::string(to_string(row.mode)),
                     at_least_if(row.is_cut) + std::to_string(row.errors),
@@ -233,11 +232,11 @@ Table recent_writes_table(const RecentWrites& writes) {
 std::string recent_writes_line(const RecentWrites& writes) {
   if (!writes.why_unknown.empty())
     return "Recent writes are not known: " + writes.why_unknown + '.';
-  const std::string expiry = " Events usually expire after an hour.";
-  if (!writes.oldest) return "No Event records a write that was refused, or would be." + expiry;
-  return "These writes were refused, or would be. Their Events reach back to " +
-         time_for_people(*writes.oldest) + '.' + expiry +
-         " The users' names come from those Events, which others can write too.";
+  if (!writes.oldest)
+    return "No Event records a write that was refused, or would be. Events usually expire after an "
+           "hour.";
+  return "Writes that were refused, or would be, since " + time_for_people(*writes.oldest) +
+         " (from Events, which expire and can be forged):";
 }
 
 }  // namespace tempo_admission::app

@@ -79,7 +79,7 @@ std::string counts_of_findings(const Summary& summary, std::size_t unannotated) 
   std::string text = (summary.is_cut ? "At least " : "") + counted(summary.errors, "error") +
                      " and " + counted(summary.warnings, "warning") + " in all";
   if (unannotated > 0)
-    text += ", including " + counted(unannotated, "warning") + " for the missing annotations above";
+    text += ", including " + counted(unannotated, "warning") + " for the pending annotations above";
   if (summary.suppressed > 0) text += "; " + std::to_string(summary.suppressed) + " suppressed";
   return text;
 }

@@ -91,7 +91,7 @@ void redact_urls(CheckReport& report);
 // files of a directory. of_cluster: the objects with findings. quiet: those, without the counts.
 enum class Listed : std::uint8_t { all, by_installation, of_cluster, quiet };
 
-// True for the findings that the text of a scan gathers in one line for each release.
+// True for the findings that the text of a scan lists together for each release.
 [[nodiscard]] bool is_told_by_release(const ReportedFinding& found);
 
 // "3 errors and 14 warnings in all, including 12 ...", for a page that has listed `unannotated`

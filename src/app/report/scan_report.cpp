@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <limits>
 #include <map>
 #include <string>
 #include <tuple>
@@ -14,16 +15,16 @@
 #include <vector>
 #include "app/cluster_access.hpp"
 #include "app/report/newer_notices.hpp"
+#include "app/report/pending_annotations.hpp"
 #include "app/report/policy_tables.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/scan_json.hpp"
 #include "app/report/table.hpp"
+#include "app/report/unannotated_services.hpp"
 #include "app/report/verdict.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/annotation_removal.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -32,71 +33,10 @@ namespace tempo_admission::app {
 
 // Before the webhook enforces, every Service lacks annotations.
 bool is_told_by_release(const ReportedFinding& found) {
-  const Diagnostic& what = found.finding.what;
-  return what.code == code::service_missing_annotation.code && what.severity != Severity::error &&
-         found.finding.step;
+  return is_pending_annotation(found) && found.finding.step;
 }
 
 namespace {
-
-// The Services of one release that lack annotations.
-struct Unannotated {
-  ShellCommand patch;  // It ends with their names.
-  std::map<std::string, std::vector<std::string>> by_annotations = {};
-  std::size_t count = 0;
-
-  [[nodiscard]] std::string command() const {
-    return patch.with({"--type=json"}).add_assignment("--patch", "[]").text();
-  }
-};
-
-// The key is the sentence that introduces the release's command.
-std::map<std::string, Unannotated> unannotated_releases(const check::StoredReport& scan,
-                                                        const ScanCommand& command) {
-  std::map<std::string, Unannotated> releases;
-  for (const CheckResult& result : scan.report.results) {
-    const auto found = std::ranges::find_if(result.findings, is_told_by_release);
-    if (found == result.findings.end()) continue;
-    const Diagnostic& what = found->finding.what;
-    const std::string& release = scan.references.at(result.file).release;
-    const std::string start = result.namespace_name + (release.empty() ? "" : '/' + release) +
-                              ": warning: missing annotations [" + what.code + "]; " +
-                              what.hint.substr(0, what.hint.find('\n'));
-    const ShellCommand patch =
-        kubectl_for(command.cluster).add({"-n", result.namespace_name, "patch", "service"});
-    Unannotated& of_release = releases.try_emplace(start, Unannotated{patch}).first->second;
-    ++of_release.count;
-    of_release.patch.add({result.name});
-    of_release.by_annotations[found->finding.missing].push_back(result.name);
-  }
-  return releases;
-}
-
-std::string unannotated_as_text(const check::StoredReport& scan, const ScanCommand& command) {
-  std::string text;
-  for (const auto& [start, services] : unannotated_releases(scan, command)) {
-    text += one_terminal_line(start + ' ' + services.command()) + '\n';
-    for (const auto& [annotations, names] : services.by_annotations)
-      text += one_terminal_line("  + " + annotations + " on " + joined(names)) + '\n';
-    if (services.count > 1)
-      text += "  = " + counted(services.count, "warning") + ", one for each Service\n";
-    text += '\n';
-  }
-  return text;
-}
-
-// The command is an indented block, which no text in it can end.
-std::string unannotated_as_markdown(const check::StoredReport& scan, const ScanCommand& command) {
-  std::string text;
-  for (const auto& [start, services] : unannotated_releases(scan, command)) {
-    Table rows{{"Services", "missing"}};
-    for (const auto& [annotations, names] : services.by_annotations)
-      rows.push_back({joined(names), annotations});
-    text += markdown_text(start) + "\n\n    " + one_terminal_line(services.command()) + "\n\n" +
-            table_as_markdown(rows) + '\n';
-  }
-  return text;
-}
 
 // Gives one command for all Services of a release that have the same leftover annotations.
 void group_leftovers(check::StoredReport& scan, const ScanCommand& command) {
@@ -126,24 +66,69 @@ void group_leftovers(check::StoredReport& scan, const ScanCommand& command) {
   }
 }
 
-// A terminal shows the end of a report, so the table of namespaces comes last.
+// One command serves all Services, so an error about a required annotation does not give its own.
+void refer_to_common_command(CheckReport& report) {
+  for (CheckResult& result : report.results)
+    for (ReportedFinding& found : result.findings)
+      if (is_cured_by_patch(found))
+        found.finding.what.hint = "see the list of Services that lack annotations";
+}
+
+// Returns a lower number for a more urgent finding.
+int rank_of(const ReportedFinding& found) {
+  if (check::fails_new_pods(found)) return 0;
+  if (found.finding.what.severity == Severity::error) return 1;
+  return found.finding.what.impact == Impact::outage ? 2 : 3;
+}
+
+// Errors come first within each object, and objects are ordered by their most urgent finding.
+void put_errors_first(CheckReport& report) {
+  for (CheckResult& result : report.results)
+    std::ranges::stable_partition(result.findings, [](const ReportedFinding& found) {
+      return found.finding.what.severity == Severity::error;
+    });
+  std::ranges::stable_sort(report.results, {}, [](const CheckResult& result) {
+    int rank = std::numeric_limits<int>::max();
+    for (const ReportedFinding& found : result.findings) rank = std::min(rank, rank_of(found));
+    return rank;
+  });
+}
+
+// Returns a line such as "Tempo 'traces' in staging: 3.0.3, chart tempo-distributed 3.3.0".
+std::string installation_line(const check::ListedInstallation& tempo) {
+  const std::string& file = tempo.place.file;
+  std::string line = "Tempo " + in_quotes(tempo.name) + " in " + file.substr(0, file.find('/')) +
+                     ": " + (tempo.tempo_version.empty() ? "unknown version" : tempo.tempo_version);
+  if (!tempo.chart.name.empty()) line += ", chart " + tempo.chart.name;
+  if (!tempo.chart.name.empty() && !tempo.chart.version.empty()) line += ' ' + tempo.chart.version;
+  return one_terminal_line(tempo.is_complete ? line : line + ", checked only in part") + '\n';
+}
+
+// A terminal shows the end of a report, so the verdict comes last.
 std::string summary_as_text(const ClusterReport& report, const ScanCommand& command) {
-  std::string text = "\n";
+  constexpr std::size_t half_a_line = 60;
+  std::string text;
+  for (const check::ListedInstallation& tempo : report.scan.report.installations)
+    text += installation_line(tempo);
+  text += '\n';
   if (report.has_own_exceptions) text += table_as_text(exceptions_table(report)) + '\n';
-  if (const Table rows = reach_table(report); has_rows(rows)) text += table_as_text(rows) + '\n';
+  if (const Table rows = reach_table(report); has_rows(rows))
+    text += table_as_text(rows, half_a_line) + '\n';
   if (report.recent_writes) {
-    text += one_terminal_line(recent_writes_line(*report.recent_writes)) + "\n\n";
+    text += one_terminal_line(recent_writes_line(*report.recent_writes)) + '\n';
     if (const Table rows = recent_writes_table(*report.recent_writes); has_rows(rows))
-      text += table_as_text(rows) + '\n';
+      text += table_as_text(rows);
+    text += '\n';
   }
+  for (const std::string& line : status_lines(report, command))
+    text += one_terminal_line(line) + '\n';
+  text += '\n';
+  if (const Table rows = readiness_table(report); has_rows(rows))
+    text += table_as_text(rows) + '\n';
   const Verdict verdict = verdict_of(report);
   text += verdict.headline() + '\n';
   for (const std::string& reason : verdict.reasons) text += "  " + one_terminal_line(reason) + '\n';
-  text += '\n';
-  for (const std::string& line : status_lines(report, command))
-    text += one_terminal_line(line) + '\n';
-  const Table namespaces = readiness_table(report);
-  return has_rows(namespaces) ? text + '\n' + table_as_text(namespaces) : text;
+  return text;
 }
 
 std::string markdown_section(const std::string& title, const std::string& body) {
@@ -176,8 +161,8 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
   if (report.has_own_exceptions)
     text += "<details><summary>" + counted(report.exceptions.size(), "exception") +
             "</summary>\n\n" + table_as_markdown(exceptions_table(report)) + "\n</details>\n\n";
-  return text +
-         markdown_section("Services that lack annotations", unannotated_as_markdown(scan, command));
+  return text + markdown_section("Services that lack annotations",
+                                 unannotated_as_markdown(report, command));
 }
 
 // What `check` would print of these objects, with `before_counts` in front of its last part.
@@ -200,6 +185,7 @@ std::string write_scan(ClusterReport report, const ScanCommand& command) {
   NewerNotices().drop_repeats(scan.report);
   if (command.plans_upgrade || !has_readiness(command.format))
     return findings_report(std::move(scan), command);
+  if (command.format == ReportFormat::text) put_errors_first(scan.report);
   if (command.format != ReportFormat::json) group_leftovers(scan, command);
   if (command.format == ReportFormat::html) return scan_as_html(report, command);
   if (command.format == ReportFormat::json) {
@@ -207,11 +193,12 @@ std::string write_scan(ClusterReport report, const ScanCommand& command) {
     std::string json = findings_report(std::move(scan), command);
     return json.insert(json.rfind("\n}"), members);
   }
+  refer_to_common_command(scan.report);
   if (command.format == ReportFormat::markdown) {
     const std::string summary = summary_as_markdown(report, command);
     return summary + markdown_section("Findings", findings_report(std::move(scan), command));
   }
-  const std::string services = unannotated_as_text(scan, command);
+  const std::string services = unannotated_as_text(report, command);
   const std::string summary = summary_as_text(report, command);
   return findings_report(std::move(scan), command, services) + summary;
 }

@@ -1,6 +1,7 @@
 // A table for people. The first row has the headings, and every cell is cleaned.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -12,7 +13,9 @@ using Table = std::vector<std::vector<std::string>>;
   return table.size() > 1;
 }
 
-[[nodiscard]] std::string table_as_text(Table rows);
+// A cell that is wider than `max_aligned_width` shifts only its own row, and not the whole column.
+[[nodiscard]] std::string table_as_text(Table rows,
+                                        std::size_t max_aligned_width = std::string::npos);
 [[nodiscard]] std::string table_as_markdown(const Table& rows);
 
 }  // namespace tempo_admission::app

@@ -14,6 +14,7 @@
 
 #include "app/report/denial_recap.hpp"
 #include "app/report/fewer_findings.hpp"
+#include "app/report/pending_annotations.hpp"
 #include "app/report/report.hpp"
 #include "app/report/tempo_verdict.hpp"
 #include "tempo_admission/base/line_index.hpp"
@@ -140,7 +141,7 @@ void put_not_judged(TerminalText& text, const NotJudgedObject& object) {
   put_hint(text, object.hint);
 }
 
-void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects) {
+void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects, Listed listed) {
   constexpr std::size_t shown = 50;
   if (objects.empty()) return;
   text.put("These may hold Tempo's settings:", Style::bold).end_line();
@@ -148,11 +149,12 @@ void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects
   if (objects.size() > shown)
     text.put("  and " + std::to_string(objects.size() - shown) + " more, in --format json")
         .end_line();
+  std::string hint =
+      "give the object the labels of a rule, or the policy a rule for its name and key";
+  if (listed != Listed::of_cluster) hint += "; --all-configmaps ignores labels";
   if (std::ranges::any_of(
           objects, [](const auto& object) { return object.lacks_rule && object.hint.empty(); }))
-    put_hint(text,
-             "give the object the labels of a rule, or the policy a rule for its name and key; "
-             "--all-configmaps ignores labels");
+    put_hint(text, hint);
   text.end_line();
 }
 
@@ -197,12 +199,15 @@ std::string heading_of(const check::ListedInstallation& installation) {
          (installation.is_complete ? ")" : ", partial)");
 }
 
-void put_counts(TerminalText& text, const std::string& subject, const Summary& summary) {
+// `pending` is the number of warnings about annotations that the enforcing webhook would add.
+void put_counts(TerminalText& text, const std::string& subject, const Summary& summary,
+                std::size_t pending = 0) {
   if (summary.skipped.all() > 0)
     text.put("skipped: " + skipped_text(summary.skipped), Style::dim).end_line();
   text.put(summary.is_preview ? "nothing was written; these changes would leave " : subject);
   text.put(at_least_if(summary.is_cut)).put(counted(summary.errors, "error") + ", ");
   text.put(counted(summary.warnings, "warning"));
+  if (pending > 0) text.put(" (" + std::to_string(pending) + " for pending annotations)");
   if (summary.suppressed > 0) text.put(", " + std::to_string(summary.suppressed) + " suppressed");
   if (summary.not_judged > 0) text.put(", " + std::to_string(summary.not_judged) + " not judged");
   if (summary.old) text.put("; " + left_out(*summary.old));
@@ -299,6 +304,11 @@ std::string place_in_object(const CheckResult& result, const ReportedFinding& re
 void put_stored_title(TerminalText& text, const CheckResult& result) {
   std::vector<std::string> verdicts{result.tempo_version.empty() ? "" : tempo_verdict(result),
                                     violating_tenants(result)};
+  const bool runs = result.tempo_accepts == true && result.tempo_runs != false &&
+                    result.tempo_version_from != policy::VersionSource::unknown;
+  if (runs && !only_some_load(result) && !verdicts.back().empty())
+    verdicts = {verdicts.back() + " (read as Tempo " +
+                (result.judged_as.empty() ? result.tempo_version : result.judged_as) + ')'};
   if (!result.allowed())
     verdicts.emplace_back("its next write would be refused");
   else if (result.is_unguarded)
@@ -351,30 +361,33 @@ class TextWriter : public ReportWriter {
       std::ranges::move(part.unselected, std::back_inserter(unselected_));
       if (!part.missed_rules.empty()) missed_rules_ = std::move(part.missed_rules);
     }
+    for (const CheckResult& result : part.results) {
+      has_objects_ = has_objects_ || result.written == Written::object;
+      pending_ +=
+          static_cast<std::size_t>(std::ranges::count_if(result.findings, is_pending_annotation));
+    }
+    const std::string services =
+        listed_ == Listed::all ? take_pending_services(part.results, colour_) : "";
     TerminalText text(colour_);
     for (CheckResult& result : part.results) {
-      has_objects_ = has_objects_ || result.written == Written::object;
       if (listed_ == Listed::of_cluster) std::erase_if(result.findings, is_told_by_release);
       if (listed_ == Listed::all || !result.findings.empty()) put_shortened(text, result);
       recap_.add(result);
     }
-    if (listed_ == Listed::of_cluster)
-      for (const auto& installation : part.installations)
-        text.put(heading_of(installation)).end_line();
-    return recap_.printed(text.take());
+    return recap_.printed(text.take() + services);
   }
 
   std::string end() override {
     TerminalText text(colour_);
     put_unselected(text, unselected_);
     if (summary_.objects == 1) put_missed_rules(text, missed_rules_, unselected_);
-    put_not_judged(text, not_judged_);
+    put_not_judged(text, not_judged_, listed_);
     const std::string rest = recap_.printed(text.take());
     if (listed_ == Listed::all) recap_.put(text, "refused: ");
     const bool has_answers = has_objects_ || listed_ == Listed::of_cluster;
     if (listed_ != Listed::quiet)
       put_counts(text, has_answers ? answers_of(summary_) : counted(summary_.files, "file") + ": ",
-                 summary_);
+                 summary_, pending_);
     return rest + text.take() + failures_as_text(failures());
   }
 
@@ -395,6 +408,7 @@ class TextWriter : public ReportWriter {
   Summary summary_;
   DenialRecap recap_;
   bool has_objects_ = false;
+  std::size_t pending_ = 0;  // warnings about pending annotations
   std::vector<std::string> missed_rules_;
   std::vector<NotJudgedObject> not_judged_;
   std::vector<check::UnselectedService> unselected_;
@@ -467,7 +481,7 @@ class SearchWriter : public ReportWriter {
     if (!others.empty())
       report += text.put("Other files:", Style::bold).end_line().take() + others + '\n';
     put_unselected(text, unselected_);
-    put_not_judged(text, not_judged_);
+    put_not_judged(text, not_judged_, Listed::by_installation);
     report = recap_.printed(report + text.take());
     recap_.put(text, "failed: ");  // A repository's Tempo may never meet a webhook.
     put_counts(text, subject_of_counts(installations_.size(), summary_), summary_);

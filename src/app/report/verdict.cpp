@@ -40,7 +40,7 @@ struct Observations {
 std::string fault_in(const check::NamespaceReadiness& row) {
   if (row.is_exempt) return {};
   if (row.cannot_restart) return "Tempo cannot restart";
-  if (row.has_other_policy) return "this policy is not installed yet";
+  if (row.runs_webhook) return "the webhook does not check its own namespace";
   if (row.has_unsent_rule) return "some writes bypass the webhook";
   if (!row.wrongly_scraped.empty())
     return "scrapes of " +
@@ -50,6 +50,22 @@ std::string fault_in(const check::NamespaceReadiness& row) {
   if (row.errors > 0)
     return at_least_if(row.is_cut) + counted(row.errors, "stored error") + " to fix";
   return row.unguarded.empty() ? "" : "an object is not guarded";
+}
+
+bool is_preview(const ClusterReport& report) {
+  return report.scan.policy.installed == check::UsedPolicy::Installed::differs;
+}
+
+// A policy that is not installed is no fault, but leaves open how the webhook answers. Some rules
+// depend on the edit, so this speaks only of what is stored.
+void observe_preview(const ClusterReport& report, Observations& seen) {
+  std::string reason =
+      "The scan used the default policy, but another one is installed. Scan with "
+      "--policy installed.";
+  if (report.has_named_policy)
+    reason = seen.faults.empty() ? "Nothing stored violates this policy. It is not installed yet."
+                                 : "This policy is not installed yet.";
+  seen.unknowns.insert(seen.unknowns.begin(), std::move(reason));
 }
 
 void observe_webhook(const ClusterReport& report, Observations& seen) {
@@ -71,7 +87,9 @@ void observe_webhook(const ClusterReport& report, Observations& seen) {
       seen.faults.push_back(probe_line(webhook));
       break;
     case ProbeResult::Is::not_tested:
-      seen.unknowns.push_back(probe_line(webhook));
+      // Without a named policy, the reason of the preview gives the same advice.
+      if (!is_preview(report) || report.has_named_policy)
+        seen.unknowns.push_back(probe_line(webhook));
   }
   std::ranges::move(problems_of(webhook), std::back_inserter(seen.faults));
   if (report.scan.namespaces.empty() && !report.scan.policy.unsent.empty())
@@ -165,6 +183,7 @@ Verdict verdict_of(const ClusterReport& report) {
   outages.add(report.scan.report);
   seen.outages = outages.lines();
   observe_namespaces(report, seen);
+  if (is_preview(report)) observe_preview(report, seen);
   Lines unseen = what_was_not_seen(report);
 
   // Clusters share policies, so a rule that reaches nothing here changes no answer.
@@ -185,6 +204,7 @@ Verdict verdict_of(const ClusterReport& report) {
 std::string why_not_ready(const check::NamespaceReadiness& row) {
   if (std::string fault = fault_in(row); !fault.empty() || row.is_exempt) return fault;
   if (row.lacks_answer) return "the webhook does not answer";
+  if (row.has_other_policy) return "another policy is installed";
   return row.is_complete ? "" : "the scan is incomplete";
 }
 

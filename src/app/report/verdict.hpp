@@ -1,4 +1,4 @@
-// The answer at the top of a scan's report. Every format takes it from here, and it claims only
+// The answer of a scan's report. Every format takes it from here, and it claims only
 // what the scan has observed.
 #pragma once
 

@@ -50,6 +50,7 @@ struct ScanPass {
   check::StoredReport scan;
   Lines notes = {};
   Lines write_failures = {};
+  std::size_t annotated = 0;  // Services
 };
 
 // An incomplete scan writes nothing: it may have missed a finding, or the monitor of a Service.
@@ -60,7 +61,9 @@ ScanPass scan_and_write(ScanSetup& setup, ServiceAnnotator& annotator, WriteCoun
   ClusterWriter writer(setup.api, counters, client::Deadline::clock::now() + command.timeout);
   if (const std::size_t annotated = annotator.annotate(pass.scan.to_annotate, writer);
       annotated > 0) {
-    pass = {.scan = {}, .notes = {"annotated " + counted(annotated, "Service")}};
+    pass = {.scan = {},
+            .notes = {"annotated " + counted(annotated, "Service")},
+            .annotated = annotated};
     pass.scan = scan_cluster(setup.api, command, setup.policy);
   }
   if (command.writes_reports && pass.scan.failures.empty())
@@ -91,12 +94,17 @@ ClusterReport report_for_reader(check::StoredReport scan, ScanSetup& setup) {
   return report;
 }
 
-int scan_once(ScanSetup& setup) {
+// `given` is the command as the user wrote it.
+int scan_once(ScanSetup& setup, const ScanCommand& given) {
   const ScanCommand& command = setup.command;
   ServiceAnnotator annotator;
   WriteCounters unexposed;
-  auto [scan, notes, write_failures] = scan_and_write(setup, annotator, unexposed);
+  auto [scan, notes, write_failures, annotated] = scan_and_write(setup, annotator, unexposed);
+  if (command.webhook.annotates && annotated == 0)
+    notes.push_back("annotated 0 Services, because " + why_none_annotated(scan, command.webhook));
   ClusterReport report = report_for_reader(std::move(scan), setup);
+  report.has_named_policy = given.names_policy;
+  report.annotate_command = annotate_command(given, command.cluster.context);
   if (!has_readiness(command.format)) {
     notes.push_back(policy_line(report.scan.policy));
     const Verdict verdict = verdict_of(report);
@@ -143,7 +151,8 @@ Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gau
   auto setup = set_up_scan(command);
   if (!setup) return tl::unexpected(setup.error());
   gauges.show_registrations(read_registrations(command, setup->api, log));
-  const auto [scan, notes, write_failures] = scan_and_write(*setup, annotator, gauges.writes());
+  const auto [scan, notes, write_failures, annotated] =
+      scan_and_write(*setup, annotator, gauges.writes());
   for (const std::string& note : notes) log.say(LogLevel::info, "note", note);
   for (const std::string& why : write_failures) log.say(LogLevel::warn, "write failed", why);
   if (!scan.failures.empty()) return tl::unexpected(scan.failures);
@@ -208,7 +217,7 @@ int run(const ScanCommand& given) {
   if (!setup) return report_failed_run(command, setup.error());
   print_warnings(command.adjusted_flags);
   print_warnings(setup->policy.warnings);
-  return command.every.count() == 0 ? scan_once(*setup) : scan_repeatedly(command);
+  return command.every.count() == 0 ? scan_once(*setup, given) : scan_repeatedly(command);
 }
 
 }  // namespace tempo_admission::app

@@ -97,12 +97,13 @@ void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
   scan.policy.installed = is_like_installed(setup, **found) ? same : differs;
   report.webhook =
       state_of(**found, setup.api, client::Deadline::clock::now() + setup.command.timeout);
+  if (scan.policy.installed == same) report.webhook->probe.next_step = "Scan with that flag.";
   mark_unsent_rules((*found)->ready.policy, report.webhook->unsent, setup, scan);
   for (auto& [name, row] : scan.namespaces) {
     if (!setup.command.webhook.mode) row.mode = under_ceiling(row.mode, report.webhook->mode);
-    row.has_other_policy =
-        scan.policy.installed == differs || (name == (*found)->choice.own_namespace &&
-                                             !is_one_of(name, setup.policy.exempt_namespaces));
+    row.has_other_policy = scan.policy.installed == differs;
+    row.runs_webhook =
+        name == (*found)->choice.own_namespace && !is_one_of(name, setup.policy.exempt_namespaces);
   }
 }
 

@@ -4,17 +4,27 @@
 #include <chrono>
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "app/cluster_access.hpp"
+#include "app/command.hpp"
+#include "app/installed/installed_webhook.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/report/pending_annotations.hpp"
 #include "app/scan/cluster_writer.hpp"
 #include "app/serve/api_writes.hpp"
+#include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -63,6 +73,43 @@ std::size_t ServiceAnnotator::annotate(const std::vector<check::UnannotatedServi
     if (send_empty_patch(service, writer)) ++annotated;
   }
   return annotated;
+}
+
+std::string why_none_annotated(const check::StoredReport& scan,
+                               const check::InstalledWebhook& webhook) {
+  if (!scan.failures.empty()) return "the scan is incomplete";
+  if (!scan.to_annotate.empty()) return "no patch has succeeded";
+  if (webhook.mode && webhook.mode != policy::Mode::enforce)
+    return "the webhook is in " + std::string(to_string(*webhook.mode)) + " mode";
+  const auto lacks_annotations = [](const check::CheckResult& result) {
+    return std::ranges::any_of(result.findings, [](const check::ReportedFinding& found) {
+      return !annotation_text(found.finding).empty();
+    });
+  };
+  return std::ranges::any_of(scan.report.results, lacks_annotations)
+             ? "each one that lacks annotations is skipped or not enforced; the report says why"
+             : "none lacks annotations";
+}
+
+std::string annotate_command(const ScanCommand& given, const std::string& context) {
+  const bool names_webhook = registration_named_by(given.policy.source).has_value();
+  ShellCommand command{"tempo-admission", "scan", "--policy",
+                       names_webhook ? given.policy.source : "installed", "--annotate"};
+  const auto add_flag = [&command](std::string_view flag, const std::string& value) {
+    if (!value.empty()) command.add_assignment(flag, value);
+  };
+  const client::ClusterAccess& access = given.cluster;
+  std::string url = access.url;
+  tempo::redact_urls(url);
+  add_flag("--kubeconfig", access.kubeconfig);
+  add_flag("--context", context);
+  add_flag("--kube-url", url);
+  add_flag("--kube-token-file", access.token_file);
+  add_flag("--kube-ca-file", access.ca_file);
+  if (access.plain_http == client::PlainHttp::allowed) command.add({"--allow-plain-http"});
+  if (is_of_whole_cluster(given)) return command.text();
+  for (const std::string& name : given.namespaces) command.add({"-n", name});
+  return command.text();
 }
 
 }  // namespace tempo_admission::app

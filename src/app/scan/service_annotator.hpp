@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/command.hpp"
 #include "app/scan/cluster_writer.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/http_client.hpp"
@@ -29,5 +30,13 @@ class ServiceAnnotator {
   };
   std::map<std::string, Backoff> attempts_;  // by uid
 };
+
+// Explains why a scan with --annotate has annotated no Service.
+[[nodiscard]] std::string why_none_annotated(const check::StoredReport& scan,
+                                             const check::InstalledWebhook& webhook);
+
+// Returns the command that annotates the Services which `given` scans: it has the same cluster,
+// namespaces and installation. `context` is kubectl's context of that scan, or empty.
+[[nodiscard]] std::string annotate_command(const ScanCommand& given, const std::string& context);
 
 }  // namespace tempo_admission::app

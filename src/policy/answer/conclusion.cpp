@@ -138,7 +138,7 @@ void say_if_undo(Finding& finding) {
 void redact(Finding& finding) {
   for (auto* text :
        {&finding.what.message, &finding.what.path, &finding.what.hint, &finding.missing,
-        &finding.confirmation, &finding.owners_entry, &finding.reason_of_rule})
+        &finding.update, &finding.confirmation, &finding.owners_entry, &finding.reason_of_rule})
     tempo::redact(*text);
   for (std::string& reason : finding.what.reasons) tempo::redact(reason);
 }

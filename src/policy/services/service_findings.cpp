@@ -190,6 +190,9 @@ Finding unapplied_addition(ServiceWrite& write, const Addition& addition, const 
         claim.is_enforced() ? " is stale and must be " : " is stale and would become ";
     Finding finding = claim_finding(claim, info, service_and_key(write, claim) + complaint + shown);
     finding.evidence = evidence;
+    // An ordinary write replaces the value only if the rule covers updates.
+    if (covers(claim.rule->filter, kube::Operation::update))
+      finding.update = key + "=" + redacted_value(claim, addition.value);
     if (!write.is_only_inspected() || !is_added_in_updates(claim))
       return with_repair(std::move(finding), write, claim, addition.value);
     finding.what.hint = "scan --annotate updates it";

@@ -13,7 +13,8 @@ def lines_of(folder, target, objects):
 
 
 def test_a_denial_above_many_services_is_named_before_the_counts(tmp_path):
-    lines = lines_of(tmp_path, "all.yaml", [overrides(TYPO), *(service(f"part-{number}") for number in range(8))])
+    lines = lines_of(tmp_path, "all.yaml", [overrides(TYPO), *(service(f"part-{number}", port=("http-metrics", 3200 + number))
+                                                              for number in range(8))])
     assert lines[-2].startswith("refused: ConfigMap tempo/tempo-runtime at all.yaml:1") and lines[-2].endswith("[overrides/unknown-field]")
 
 

@@ -29,14 +29,14 @@ def printed(api, *flags):
 def test_the_row_names_the_blocked_tenants_and_no_others(api):
     api.store(*audited_cluster())
     text = printed(api)
-    assert re.search(r"tempo-prod +audit +2 +tenants mobile, shop +2 Services +none +not ready: edits would be refused\n.* ready\n$", text)
+    assert re.search(r"tempo-prod +audit +2 +tenants mobile, shop +2 Services +none +not ready: edits would be refused\n.* ready\n", text)
     assert re.search(r"Checked \d+ objects: 2 errors", text)
 
 
 def test_an_object_is_named_once_and_each_violation_starts_with_its_tenant(api):
     api.store(*audited_cluster())
     title, *lines = printed(api).split("\n\n")[0].splitlines()
-    assert title == "ConfigMap tempo-prod/tempo: Tempo 2.9 (label) loads it, and 2 tenants violate the policy"
+    assert title == "ConfigMap tempo-prod/tempo: 2 tenants violate the policy (read as Tempo 2.9)"
     assert [line.split(": ")[1] for line in lines if line.startswith("  error")] == ["tenant 'mobile'", "tenant 'shop'"]
     assert "tempo-prod" not in str(lines)
 
@@ -83,7 +83,7 @@ def test_one_event_adds_little_to_the_report(api):
     event = refusal_event("u" * 20_000, "", "")
     event["metadata"]["annotations"]["tempo-admission.io/violations"] = json.dumps([{"tenant": str(number)} for number in range(900)])
     api.store(*webhook("system", ""), event)
-    assert len(printed(api, "--format=html")) < 60_000 and "which others can write" in printed(api)
+    assert len(printed(api, "--format=html")) < 60_000 and "can be forged" in printed(api)
 
 
 @pytest.mark.parametrize("has_sub_path", [True, False])
@@ -108,7 +108,7 @@ def test_an_error_in_a_declaration_blocks_all_of_it(api):
 
 def test_an_error_that_blocks_nobody_is_the_reason_beside_none(api):
     api.store(*webhook("system", RULES), *tempo("tempo", {"archive": entry(days=90)}))
-    assert re.search(r" 1 +none .* not ready: 1 stored error to fix\n$", printed(api))
+    assert re.search(r" 1 +none .* not ready: 1 stored error to fix\n", printed(api))
 
 
 @pytest.mark.parametrize("ready", [0, 1])
@@ -145,7 +145,7 @@ def test_recent_writes_are_grouped_by_their_fields(api):
     writes = report_of(api, *INSTALLED)["recentWrites"]
     assert [(group["tenant"], group["code"], group["user"], group["events"], group["lastSeen"]) for group in writes["groups"]] == [
         (None, None, None, 1, "2027-01-01T09:12:00Z"), ("shop", "tenants/removed", "ci", 3, "2027-01-01T08:50:00Z")]
-    assert "reach back to 2027-01-01 08:30 UTC" in printed(api)
+    assert "since 2027-01-01 08:30 UTC" in printed(api)
 
 
 @pytest.mark.parametrize(("flags", "faults", "note"), [
@@ -189,7 +189,7 @@ def test_markdown_begins_with_its_context_and_groups_the_services(api):
     api.store(*audited_cluster())
     page = printed(api, "--format=markdown")
     assert re.match(r"# .+\n\nCluster .*127\.0\.0\.1.* \d{4}-\d\d-\d\d .*\n\n\*\*May I enforce\? No.\*\*\n\n- Not ready ", page)
-    assert page.count("kubectl") == 2 and "0 patched" not in page and "0 refused" not in page
+    assert page.count("--annotate") == 1 and "0 patched" not in page and "0 refused" not in page
     warnings = json.loads(printed(api, "--format=json"))["summary"]["warnings"]
     assert f"{warnings} warnings in all, including 4 warnings" in page and page.count("| warning |") == warnings - 4
 

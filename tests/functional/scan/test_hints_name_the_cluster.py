@@ -44,6 +44,6 @@ def test_each_command_names_the_context_and_the_kubeconfig(tmp_path, monkeypatch
     report = run("scan", "--format", form, *given).stdout.decode()
     if form == "json":
         report = "\n".join(found["hint"] for result in json.loads(report)["results"] for found in result["findings"])
-    commands = [shlex.split(line) for line in re.findall(r"kubectl .*", report)]
-    assert {"patch", "label", "annotate"} <= {word for command in commands for word in command}
-    assert all(command[1:1 + len(named)] == named for command in commands)
+    commands = [shlex.split(line) for line in re.findall(r"(?:kubectl|tempo-admission scan --policy installed --annotate) .*", report)]
+    assert {"patch" if form == "json" else "--annotate", "label", "annotate"} <= {word for command in commands for word in command}
+    assert all((command[1:1 + len(named)] if command[0] == "kubectl" else command[-len(named):]) == named for command in commands)

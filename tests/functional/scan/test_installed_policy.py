@@ -66,7 +66,7 @@ def test_a_scan_shows_what_it_would_add_and_why_it_leaves_a_service_alone(api):
     odd["spec"]["ports"][0]["name"] = "web"
     api.store(querier(), odd, *webhook("system", "commonAnnotations: {team: tracing, token: {fromFile: token}}"))
     said = api.scan("--policy", "installed").stdout.decode()
-    assert "team=tracing, token=<from file token> on querier" in said
+    assert "team=tracing, token=<from file token> on querier" in " ".join(said.split())
     assert "/odd: it gets no annotations for Prometheus, because its port 3200 is not named http-metrics" in said
 
 

@@ -218,11 +218,11 @@ def test_the_plan_of_an_upgrade_is_that_of_check(api):
     assert api.scan("--upgrade", "3.0", "--every", "1m").returncode == 2
 
 
-def test_missing_annotations_take_one_line_for_each_release(api):
+def test_missing_annotations_are_listed_together_for_each_release(api):
     api.store(querier("a"), querier("b"), querier("c", {**TEMPO, "app.kubernetes.io/instance": "u"}))
     text = api.scan().stdout.decode()
-    lines = re.findall(r"(?m)^(\S+): warning: missing annotations.* patch service (.*) --type", text)
-    assert lines == [("tempo/t", "a b"), ("tempo/u", "c")]
+    lines = re.findall(r"(?m)^\d Services? of (\S+) lacks? annotations.*\n.*\n +on (.*)", text)
+    assert lines == [("tempo/t", "a, b"), ("tempo/u", "c")]
     assert "3 warnings" in text and "Service tempo" not in text
     assert "patched" not in text and b"patched" not in api.scan("--format", "markdown").stdout
 

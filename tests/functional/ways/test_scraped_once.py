@@ -156,7 +156,7 @@ def test_a_monitor_beside_an_annotation_does_not_block_enforcing(tmp_path):
         api.objects["servicemonitors"] = {}
         api.store(*(built.modified(one, built.with_metadata(uid=one["kind"])) for one in installation(port="http-metrics")))
         report = api.scan("--allow-plain-http").stdout.decode()
-    assert "manifest/scraped-twice" in report and report.endswith("  ready\n") and "patch service" not in report
+    assert "manifest/scraped-twice" in report and "  ready\n" in report and "--annotate" not in report
 
 
 def test_no_scrape_is_sent_to_a_port_that_tempo_is_told_to_leave():

@@ -20,6 +20,7 @@
 #include "app/report/fewer_findings.hpp"
 #include "app/report/html/markup.hpp"
 #include "app/report/html/violations.hpp"
+#include "app/report/pending_annotations.hpp"
 #include "app/report/policy_tables.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/report.hpp"
@@ -55,14 +56,15 @@ Html titled_section(Tag section, const char* title, const Html& content) {
   return content.empty() ? Html() : Html(section, Html("h2", title) + content);
 }
 
-Html plain_table(const Table& table) {
+// A row is highlighted if its first cell is one of `bad_rows`.
+Html plain_table(const Table& table, const std::set<std::string>& bad_rows = {}) {
   if (!has_rows(table)) return {};
   Html rows;
   for (const auto& row : std::span(table).subspan(1)) {
     Html cells;
     for (std::size_t column = 0; column < row.size(); ++column)
       cells += Html::cell_below(table.front()[column], row[column]);
-    rows += Html("tr", cells);
+    rows += bad_rows.contains(row.front()) ? Html("tr class=bad", cells) : Html("tr", cells);
   }
   return html_table("table", table.front(), rows);
 }
@@ -170,7 +172,8 @@ std::string annotations_to_get(const CheckResult& service) {
   for (const auto& [key, value] : check::annotations_in(service.patch))
     annotations.insert(key + '=' + value);
   for (const ReportedFinding& found : service.findings)
-    if (!found.finding.missing.empty()) annotations.insert(found.finding.missing);
+    annotations.insert(annotation_text(found.finding));
+  annotations.erase("");
   return joined(annotations);
 }
 
@@ -202,6 +205,14 @@ Html services_section(const CheckReport& report, std::size_t patched) {
   return titled_section("section id=services", "Services that lack annotations", content);
 }
 
+Html namespaces_section(const ClusterReport& report) {
+  std::set<std::string> not_ready;
+  for (const auto& [name, row] : report.scan.namespaces)
+    if (!why_not_ready(row).empty()) not_ready.insert(name);
+  return titled_section("section id=namespaces", "Namespaces",
+                        plain_table(readiness_table(report, Tenants::counted), not_ready));
+}
+
 Html policy_section(const ClusterReport& report) {
   Html content = plain_table(reach_table(report));
   if (report.has_own_exceptions)
@@ -228,6 +239,16 @@ Html closing_sections(const CheckReport& report, const Summary& summary,
              "section id=limits",
              tenants.violators.empty() ? "Limits of each tenant" : "Limits of the other tenants",
              tenants.others);
+}
+
+// A long list of writes comes last, or it would push the tenants several screens down on a phone.
+Html with_recent_writes(const Html& details, const RecentWrites& writes) {
+  constexpr std::size_t max_rows_above_tenants = 3;
+  const Table rows = recent_writes_table(writes);
+  const Html section = titled_section("section id=writes", "Recent writes",
+                                      Html("p", recent_writes_line(writes)) + plain_table(rows));
+  const bool is_long = rows.size() - 1 > max_rows_above_tenants;
+  return is_long ? details + section : section + details;
 }
 
 class HtmlWriter : public ReportWriter {
@@ -307,15 +328,10 @@ std::string scan_as_html(const ClusterReport& report, const ScanCommand& command
   content += Html("p id=status", joined(status_lines(report, command), " "));
   content += failures_section(scan.failures);
   content += urgent_sections(scan.report, tenants, blocked_line(scan));
-  content += titled_section("section id=namespaces", "Namespaces",
-                            plain_table(readiness_table(report, Tenants::counted)));
-  if (const auto& writes = report.recent_writes)
-    content += titled_section(
-        "section id=writes", "Recent writes",
-        Html("p", recent_writes_line(*writes)) + plain_table(recent_writes_table(*writes)));
-  content += policy_section(report);
-  content += services_section(scan.report, patched);
-  content += closing_sections(scan.report, summary, tenants);
+  content += namespaces_section(report);
+  const Html details = policy_section(report) + services_section(scan.report, patched) +
+                       closing_sections(scan.report, summary, tenants);
+  content += report.recent_writes ? with_recent_writes(details, *report.recent_writes) : details;
   return whole_page(report_title, scope_line(report, command), content);
 }
 

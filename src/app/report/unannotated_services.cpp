@@ -1,0 +1,175 @@
+#include "app/report/unannotated_services.hpp"
+
+#include <algorithm>
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "app/cluster_access.hpp"
+#include "app/command.hpp"
+#include "app/report/cluster_report.hpp"
+#include "app/report/markdown_text.hpp"
+#include "app/report/pending_annotations.hpp"
+#include "app/report/report.hpp"
+#include "app/report/table.hpp"
+#include "app/terminal_text.hpp"
+#include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+using Installed = check::UsedPolicy::Installed;
+
+// How the reader can have a Service annotated.
+enum class Method : std::uint8_t {
+  scan,                    // `scan --annotate` does it.
+  kubectl,                 // The reader may not read the webhook, which that command needs.
+  kubectl_without_labels,  // That command skips a Service without Tempo's labels.
+  none                     // The API server does not send the Service to the webhook.
+};
+
+// The Services of one release are listed together if the same advice holds for them.
+struct GroupKey {
+  std::string namespace_name;
+  std::string release;
+  Method method = Method::scan;
+  bool is_enforced = false;  // The installed webhook would add the annotations today.
+
+  std::strong_ordering operator<=>(const GroupKey&) const = default;
+};
+using Groups = std::map<GroupKey, PendingAnnotations>;
+
+// A sentence, and the command that it introduces. The command may be empty.
+struct Advice {
+  std::string sentence;
+  std::string command = {};
+};
+
+Method method_for(const CheckResult& service, const ClusterReport& report) {
+  if (service.is_unguarded) return Method::none;
+  if (report.scan.policy.installed == Installed::unknown) return Method::kubectl;
+  return service.lacks_tempo_labels ? Method::kubectl_without_labels : Method::scan;
+}
+
+bool is_webhook_enforcing(const ClusterReport& report, const ScanCommand& command) {
+  const Installed installed = report.scan.policy.installed;
+  if (installed == Installed::unknown) return command.webhook.mode == policy::Mode::enforce;
+  return installed == Installed::same && report.webhook &&
+         report.webhook->mode == policy::Mode::enforce;
+}
+
+Groups groups_of(const ClusterReport& report, const ScanCommand& command) {
+  const auto has_enforced_rule = [](const ReportedFinding& found) {
+    return !is_cured_by_patch(found) || found.finding.mode == policy::Mode::enforce;
+  };
+  Groups groups;
+  for (const CheckResult& result : report.scan.report.results) {
+    if (std::ranges::none_of(result.findings, is_cured_by_patch)) continue;
+    groups[{.namespace_name = result.namespace_name,
+            .release = report.scan.references.at(result.file).release,
+            .method = method_for(result, report),
+            .is_enforced = is_webhook_enforcing(report, command) &&
+                           std::ranges::all_of(result.findings, has_enforced_rule)}]
+        .add(result);
+  }
+  return groups;
+}
+
+std::string heading_of(const GroupKey& key, const PendingAnnotations& services) {
+  return services.heading(key.release.empty() ? "in " + key.namespace_name
+                                              : "of " + key.namespace_name + '/' + key.release);
+}
+
+std::string advice_to_run(bool is_enforced) {
+  return is_enforced ? "To add them, run:" : "To add them once this policy enforces, run:";
+}
+
+std::string empty_patch_command(const GroupKey& key, const PendingAnnotations& services,
+                                const ScanCommand& command) {
+  ShellCommand patch =
+      kubectl_for(command.cluster).add({"-n", key.namespace_name, "patch", "service"});
+  for (const std::string& name : services.names()) patch.add({name});
+  return patch.add({"--type=json"}).add_assignment("--patch", "[]").text();
+}
+
+// Returns the one command for all groups that `scan --annotate` serves, if there are any.
+std::optional<Advice> common_advice(const Groups& groups, const ClusterReport& report) {
+  bool is_needed = false;
+  bool has_effect_today = false;
+  for (const auto& [key, services] : groups) {
+    if (key.method != Method::scan) continue;
+    is_needed = true;
+    has_effect_today = has_effect_today || key.is_enforced;
+  }
+  if (!is_needed) return std::nullopt;
+  return Advice{advice_to_run(has_effect_today), report.annotate_command};
+}
+
+// Returns what the common advice does not say about this group.
+std::optional<Advice> own_advice(const Groups::value_type& group, const Groups& groups,
+                                 const ScanCommand& command) {
+  const auto& [key, services] = group;
+  switch (key.method) {
+    case Method::none:
+      return Advice{"No command adds them, because the webhook's selectors leave these out."};
+    case Method::kubectl:
+      return Advice{advice_to_run(key.is_enforced), empty_patch_command(key, services, command)};
+    case Method::kubectl_without_labels:
+      return Advice{"--annotate skips a Service without Tempo's name or chart label. " +
+                        advice_to_run(key.is_enforced),
+                    empty_patch_command(key, services, command)};
+    case Method::scan:
+      break;
+  }
+  const auto is_annotated_today = [](const Groups::value_type& other) {
+    return other.first.method == Method::scan && other.first.is_enforced;
+  };
+  if (key.is_enforced || std::ranges::none_of(groups, is_annotated_today)) return std::nullopt;
+  return Advice{"--annotate adds these only once this policy enforces them."};
+}
+
+void put_advice(TerminalText& text, const Advice& advice, const std::string& indent) {
+  text.put(indent + advice.sentence).end_line();
+  if (!advice.command.empty()) text.put(indent + "  " + advice.command).end_line();
+}
+
+// The command is an indented block, which no text in it can end.
+std::string advice_as_markdown(const std::optional<Advice>& advice) {
+  if (!advice) return {};
+  return markdown_text(advice->sentence) + "\n\n" +
+         (advice->command.empty() ? "" : "    " + one_terminal_line(advice->command) + "\n\n");
+}
+
+}  // namespace
+
+std::string unannotated_as_text(const ClusterReport& report, const ScanCommand& command) {
+  const Groups groups = groups_of(report, command);
+  TerminalText text(command.colour.value_or(colour_for_standard_output()));
+  for (const auto& group : groups) {
+    text.put(heading_of(group.first, group.second), Style::bold).put(":").end_line();
+    group.second.put_groups(text);
+    if (const auto advice = own_advice(group, groups, command)) put_advice(text, *advice, "  ");
+  }
+  if (const auto advice = common_advice(groups, report)) put_advice(text, *advice, "");
+  if (!groups.empty()) text.end_line();
+  return text.take();
+}
+
+std::string unannotated_as_markdown(const ClusterReport& report, const ScanCommand& command) {
+  const Groups groups = groups_of(report, command);
+  std::string text;
+  for (const auto& group : groups) {
+    text += markdown_text(heading_of(group.first, group.second)) + ":\n\n";
+    text += table_as_markdown(group.second.table()) + '\n';
+    text += advice_as_markdown(own_advice(group, groups, command));
+  }
+  return text + advice_as_markdown(common_advice(groups, report));
+}
+
+}  // namespace tempo_admission::app
