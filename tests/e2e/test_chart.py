@@ -194,7 +194,7 @@ def test_the_notes_say_what_the_mode_does(mode, does):
     assert paragraphs[0].endswith(f"is set to {mode} mode.")
     assert paragraphs[3].startswith(f"Once its new pods run, it {does}")
     commands = [text.split()[:2] for text in paragraphs if text.startswith("  ")]
-    assert commands == [["kubectl", "-n"]] + ([] if mode == "off" else [[NAME, "scan"]]) + [["kubectl", "delete"]]
+    assert commands == [["kubectl", "-n"]] + ([] if mode == "off" else [[NAME, "scan"]] * (2 if mode == "enforce" else 1)) + [["kubectl", "delete"]]
 
 
 def without(fields, obj):

@@ -63,11 +63,11 @@ def test_the_first_policy_is_audited_enforced_and_extended(cluster, reader, inst
         assert cluster.api.create(service(namespace, f"tempo-{component}", component)).ok
     assert cluster.api.create(fast_tenant("shop")).ok
     assert re.search(rf"{namespace} .* tenant shop .* not ready", reader.type(SCAN, exit_codes=(1,)))
-    recent_write = rf"These writes were refused.*\n(.*\n)*.*{namespace}.* tenants/above-maximum"
+    recent_write = rf"Writes that were refused.*\n(.*\n)*.*{namespace}.* tenants/above-maximum"
     wait_until(lambda: re.search(recent_write, reader.type(SCAN, exit_codes=(1,))), "the report to list the write")
     reader.type(f"kubectl delete configmaps --all{only_ours}")
 
-    follow(INSTALL["4. Enforce"], reader, installation)
+    notes = follow(INSTALL["4. Enforce"], reader, installation)
     assert "tenants/above-maximum" in cluster.api.create(fast_tenant("checkout")).message
 
     ask_why, = shell_blocks(SERVICES["Why was my Service not patched?"])
@@ -76,7 +76,10 @@ def test_the_first_policy_is_audited_enforced_and_extended(cluster, reader, inst
     annotate, show = shell_blocks(existing)[0].split("\n", 1)
     show = show.replace(" -A", only_ours)
     assert "tracing" not in reader.type(show)
-    reader.type(annotate + only_ours)
+    assert annotate in notes
+    reader.type(shell_blocks(existing)[1].replace("NAMESPACE", namespace))
+    assert reader.type(show).count("tracing") == 1
+    assert "annotated 1 Service\n" in reader.type(annotate + only_ours)
     assert f"```console\n{reader.type(show)}```" in existing
     reader.type(f"kubectl delete services --all{only_ours}")
 
