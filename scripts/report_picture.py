@@ -19,7 +19,7 @@ from stored_objects import POLICY_HEAD  # type: ignore[import-not-found]  # noqa
 from support.program import Serve, make_certificates, run  # type: ignore[import-not-found]  # noqa: E402
 
 PICTURE = ROOT / "docs" / "audit-report.png"
-WIDTH, HEIGHT = 1100, 820
+WIDTH, HEIGHT = 1100, 970
 
 
 def write_report(folder: Path) -> Path:
