@@ -24,7 +24,7 @@ run: ## Set up, build, serve on https://127.0.0.1:8443 and show four decisions; 
 
 build: ## Build the program and its tests (PRESET=dev for a debug build)
 	@$(call configure,$(PRESET))
-	@cmake --build --preset $(PRESET) -j "$${JOBS:-$$(scripts/jobs.sh)}" $(if $(TARGETS),--target $(TARGETS))
+	@cmake --build --preset $(PRESET) -j $(if $(filter file,$(origin JOBS)),$(shell scripts/jobs.sh),$(JOBS)) $(if $(TARGETS),--target $(TARGETS))
 
 test: ## Set up, build, run every test that needs no cluster
 	@scripts/setup.sh build test
