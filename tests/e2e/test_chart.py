@@ -194,7 +194,8 @@ def test_the_notes_say_what_the_mode_does(mode, does):
     assert paragraphs[0].endswith(f"is set to {mode} mode.")
     assert paragraphs[3].startswith(f"Once its new pods run, it {does}")
     commands = [text.split()[:2] for text in paragraphs if text.startswith("  ")]
-    assert commands == [["kubectl", "-n"]] + ([] if mode == "off" else [[NAME, "scan"]] * (2 if mode == "enforce" else 1)) + [["kubectl", "delete"]]
+    scans = {"off": 0, "enforce": 2}.get(mode, 1)  # The second one annotates.
+    assert commands == [["kubectl", "-n"]] + [[NAME, "scan"]] * scans + [["kubectl", "delete"]]
 
 
 def without(fields, obj):

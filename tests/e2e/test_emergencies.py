@@ -17,7 +17,7 @@ from harness.processes import wait_until
 from harness.release import INSTALLED
 
 PAGE = sections("emergencies.md")
-REPAIR = f"helm upgrade {NAME} charts/{NAME} --namespace {NAMESPACE} --reuse-values --set image.pullPolicy=Always --set failurePolicy=Ignore\n"
+REPAIR = f"helm upgrade {NAME} charts/{NAME} -n {NAMESPACE} --reuse-values --set image.pullPolicy=Always --set failurePolicy=Ignore\n"
 STAND_IN = charts.FOLDER / "on-call"
 # No controller aggregates the built-in ClusterRoles here, so a user is bound to their parts.
 PARTS = {"edit": ("view", "edit"), "admin": ("view", "edit", "admin")}

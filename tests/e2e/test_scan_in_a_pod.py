@@ -93,7 +93,7 @@ def test_the_account_is_the_one_for_docker():
 @pytest.mark.parametrize("is_pod_created", [True, False])
 def test_the_last_command_removes_everything(cluster, reader, is_pod_created):
     def everything():
-        return cluster.kubectl("get", "pods,serviceaccounts,clusterroles,clusterrolebindings", "--namespace", NAMESPACE, "-o", "name").stdout
+        return cluster.kubectl("get", "pods,serviceaccounts,clusterroles,clusterrolebindings", "-n", NAMESPACE, "-o", "name").stdout
 
     before = everything()
     if is_pod_created:

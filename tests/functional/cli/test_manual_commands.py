@@ -6,7 +6,8 @@ import yaml
 from support.program import ROOT
 
 PAGES = [ROOT / "README.md", *sorted(ROOT.glob("docs/**/*.md")), ROOT / "charts/tempo-admission/README.md"]
-SECTIONS = {f"{page.relative_to(ROOT)}: {text.splitlines()[0]}": text for page in PAGES for text in re.split(r"(?m)^##+ ", page.read_text())}
+SECTIONS = {f"{page.relative_to(ROOT)}: {text.splitlines()[0]}": text
+            for page in PAGES for text in re.split(r"(?m)^##+ ", page.read_text())}
 UPGRADE = "helm upgrade --install tempo-admission "
 ROLLOUT = "kubectl -n tempo-admission rollout status deployment/tempo-admission"
 DRAIN = "while kubectl -n tempo-admission get pods | grep Terminating; do sleep 2; done"

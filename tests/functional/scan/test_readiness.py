@@ -33,7 +33,8 @@ def test_a_row_says_what_enforcing_would_do_whatever_the_mode_is_now(api, policy
 def test_the_text_ends_with_the_table_and_the_verdict(api):
     *_, table, verdict = api.scan().stdout.decode().split("\n\n")
     assert verdict.startswith("May I enforce? No.\n")
-    assert " ".join(table.splitlines()[-1].split()) == "loose enforce 0 none none ConfigMap/tempo-limits not ready: an object is not guarded"
+    last = table.splitlines()[-1]
+    assert " ".join(last.split()) == "loose enforce 0 none none ConfigMap/tempo-limits not ready: an object is not guarded"
 
 
 def test_nothing_is_ready_after_an_incomplete_scan(api):
