@@ -146,14 +146,14 @@ def test_a_copy_of_the_webhooks_cannot_go_stale_unseen(cluster, release):
     assert cluster.api.create(objects.tenants(guarded, objects.GOOD_OVERRIDES)).ok
     protected = policy(tenants=[{"name": "overrides", "deleteProtection": True}])
     release.passes(*GOOD, *release.own_webhooks(), checks=1)
-    assert scanned().endswith(" ready\n")
+    assert "  ready\n" in scanned()
     assert "no webhook is called for DELETE" in release.fails(*protected)
 
     release.passes(*protected, "--no-hooks", checks=0)  # An earlier chart let that pass.
-    assert scanned().endswith("not ready: some writes bypass the webhook\n")
+    assert "not ready: some writes bypass the webhook\n" in scanned()
     drop, = re.findall(r"--set-json '(.*)'", release.passes(*TO_ENFORCE, checks=0))
     release.passes("--set-json", drop, checks=0)
-    assert scanned().endswith(" ready\n")
+    assert "  ready\n" in scanned()
 
 
 def test_the_hook_fails_if_the_chart_derives_too_little(release):

@@ -65,7 +65,7 @@ def test_a_changed_rule_arrives_and_a_removed_one_is_reported(cluster, services)
     services.enforce(rules("blue", "north"))
     assert services.write("apply --server-side", "written").stderr == ""
     assert [services.annotations(name)["team"] for name in ("written", "scanned")] == ["blue", "red"]
-    assert services.scan().count("scan --annotate") == 1
+    assert services.scan().count("team=blue (new value)") == 1
     services.scan("--annotate")
     assert [services.annotations(name)["team"] for name in ("scanned", "own")] == ["blue", "red"]
     assert services.write("diff --server-side", "scanned").stdout == ""

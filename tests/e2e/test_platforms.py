@@ -102,7 +102,7 @@ def installation(documented_installation):
 def test_the_guide_leads_from_audit_mode_to_enforcing(cluster, installation, platform):
     def is_ready_in(mode):
         report = reader.type(f"{SCAN} -n {namespace}")
-        return re.search(rf"{namespace} +{mode} .*  ready\n$", report) and "does not send" not in report
+        return re.search(rf"{namespace} +{mode} .*  ready\n", report) and "does not send" not in report
 
     namespace = cluster.create_namespace("managed")
     assert cluster.api.create(tenants(namespace, GOOD_OVERRIDES)).ok

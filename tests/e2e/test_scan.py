@@ -121,7 +121,7 @@ def test_the_commands_of_the_page_and_of_the_hint_leave_a_clean_scan(cluster, re
     store(cluster, service(namespace, "querier"), service(namespace, "ingester"))
     reader = Reader(cluster, release.folder / "reader", release.port)
     command = f"{shell_blocks(sections('scan.md')['Once'])[0].strip()} --namespace {namespace} --fail-on warning"
-    hint, = re.findall(r"kubectl (?:--\S+ )*-n .*", reader.type(command, exit_codes=(1,)))
+    hint, = re.findall(r"tempo-admission scan .*--annotate.*", reader.type(command, exit_codes=(1,)))
     release.upgrade("--set", "mode=enforce")
     release.roll_out()
     release.wait_until_called()
