@@ -2,7 +2,6 @@
 // Services together, so that they do not bury the errors.
 #pragma once
 
-#include <cstddef>
 #include <map>
 #include <set>
 #include <string>
@@ -11,6 +10,7 @@
 #include "app/report/table.hpp"
 #include "app/terminal_text.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::app {
 

@@ -368,7 +368,7 @@ bool ValuesResolver::is_chart_guessed(const Installation& installation,
 std::string chart_to_suggest(const Installation& installation, const helm::TenantFiles& made) {
   constexpr std::string_view folder = "charts/";
   const std::string path = installation.release ? installation.release->chart_directory : "";
-  const std::string name(helm::base_name(path));
+  std::string name(helm::base_name(path));
   if (path.ends_with(std::string(folder) + name) && helm::is_in_table(name)) return name;
   return std::string(made.configs.front().back().tempo.chart);
 }
