@@ -12,6 +12,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::policy {
 namespace {

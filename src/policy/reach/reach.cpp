@@ -38,9 +38,7 @@
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
-#include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/limits.hpp"
-#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::policy {
 namespace {
