@@ -1,6 +1,8 @@
 // Finds the stored files whose settings Tempo's pods may not run with.
 #include <algorithm>
+#include <cstddef>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -45,12 +47,15 @@ void StoredObjects::note_unread_retention(const discovery::Installation& one, Na
 }
 
 // Returns whether a finding about one of this Tempo's files or workloads would make new pods fail.
-bool StoredObjects::cannot_restart(const discovery::Installation& tempo) const {
+// The results before `first_result` belong to other namespaces, and are not searched.
+bool StoredObjects::cannot_restart(const discovery::Installation& tempo,
+                                   std::size_t first_result) const {
   std::set<std::string> own_objects;
   for (const discovery::TempoFile& file : tempo.files) own_objects.insert(file_of_text(file.file));
   for (const discovery::WorkloadContainer& reader : tempo.readers)
     own_objects.insert(file_of_text(reader.place.file));
-  return std::ranges::any_of(stored_.report.results, [&](const CheckResult& result) {
+  const auto results = std::span(stored_.report.results).subspan(first_result);
+  return std::ranges::any_of(results, [&](const CheckResult& result) {
     return own_objects.contains(result.file) &&
            std::ranges::any_of(result.findings, fails_new_pods);
   });

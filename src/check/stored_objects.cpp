@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -500,6 +501,7 @@ void StoredObjects::list_installation(const discovery::Installation& tempo,
 }
 
 void StoredObjects::judge_namespace(Namespace& objects) {
+  const std::size_t first_result = stored_.report.results.size();
   Manifests manifests;
   for (const auto& [file, kept] : objects) manifests.emplace(text_name(file), kept.manifest);
   const auto survey = survey_of(manifests);
@@ -526,7 +528,7 @@ void StoredObjects::judge_namespace(Namespace& objects) {
   for (const discovery::Installation* one : installations) {
     note_frozen_overrides(*one, objects);
     trust_ready_pods(*one, objects);
-    if (!cannot_restart(*one)) note_not_restarted(*one, objects);
+    if (!cannot_restart(*one, first_result)) note_not_restarted(*one, objects);
     if (one->provisioning.is_used()) parts.push_back({*one});
   }
   ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));

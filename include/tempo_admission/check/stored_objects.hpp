@@ -106,7 +106,7 @@ struct NamespaceReadiness {
   bool is_exempt = false;         // the policy leaves the namespace alone
   bool is_complete = false;       // the scan has listed and judged everything
   bool has_other_policy = false;  // in the installed webhook
-  bool runs_webhook = false;      // so the installed webhook checks nothing here
+  bool runs_webhook = false;      // The webhook runs here, and never checks its own namespace.
   bool has_unsent_rule = false;   // whose objects here the API server does not send
   bool lacks_answer = false;      // the webhook is known not to answer
 };
@@ -215,7 +215,8 @@ class StoredObjects {
                        std::vector<std::string> keys_to_remove = {});
   void note_unread_retention(const discovery::Installation& one, Namespace& objects);
   void trust_ready_pods(const discovery::Installation& tempo, Namespace& objects);
-  [[nodiscard]] bool cannot_restart(const discovery::Installation& tempo) const;
+  [[nodiscard]] bool cannot_restart(const discovery::Installation& tempo,
+                                    std::size_t first_result) const;
   void note_not_restarted(const discovery::Installation& one, Namespace& objects);
   void note_frozen_overrides(const discovery::Installation& tempo, Namespace& objects);
   [[nodiscard]] bool is_guarded_secret(const NotJudgedObject& file, const Kept& workload) const;
