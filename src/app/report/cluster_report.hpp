@@ -47,7 +47,7 @@ struct ClusterReport {
   bool has_own_exceptions = false;      // beside the namespaces that are always exempt
   std::vector<std::string> scope = {};  // the scanned namespaces; empty for the whole cluster
   bool has_named_policy = true;         // false for a scan without --policy
-  std::string annotate_command = {};    // has the webhook annotate the scanned Services
+  std::string annotate_command = {};    // the `scan --annotate` command for the same scope
 
   [[nodiscard]] bool is_partial() const { return !scope.empty(); }
 };

@@ -44,15 +44,16 @@ bool has_only_pending_annotations(const check::CheckResult& result) {
 
 }  // namespace
 
-// A scan removes the finding's step if the webhook would not add the annotation, or should not.
-bool is_cured_by_patch(const check::ReportedFinding& found) {
+// In a scan, `step` marks a hint that offers a command. The scan clears it if a patch would do
+// nothing, or would do harm, as on a load balancer.
+bool is_fixed_by_patch(const check::ReportedFinding& found) {
   const policy::Finding& finding = found.finding;
   return !annotation_text(finding).empty() &&
          (finding.step || finding.what.code == code::service_would_patch.code);
 }
 
 bool is_pending_annotation(const check::ReportedFinding& found) {
-  return found.finding.what.severity != Severity::error && is_cured_by_patch(found);
+  return found.finding.what.severity != Severity::error && is_fixed_by_patch(found);
 }
 
 std::string annotation_text(const policy::Finding& finding) {
@@ -62,10 +63,9 @@ std::string annotation_text(const policy::Finding& finding) {
 void PendingAnnotations::add(const check::CheckResult& service) {
   std::vector<std::string> annotations;
   for (const auto& [key, value] : check::annotations_in(service.patch))
-    if (key != policy::added_annotation)
-      annotations.push_back(joined(std::vector{key, value}, "="));
+    if (key != policy::added_annotation) annotations.push_back(key + '=' + value);
   for (const check::ReportedFinding& found : service.findings) {
-    if (!is_cured_by_patch(found)) continue;
+    if (!is_fixed_by_patch(found)) continue;
     annotations.push_back(annotation_text(found.finding));
     codes_.insert(found.finding.what.code);
   }

@@ -16,7 +16,7 @@ namespace tempo_admission::app {
 
 // Returns whether the finding is about an annotation that the enforcing webhook adds or updates at
 // the Service's next write.
-[[nodiscard]] bool is_cured_by_patch(const check::ReportedFinding& found);
+[[nodiscard]] bool is_fixed_by_patch(const check::ReportedFinding& found);
 // The same, but only for a warning. A required annotation is an error, and is listed as one.
 [[nodiscard]] bool is_pending_annotation(const check::ReportedFinding& found);
 
@@ -27,7 +27,7 @@ namespace tempo_admission::app {
 // Services, grouped by the annotations that they would get.
 class PendingAnnotations {
  public:
-  // Adds a Service with the annotations of its patch and of the findings that a patch cures.
+  // Adds a Service with the annotations of its patch and of the findings that a patch fixes.
   void add(const check::CheckResult& service);
 
   [[nodiscard]] const std::vector<std::string>& names() const { return names_; }

@@ -71,7 +71,7 @@ void group_leftovers(check::StoredReport& scan, const ScanCommand& command) {
 void refer_to_common_command(CheckReport& report) {
   for (CheckResult& result : report.results)
     for (ReportedFinding& found : result.findings)
-      if (is_cured_by_patch(found))
+      if (found.finding.what.severity == Severity::error && is_fixed_by_patch(found))
         found.finding.what.hint = "see the list of Services that lack annotations";
 }
 

@@ -66,11 +66,11 @@ bool is_webhook_enforcing(const ClusterReport& report, const ScanCommand& comman
 
 Groups groups_of(const ClusterReport& report, const ScanCommand& command) {
   const auto has_enforced_rule = [](const ReportedFinding& found) {
-    return !is_cured_by_patch(found) || found.finding.mode == policy::Mode::enforce;
+    return !is_fixed_by_patch(found) || found.finding.mode == policy::Mode::enforce;
   };
   Groups groups;
   for (const CheckResult& result : report.scan.report.results) {
-    if (std::ranges::none_of(result.findings, is_cured_by_patch)) continue;
+    if (std::ranges::none_of(result.findings, is_fixed_by_patch)) continue;
     groups[{.namespace_name = result.namespace_name,
             .release = report.scan.references.at(result.file).release,
             .method = method_for(result, report),
@@ -98,21 +98,25 @@ std::string empty_patch_command(const GroupKey& key, const PendingAnnotations& s
   return patch.add({"--type=json"}).add_assignment("--patch", "[]").text();
 }
 
+// Returns whether `scan --annotate` would annotate any of the Services today.
+bool would_annotate_today(const Groups& groups) {
+  return std::ranges::any_of(groups, [](const Groups::value_type& group) {
+    return group.first.method == Method::scan && group.first.is_enforced;
+  });
+}
+
 // Returns the one command for all groups that `scan --annotate` serves, if there are any.
-std::optional<Advice> common_advice(const Groups& groups, const ClusterReport& report) {
-  bool is_needed = false;
-  bool has_effect_today = false;
-  for (const auto& [key, services] : groups) {
-    if (key.method != Method::scan) continue;
-    is_needed = true;
-    has_effect_today = has_effect_today || key.is_enforced;
-  }
-  if (!is_needed) return std::nullopt;
-  return Advice{advice_to_run(has_effect_today), report.annotate_command};
+std::optional<Advice> common_advice(const Groups& groups, bool annotates_today,
+                                    const ClusterReport& report) {
+  const auto is_for_scan = [](const Groups::value_type& group) {
+    return group.first.method == Method::scan;
+  };
+  if (std::ranges::none_of(groups, is_for_scan)) return std::nullopt;
+  return Advice{advice_to_run(annotates_today), report.annotate_command};
 }
 
 // Returns what the common advice does not say about this group.
-std::optional<Advice> own_advice(const Groups::value_type& group, const Groups& groups,
+std::optional<Advice> own_advice(const Groups::value_type& group, bool annotates_today,
                                  const ScanCommand& command) {
   const auto& [key, services] = group;
   switch (key.method) {
@@ -127,10 +131,7 @@ std::optional<Advice> own_advice(const Groups::value_type& group, const Groups& 
     case Method::scan:
       break;
   }
-  const auto is_annotated_today = [](const Groups::value_type& other) {
-    return other.first.method == Method::scan && other.first.is_enforced;
-  };
-  if (key.is_enforced || std::ranges::none_of(groups, is_annotated_today)) return std::nullopt;
+  if (key.is_enforced || !annotates_today) return std::nullopt;
   return Advice{"--annotate adds these only once this policy enforces them."};
 }
 
@@ -150,26 +151,30 @@ std::string advice_as_markdown(const std::optional<Advice>& advice) {
 
 std::string unannotated_as_text(const ClusterReport& report, const ScanCommand& command) {
   const Groups groups = groups_of(report, command);
+  const bool annotates_today = would_annotate_today(groups);
   TerminalText text(command.colour.value_or(colour_for_standard_output()));
   for (const auto& group : groups) {
     text.put(heading_of(group.first, group.second), Style::bold).put(":").end_line();
     group.second.put_groups(text);
-    if (const auto advice = own_advice(group, groups, command)) put_advice(text, *advice, "  ");
+    if (const auto advice = own_advice(group, annotates_today, command))
+      put_advice(text, *advice, "  ");
   }
-  if (const auto advice = common_advice(groups, report)) put_advice(text, *advice, "");
+  if (const auto advice = common_advice(groups, annotates_today, report))
+    put_advice(text, *advice, "");
   if (!groups.empty()) text.end_line();
   return text.take();
 }
 
 std::string unannotated_as_markdown(const ClusterReport& report, const ScanCommand& command) {
   const Groups groups = groups_of(report, command);
+  const bool annotates_today = would_annotate_today(groups);
   std::string text;
   for (const auto& group : groups) {
     text += markdown_text(heading_of(group.first, group.second)) + ":\n\n";
     text += table_as_markdown(group.second.table()) + '\n';
-    text += advice_as_markdown(own_advice(group, groups, command));
+    text += advice_as_markdown(own_advice(group, annotates_today, command));
   }
-  return text + advice_as_markdown(common_advice(groups, report));
+  return text + advice_as_markdown(common_advice(groups, annotates_today, report));
 }
 
 }  // namespace tempo_admission::app
