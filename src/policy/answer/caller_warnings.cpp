@@ -216,7 +216,8 @@ bool is_violation_of_tenant(const Finding& finding) {
          !stands_for_whole_file(finding.what);
 }
 
-// The finding's tenant only stands for the file, and may be new, so this line does not name it.
+// A finding about the whole file is placed at one tenant as an example. That tenant may have just
+// been added, so this line names the file instead.
 std::string line_of_old_file(const Finding& finding, const std::vector<Finding>& findings,
                              std::string_view object_name) {
   const bool is_refused = std::ranges::any_of(findings, denies);

@@ -106,8 +106,8 @@ void forget_original(std::string_view original, const Decision& creation, Decisi
   for (const Finding& finding : creation.findings) own.insert(identity_in_text(finding));
   for (const SuppressedFinding& one : creation.suppressed)
     own.insert(identity_in_text(one.finding));
-  // The rule about losses knows what it must not show, and so does the advice that rests on Tempo's
-  // other ConfigMap.
+  // Findings about losses, and warnings that are based on Tempo's other ConfigMap, already leave
+  // out all that the writer may not read.
   const auto forget = [&](Finding& finding) {
     const bool is_safe_to_show =
         is_about_loss(finding.what) ||

@@ -37,7 +37,9 @@ struct LossCause {
     tenant,                       // The member `tenant` names the one affected tenant.
     others,                       // All tenants without a block are affected.
     overrides_without_retention,  // A tenant is affected if its block sets no retention.
-    all_without_retention  // Both of the last two. This only words a finding that speaks for both.
+    // A tenant is affected if it has no block, or one without a retention. No comparison gives
+    // this value. It is only used for the message that two findings share.
+    all_without_retention
   };
 
   Kind kind = Kind::retention;

@@ -198,9 +198,12 @@ void locate_loss(const LossCause& cause, Loss& loss) {
 
 Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context) {
   std::span<const LossCause> causes = group.causes;
-  LossCause for_both = causes.front();
-  for_both.affects = LossCause::Affects::all_without_retention;
-  if (group.explains_another) causes = std::span(&for_both, 1);
+  // Such a group has one cause, and its message must also cover the other group's tenants.
+  std::optional<LossCause> widened;
+  if (group.explains_another) {
+    widened.emplace(causes.front()).affects = LossCause::Affects::all_without_retention;
+    causes = std::span(&*widened, 1);
+  }
   return std::ranges::any_of(causes, hides_something)
              ? describe_hidden_loss(causes, context.writer, context.namespace_name)
              : describe_loss(causes, context.writer);
