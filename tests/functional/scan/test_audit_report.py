@@ -6,7 +6,7 @@ import re
 
 import pytest
 from audited_cluster import RULES, audited_cluster, entry, overrides_text, refusal_event, tempo
-from fake_api_server import FakeApiServer, Scanner, status
+from fake_api_server import Scanner, status
 from reviews import review
 from stored_objects import codes, manifest, overrides, report_of, webhook
 from support.objects import named, service, with_labels, with_metadata, with_spec
@@ -14,12 +14,6 @@ from support.program import run
 
 INSTALLED = ("--policy", "installed")
 REGISTERED = "tempo_admission_scan_webhook_registered"
-
-
-@pytest.fixture
-def api(certs, tmp_path):
-    with FakeApiServer(certs, tmp_path) as server:
-        yield server
 
 
 def printed(api, *flags):

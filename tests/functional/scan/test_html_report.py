@@ -6,7 +6,7 @@ from html.parser import HTMLParser
 
 import pytest
 from audited_cluster import RULES, audited_cluster, entry, refusal_event, tempo
-from fake_api_server import FakeApiServer, status
+from fake_api_server import status
 from stored_objects import as_secret
 from support.program import run
 
@@ -41,12 +41,6 @@ class Page(HTMLParser):
         self.text += data + "\n"
         if self._row:
             self._row[-1] = f"{self._row[-1]} {data.strip()}".strip()
-
-
-@pytest.fixture
-def api(certs, tmp_path):
-    with FakeApiServer(certs, tmp_path) as server:
-        yield server
 
 
 def scanned(api, *objects):

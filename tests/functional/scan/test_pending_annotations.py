@@ -5,7 +5,6 @@ import re
 import shlex
 
 import pytest
-from fake_api_server import FakeApiServer
 from guarded_cluster import apply_patch
 from reviews import review
 from stored_objects import MISSPELT, POLICY_HEAD, overrides, report_of, webhook
@@ -23,12 +22,6 @@ NO_ANNOTATION_OF_HELM = [{"manager": "helm", "fieldsType": "FieldsV1", "fieldsV1
 def services(count, namespace="tempo"):
     return [service(named(f"traces-component-{number}"), in_namespace(namespace), with_labels({"app.kubernetes.io/instance": "traces"}),
                     with_metadata(uid=f"{namespace}-{number}", managedFields=NO_ANNOTATION_OF_HELM)) for number in range(count)]
-
-
-@pytest.fixture
-def api(certs, tmp_path):
-    with FakeApiServer(certs, tmp_path) as server:
-        yield server
 
 
 def install(api, mode="enforce", rules=""):

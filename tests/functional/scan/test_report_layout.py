@@ -6,19 +6,13 @@ from pathlib import Path
 
 import pytest
 from audited_cluster import RULES, audited_cluster, entry, refusal_event, tempo
-from fake_api_server import FakeApiServer, admitted_by
+from fake_api_server import admitted_by
 from stored_objects import GOOD, codes, manifest, overrides, report_of, webhook
 from support.program import ROOT, run
 
 INSTALLED = ("--policy", "installed")
 RECORDS = ROOT / "tests" / "messages"
 ONE_CAP = "tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 50MB}]}]\n"
-
-
-@pytest.fixture
-def api(certs, tmp_path):
-    with FakeApiServer(certs, tmp_path) as server:
-        yield server
 
 
 def printed(api, *flags):

@@ -5,18 +5,12 @@ import re
 from pathlib import Path
 
 import pytest
-from fake_api_server import FakeApiServer, Scanner, status
+from fake_api_server import Scanner, status
 from stored_objects import GOOD, MISSPELT, TEMPO, codes, manifest, monitor, overrides, querier, report_of, workload
 from support.program import ROOT, check_json, is_sanitized
 
 FINDINGS = "tempo_admission_scan_findings"
 COMPLETE = "tempo_admission_scan_complete"
-
-
-@pytest.fixture
-def api(certs, tmp_path):
-    with FakeApiServer(certs, tmp_path) as server:
-        yield server
 
 
 @pytest.mark.parametrize("kind", ["Deployment", "StatefulSet", "DaemonSet"])

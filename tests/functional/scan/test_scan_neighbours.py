@@ -1,17 +1,9 @@
 """`scan` judges Tempo's own addresses and its ring, as `check` does."""
 
-import pytest
-from fake_api_server import FakeApiServer
 from stored_objects import TEMPO, manifest, report_of, workload
 
 RING, HEADLESS = "manifest/unlabelled-ring", "manifest/not-headless"
 STORAGE = "storage: {trace: {backend: s3, s3: {bucket: traces, endpoint: s3.example.com}}}\n"
-
-
-@pytest.fixture
-def api(certs, tmp_path):
-    with FakeApiServer(certs, tmp_path) as server:
-        yield server
 
 
 def ring(namespace="tempo", label="", cluster_ip="None"):

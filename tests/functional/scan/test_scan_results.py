@@ -3,14 +3,8 @@
 import time
 
 import pytest
-from fake_api_server import FakeApiServer, Scanner
+from fake_api_server import Scanner
 from stored_objects import GOOD, MISSPELT, TEMPO, manifest, overrides, querier
-
-
-@pytest.fixture
-def api(certs, tmp_path):
-    with FakeApiServer(certs, tmp_path) as server:
-        yield server
 
 
 def written(api):

@@ -5,7 +5,7 @@ import re
 
 import pytest
 import yaml
-from fake_api_server import FakeApiServer, status
+from fake_api_server import status
 from stored_objects import GOOD, MISSPELT, TEMPO, codes, manifest, overrides, querier, report_of, workload
 from support.program import ROOT, check_json, run
 
@@ -14,12 +14,6 @@ WITH_TENANTS = CONFIG + "overrides: {per_tenant_override_config: /runtime/overri
 SINCE_2_10 = GOOD + "    metrics_generator: {max_active_entities: 5000}\n"
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n"
 RUNTIME = {"configMap": {"name": "runtime"}}
-
-
-@pytest.fixture
-def api(certs, tmp_path):
-    with FakeApiServer(certs, tmp_path) as server:
-        yield server
 
 
 @pytest.fixture
