@@ -135,7 +135,8 @@ services:
     - {key: app.kubernetes.io/managed-by, operator: NotIn, values: [tempo-operator]}
   skipWhenLabel:
     app.kubernetes.io/component: "memcached*"
-    helm.sh/chart: ["tempo-?.?*", "tempo-distributed-*", "grafana-tempo-*"]
+    # A user's own chart may be called tempo too, so Grafana's is known by its port's name below.
+    helm.sh/chart: ["tempo-distributed-*", "grafana-tempo-*"]
   skipWhenAnnotation: {prometheus.io/scrape: ["false", "False"]}
   types: [ClusterIP, NodePort, LoadBalancer]
   # A headless Service is usually the twin of another one.

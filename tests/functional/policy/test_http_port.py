@@ -54,12 +54,26 @@ def test_exactly_one_of_the_two_happens_and_only_once(certs, tmp_path, rules):
 
 @pytest.mark.parametrize("rules", [RELEASED, TURNED_ON])
 @pytest.mark.parametrize("exception", [
-    with_labels({"helm.sh/chart": "tempo-1.24.4"}), with_labels({"helm.sh/chart": "tempo-distributed-2.26.2"}),
+    with_labels({"helm.sh/chart": "tempo-distributed-2.26.2"}),
     with_labels({"helm.sh/chart": "grafana-tempo-5.0.3"}), with_labels({"app.kubernetes.io/managed-by": "tempo-operator"}),
     with_annotations({"prometheus.io/scrape": "false"}), in_namespace("kube-system"), with_spec(type="ExternalName")])
 def test_charts_the_operator_and_opt_outs_get_neither(answer, rules, exception):
     assert "patch" not in answer(rules, labelled(exception), "mutate")
     assert "warnings" not in answer(rules, labelled(exception, HEADLESS))
+
+
+def test_an_own_chart_called_tempo_is_treated_like_any_other(answer):
+    own, other = (labelled(with_labels({"helm.sh/chart": chart})) for chart in ("tempo-0.1.0", "tracing-0.1.0"))
+    assert annotations_added(answer(TURNED_ON, own, "mutate"))["prometheus.io/port"] == "3200"
+    assert answer(RELEASED, own)["warnings"] == answer(RELEASED, other)["warnings"]
+
+
+@pytest.mark.parametrize("phase", ["mutate", "validate"])
+@pytest.mark.parametrize("port", [3100, 3200])
+def test_the_rule_changes_nothing_for_grafanas_chart_called_tempo(answer, port, phase):
+    """Every release of that chart, from 0.5.0 to 2.2.4, has this name for the port."""
+    service = labelled(with_labels({"helm.sh/chart": "tempo-1.24.4"}), with_spec(ports=[{"name": "tempo-prom-metrics", "port": port}]))
+    assert answer(TURNED_ON, service, phase) == answer(RELEASED, service, phase)
 
 
 @pytest.mark.parametrize("change", [
