@@ -94,9 +94,11 @@ def test_a_default_may_approach_its_cap(tmp_path, rate, is_allowed):
     assert policy.passes_as_pull_request([with_default(rate)], [with_default(90)]) == is_allowed
 
 
-@pytest.mark.parametrize("cap", [
-    {"retention": [{"max": "20d"}]},
-    {"tenants": [{"name": "overrides", "limits": [{"path": RETENTION, "max": "20d"}]}]}], ids=["retention", "limits"])
+RETENTION_CAPS = {"retention": {"retention": [{"max": "20d"}]},
+                  "limits": {"tenants": [{"name": "overrides", "limits": [{"path": RETENTION, "max": "20d"}]}]}}
+
+
+@pytest.mark.parametrize("cap", RETENTION_CAPS.values(), ids=RETENTION_CAPS)
 @pytest.mark.parametrize(("rate", "retention", "is_allowed"), [
     (1, "1200h", True), (0, "1200h", True), (8, "1200h", False), (1, "1300h", False), (1, "1100h", False)])
 def test_a_first_entry_may_throttle_with_the_inherited_retention(certs, tmp_path, cap, rate, retention, is_allowed):
@@ -106,6 +108,27 @@ def test_a_first_entry_may_throttle_with_the_inherited_retention(certs, tmp_path
         answer = cluster.write(tenants({"mail": entry({RATE: rate, BURST: 2, RETENTION: retention})}, RELEASE, named("quay-runtime")))
     assert answer.is_allowed == is_allowed
     assert answer.annotations.get("excused", "").startswith("improvement") == is_allowed
+
+
+@pytest.mark.parametrize("cap", RETENTION_CAPS)
+@pytest.mark.parametrize("shares_config_map", [False, True])
+@pytest.mark.parametrize("rate", [0, 7, 8])
+def test_a_first_wildcard_entry_is_no_throttle(certs, tmp_path, cap, shares_config_map, rate):
+    config = config_map({"tempo.yaml": tempo_yaml(defaults=entry({RATE: 8, RETENTION: "1200h"}))}, RELEASE, named("quay-config"))
+
+    def holding(entries):
+        overrides = tenants(entries, RELEASE, named("quay-runtime"))
+        return config | {"data": config["data"] | overrides["data"]} if shares_config_map else overrides
+
+    with guarded(certs, tmp_path, RETENTION_CAPS[cap]) as cluster:
+        cluster.store(config, holding({}))
+        answer = cluster.write(holding({"*": entry({RATE: rate, BURST: 2, RETENTION: "1200h"})}))
+    is_old_violation = cap == "retention" and shares_config_map
+    if is_old_violation and rate == 0:
+        assert "tenants/above-maximum" not in answer.refusal
+    else:
+        assert answer.is_allowed == is_old_violation
+    assert ("lower the default rate" in answer.refusal) == (rate < 8 and not is_old_violation)
 
 
 def release_without_series(has_api, default_series=1, mistake=""):

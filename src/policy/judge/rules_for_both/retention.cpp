@@ -135,6 +135,8 @@ class RetentionJudge {
     if (!violation.is_old && !violation.is_advice)
       evidence.add(evidence_of_undo(config_map_, violation.diagnostic, source));
     evidence.add(evidence_if(is_improved(violation), Evidence::improved));
+    if (improvements_ != nullptr && !violation.is_old)
+      improvements_->advise_on_wildcard_throttle(violation.diagnostic, limit_.mode);
     Finding finding{.mode = limit_.mode,
                     .key = key_,
                     .what = std::move(violation.diagnostic),

@@ -119,20 +119,21 @@ std::pair<std::string, std::string> path_and_code_of(const Diagnostic& violation
           is_unlimited ? std::string(code::tenants_above_maximum.code) : violation.code};
 }
 
-// Takes a first entry, and the rate and the retention that its tenant has inherited so far.
-bool only_throttles(const tempo::Tenant& entry, const tempo::Setting& rate,
-                    const tempo::Setting& retention) {
-  const auto written = [&](std::string_view path) {
-    const tempo::Field* field = entry.field(path);
-    return field == nullptr || field->value.has_placeholder ? std::nullopt
-                                                            : number_in(field->value);
-  };
-  const auto new_rate = written(rate_path);
-  const bool is_stopped = new_rate == 0 || written(burst_path) == 0;
-  const bool is_slowed = new_rate && rate.is_known() &&
-                         lowers_quota(rate_path, static_cast<long double>(rate.number), *new_rate);
-  return (is_stopped || is_slowed) && retention.is_known() &&
-         written(retention_field) == static_cast<long double>(retention.number);
+std::optional<long double> written_number(const tempo::Tenant& entry, std::string_view path) {
+  const tempo::Field* field = entry.field(path);
+  return field == nullptr || field->value.has_placeholder ? std::nullopt : number_in(field->value);
+}
+
+bool lowers_rate_or_stops(const tempo::Tenant& entry, const tempo::Setting& inherited_rate) {
+  const auto new_rate = written_number(entry, rate_path);
+  if (new_rate == 0 || written_number(entry, burst_path) == 0) return true;
+  return new_rate && inherited_rate.is_known() &&
+         lowers_quota(rate_path, static_cast<long double>(inherited_rate.number), *new_rate);
+}
+
+bool keeps_retention(const tempo::Tenant& entry, const tempo::Setting& inherited_retention) {
+  return inherited_retention.is_known() && written_number(entry, retention_field) ==
+                                               static_cast<long double>(inherited_retention.number);
 }
 
 }  // namespace
@@ -209,16 +210,30 @@ Improvements::Inherited Improvements::read_inherited() const {
           .retention = stored.retentions().retention_of("*")};
 }
 
-bool Improvements::is_first_throttle(std::string_view tenant, Mode mode) {
+const tempo::Tenant* Improvements::first_entry_with_lower_rate(std::string_view tenant, Mode mode) {
   const TenantPair entries = entries_of(tenant, mode);
   if (entries.before != nullptr || entries.after == nullptr || entries.after->name_has_placeholder)
-    return false;
+    return nullptr;
   if (!inherited_) {
     const auto cost = instructions_for_retentions(&before_, config_map_.review.setup);
-    if (!budget_.spend(steps_of(cost), comparing)) return false;
+    if (!budget_.spend(steps_of(cost), comparing)) return nullptr;
     inherited_ = read_inherited();
   }
-  return only_throttles(*entries.after, inherited_->rate, inherited_->retention);
+  return lowers_rate_or_stops(*entries.after, inherited_->rate) ? entries.after : nullptr;
+}
+
+bool Improvements::is_first_throttle(std::string_view tenant, Mode mode) {
+  if (tenant == "*") return false;
+  const tempo::Tenant* entry = first_entry_with_lower_rate(tenant, mode);
+  return entry != nullptr && inherited_ && keeps_retention(*entry, inherited_->retention);
+}
+
+void Improvements::advise_on_wildcard_throttle(Diagnostic& violation, Mode mode) {
+  if (violation.tenant_name == "*" && violation.code == code::tenants_above_maximum.code &&
+      first_entry_with_lower_rate("*", mode) != nullptr)
+    start_hint_with(violation,
+                    "to throttle all tenants without an entry, lower the default rate in "
+                    "tempo.yaml instead of adding this entry");
 }
 
 bool Improvements::only_improves(std::string_view tenant, Mode mode) {

@@ -40,8 +40,13 @@ class Improvements {
   [[nodiscard]] bool only_improves(std::string_view tenant, Mode mode);
 
   // Returns whether the tenant gets its first entry, which keeps the retention that it inherited,
-  // and lowers its rate or stops it.
+  // and lowers its rate or stops it. The entry "*" does not count, because it would pin that
+  // retention for all present and future tenants.
   [[nodiscard]] bool is_first_throttle(std::string_view tenant, Mode mode);
+
+  // If a first entry "*" lowers the rate, and the violation is its value above a maximum, adds the
+  // advice to lower the default rate instead.
+  void advise_on_wildcard_throttle(Diagnostic& violation, Mode mode);
 
   // Takes a violation of a limit, or of a demand on names, in an edited tenant. Returns `improved`
   // if it may remain, `kept_by_edit` if it is old but must be fixed now, and nothing if it is new.
@@ -66,6 +71,8 @@ class Improvements {
 
   // Both are null if the ratchet does not apply.
   TenantPair entries_of(std::string_view tenant, Mode mode);
+  // Returns the tenant's entry if it is new, and lowers the inherited rate or stops the tenant.
+  const tempo::Tenant* first_entry_with_lower_rate(std::string_view tenant, Mode mode);
   bool may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits);
   // Returns null if the tenant is new, or the ratchet does not apply.
   const Edit* edit_of(std::string_view tenant, Mode mode);

@@ -262,6 +262,7 @@ class OverridesJudge {
         what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0;
     EvidenceSet evidence = loses_rate ? evidence_of_lost_rate() : EvidenceSet();
     evidence.add(evidence_of_age(advised, tenant, ratchet, config_map_.rule.mode));
+    if (improvements_) improvements_->advise_on_wildcard_throttle(advised, config_map_.rule.mode);
     findings_.note(text.key, std::move(advised), evidence);
   }
 
