@@ -5,6 +5,7 @@ import textwrap
 
 import pytest
 import yaml
+from repositories import Report, flux
 from support.objects import config_map, in_namespace, named, service, with_annotations, with_labels, with_metadata, with_spec
 from support.program import ROOT
 from support.writes import Policy, rate, tenants
@@ -131,3 +132,18 @@ def test_an_example_admits_one_write_and_refuses_or_patches_another(name, tmp_pa
         assert (policy.result(*admitted)["patch"], bool(policy.result(*other)["patch"])) == ([], True)
     else:
         assert WRITES[name][2] in policy.refusals(*other)
+
+
+MAPPING = {"dimension_mappings": [{"name": "user", "source_labels": ["user.id"]}]}
+
+
+@pytest.mark.parametrize(("span_metrics", "is_refused"), [({"dimensions": ["region"]}, False), ({"dimensions": ["user.id"]}, True),
+                                                          (MAPPING, True)])
+@pytest.mark.parametrize("place", ["the generator's settings", "the defaults"])
+def test_the_example_that_forbids_a_dimension_covers_tempo_yaml(tmp_path, place, span_metrics, is_refused):
+    processor = {"processor": {"span_metrics": span_metrics}}
+    values = {"the generator's settings": {"metricsGenerator": {"enabled": True, "config": processor}},
+              "the defaults": {"overrides": {"defaults": {"metrics_generator": processor}}}}[place]
+    policy = Policy(tmp_path, examples()["policy-tenants.md: limits 2"])
+    report = Report(tmp_path / "repository", {"release.yaml": flux("2.26.2", values=values)}, ".", "--policy", policy.file)
+    assert len(report.errors) == is_refused, report.findings
