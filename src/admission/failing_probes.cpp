@@ -13,8 +13,6 @@
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
-#include "tempo_admission/kube/managed_fields.hpp"
-#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/workload_status.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -31,11 +29,6 @@ bool is_failing_probe(const MountedFinding& finding) {
 bool replaces_healthy_pods(const kube::AdmissionRequest& request) {
   return !request.dry_run && starts_pods(request) && replicas_of(request.object) > 0 &&
          has_ready_pods(request.old_object) && !has_unavailable_pods(request.old_object);
-}
-
-bool has_rolled_with(const kube::Object& config_map, const kube::Object& workload) {
-  const auto written = kube::last_write_of(config_map, {"data"});
-  return written && written < kube::last_write_of(workload, {"spec", "template"});
 }
 
 }  // namespace

@@ -119,6 +119,8 @@ void sort_into_verdict(const policy::Finding& finding, const std::string& config
   if (!is_in_catalog) return;
   // A wrong version label is left to the ConfigMap's own review.
   if (finding.what.code == code::manifest_version_differs.code) return;
+  // The command is checked without the files, so that this warning needs no right to read them.
+  if (finding.what.code == code::manifest_flag_as_command.code) return;
 
   const bool stops_tempo = check::keeps_tempo_from_starting(finding.what);
   if (!stops_tempo && is_about_size(finding.what)) {

@@ -50,7 +50,7 @@ bool run_alike(const Container& a, const Container& b) {
   const auto process_fields = [](const discovery::WorkloadContainer& spec) {
     return std::tie(spec.image, spec.process.arguments, spec.process.directory,
                     spec.process.file_systems, spec.process.probed_ports,
-                    spec.process.may_get_sidecar);
+                    spec.process.may_get_sidecar, spec.process.has_flag_as_command);
   };
   // A mount puts an `object` such as "ConfigMap/tempo" at a `path`. If only one key of the object
   // is mounted, `source` is that key.

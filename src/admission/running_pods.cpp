@@ -5,6 +5,7 @@
 #include "admission/pod_template.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_comparison.hpp"
+#include "tempo_admission/kube/managed_fields.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -17,6 +18,11 @@ std::int64_t replicas_of(const kube::Object& workload) {
 bool starts_pods(const kube::AdmissionRequest& request) {
   return !are_equal(pod_of(request.old_object), pod_of(request.object)) ||
          (replicas_of(request.old_object) == 0 && replicas_of(request.object) > 0);
+}
+
+bool has_rolled_with(const kube::Object& config_map, const kube::Object& workload) {
+  const auto written = kube::last_write_of(config_map, {"data"});
+  return written && written < kube::last_write_of(workload, {"spec", "template"});
 }
 
 bool downgrades_tempo(const Workload& before, const Workload& after) {

@@ -15,6 +15,9 @@ namespace tempo_admission::admission {
 // running workload does not count, because scaling must work in an emergency.
 [[nodiscard]] bool starts_pods(const kube::AdmissionRequest& request);
 
+// Returns whether the workload's pod template was written after the ConfigMap's data.
+[[nodiscard]] bool has_rolled_with(const kube::Object& config_map, const kube::Object& workload);
+
 [[nodiscard]] bool downgrades_tempo(const Workload& before, const Workload& after);
 
 }  // namespace tempo_admission::admission

@@ -408,6 +408,18 @@ int importance_of(const policy::Finding& finding) {
   return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
 }
 
+void check_command(Rollout& rollout, const Workload& workload) {
+  const auto has_no_program = [](const Container& container) {
+    return certainly_runs_tempo(container) && container_spec(container).process.has_flag_as_command;
+  };
+  if (std::ranges::none_of(workload.containers(), has_no_program)) return;
+  rollout.add(pod_field,
+              diagnostic(code::manifest_flag_as_command, Position(),
+                         "the command starts with a flag, so new pods have no program to run",
+                         "move the flags to args"),
+              {Evidence::advice});
+}
+
 // Checks the new pod template, and drops the findings that would only distract the user.
 void check_change(Rollout& rollout, const Change& change) {
   const bool may_lose_traces =
@@ -434,6 +446,7 @@ void check_change(Rollout& rollout, const Change& change) {
   }
   // Unknown flags do not depend on any file, so a dry run gets all of them too.
   for (Diagnostic& problem : unknown_flags_in(after)) rollout.add(pod_field, std::move(problem));
+  check_command(rollout, after);
 }
 
 }  // namespace

@@ -25,6 +25,7 @@
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
+#include "admission/running_pods.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
@@ -36,6 +37,7 @@
 #include "tempo_admission/kube/config_map_request.hpp"
 #include "tempo_admission/kube/managed_fields.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/kube/workload_status.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -158,11 +160,23 @@ class ReleaseWarnings {
     return count_of_same_kind(finding, new_verdict_) > count_of_same_kind(finding, old_verdict_);
   }
 
+  // Returns whether ready pods have started with the same file and the same finding.
+  [[nodiscard]] bool is_disproved_by_ready_pods(const MountedFinding& finding) const {
+    const kube::Object& stored_workload = rollout_.request.old_object;
+    const auto config_map = files_.read(finding.config_map);
+    return !occurs_more_often_now(finding) && kube::runs_its_template(stored_workload) &&
+           config_map && has_rolled_with(*config_map, stored_workload);
+  }
+
   // Returns whether the finding may come from this write. The previous tempo.yaml is gone by now,
   // so both verdicts use the current file. A new mistake in that file therefore looks old.
   [[nodiscard]] bool may_be_new(const MountedFinding& finding) const {
     // The new file may have caused an outage, which is worth the risk of repeating a warning.
     if (rolls_for_new_file() && find_finding(finding.code)->may_disrupt) return true;
+
+    // Any update replaces the running pods, which may still use the directories of an earlier file.
+    if (finding.detail == Detail::cannot_make_directory)
+      return !is_disproved_by_ready_pods(finding);
 
     // The old Tempo may reject the current file, as in an upgrade from Tempo 2 to 3. The old
     // verdict is then incomplete, and a comparison would repeat old warnings.

@@ -34,8 +34,15 @@ bool prevents_restart(const ReportedFinding& found) {
 }
 
 bool is_failing_probe(const Diagnostic& problem) {
-  return problem.impact == Impact::outage && (is_probe_that_must_fail(problem.detail) ||
-                                              problem.code == code::manifest_health_check.code);
+  const bool is_exec_probe = problem.code == code::manifest_health_check.code &&
+                             !is_warning_of_failed_start(problem.detail);
+  return problem.impact == Impact::outage &&
+         (is_probe_that_must_fail(problem.detail) || is_exec_probe);
+}
+
+bool is_outage_of_new_pods(const Diagnostic& problem) {
+  return is_failing_probe(problem) ||
+         (problem.impact == Impact::outage && is_warning_of_failed_start(problem.detail));
 }
 
 bool fails_new_pods(const ReportedFinding& found) {

@@ -55,9 +55,11 @@ bool StoredObjects::cannot_restart(const discovery::Installation& tempo,
   for (const discovery::WorkloadContainer& reader : tempo.readers)
     own_objects.insert(file_of_text(reader.place.file));
   const auto results = std::span(stored_.report.results).subspan(first_result);
+  const auto is_obstacle = [](const ReportedFinding& reported) {
+    return prevents_restart(reported) || is_outage_of_new_pods(reported.finding.what);
+  };
   return std::ranges::any_of(results, [&](const CheckResult& result) {
-    return own_objects.contains(result.file) &&
-           std::ranges::any_of(result.findings, fails_new_pods);
+    return own_objects.contains(result.file) && std::ranges::any_of(result.findings, is_obstacle);
   });
 }
 
@@ -83,7 +85,8 @@ void StoredObjects::note_not_restarted(const discovery::Installation& one, Names
   }
 }
 
-// Ready pods that started with the stored file show that something answers their probes.
+// Ready pods that started with the stored file disprove a warning that new pods fail. For example,
+// another webhook may inject a sidecar that answers their probes, or a volume.
 void StoredObjects::trust_ready_pods(const discovery::Installation& tempo, Namespace& objects) {
   const auto config =
       std::ranges::find(tempo.files, discovery::Content::config, &discovery::TempoFile::kind);
@@ -101,7 +104,7 @@ void StoredObjects::trust_ready_pods(const discovery::Installation& tempo, Names
   const auto result = std::ranges::find(results.rbegin(), results.rend(), file, &CheckResult::file);
   if (result == results.rend()) return;
   for (ReportedFinding& found : result->findings)
-    if (is_failing_probe(found.finding.what)) doubt_outage(found.finding.what);
+    if (is_outage_of_new_pods(found.finding.what)) doubt_outage(found.finding.what);
 }
 
 // The limits of tempo-tenants get this finding from provisioning_findings().

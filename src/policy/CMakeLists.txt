@@ -33,6 +33,7 @@ add_room(policy
     judge/config_rules/config.cpp
     judge/config_rules/effective_limits.cpp
     judge/config_rules/limited_fields.cpp
+    judge/config_rules/unused_defaults.cpp
     judge/files/change_record.cpp
     judge/files/chart_upgrade.cpp
     judge/files/config_map_text.cpp

@@ -14,6 +14,8 @@ from support.without_chart import CONFIG, TENANTS, own_service, own_workload
 TEMPO = with_labels({"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": "2.10.8"})
 PROBED = with_container(readinessProbe={"httpGet": {"path": "/ready", "port": 3200}})
 WORKING = CONFIG.replace("teams.yml", "overrides.yaml")
+WAL_IN_IMAGE = WORKING.replace("backend: s3,", "backend: s3, wal: {path: /data/wal},")
+FLAG_AS_COMMAND = with_container(command=["-config.file=/conf/tempo.yaml"], args=None)
 MOVED = WORKING.replace("3200", "3100")
 
 
@@ -56,7 +58,7 @@ def test_a_healthy_tempo_gets_yes_for_its_namespace(cluster, release, tenants):
 
 @pytest.mark.parametrize("files", [
     {"tenants": TENANTS + "  mail: {compaction: {block_retention: 720h}}\n"}, {"config": WORKING.replace("0.0.0.0", "localhost")},
-    {"config": MOVED}], ids=["no rate", "localhost", "the Service's port"])
+    {"config": MOVED}, {"tenants": TENANTS.replace("9000000", "20")}], ids=["no rate", "localhost", "the Service's port", "a tiny burst"])
 def test_an_outage_is_named_and_does_not_hold_back_enforcing(cluster, release, mode, files):
     answer, reasons = verdict_in(install_tempo(cluster, **files), release)
     assert reasons.startswith("Outage in ") and answer == ("no" if mode == "enforce" else "yes")
@@ -76,6 +78,16 @@ def test_ready_pods_that_started_with_the_file_disprove_that(cluster, release):
     assert verdict_in(namespace, release)[0] == "no"
     mark_ready(cluster, namespace)
     assert verdict_in(namespace, release)[0] == "yes"
+
+
+@pytest.mark.parametrize(("pod", "config"), [((), WAL_IN_IMAGE), ((FLAG_AS_COMMAND,), WORKING)], ids=["a directory", "the command"])
+def test_a_failure_to_start_is_an_outage_until_pods_are_ready(cluster, release, mode, pod, config):
+    namespace = install_tempo(cluster, *pod, config=config)
+    answer, reasons = verdict_in(namespace, release)
+    assert reasons.startswith("Outage in ") and answer == ("no" if mode == "enforce" else "yes")
+    mark_ready(cluster, namespace)
+    answer, reasons = verdict_in(namespace, release)
+    assert answer == "yes" and "Outage" not in reasons
 
 
 def test_the_refusal_of_another_policy_carries_an_answer(cluster, release):

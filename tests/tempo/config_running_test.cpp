@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tempo/recorded.hpp"
@@ -107,6 +108,23 @@ TEST(RunningTempo, ShowsASymptomExactlyWhereItsFindingIs) {
     }
     EXPECT_EQ(seen.size(), 2U) << name;
   }
+}
+
+TEST(RunningTempo, FailsWhereARingOrAMetricsWindowIsAnOutage) {
+  std::set<std::string> outages;
+  for (const json& record : records())
+    for (const auto& [request, finding] : {std::pair("write", code::config_broken_ring.code),
+                                           {"metrics_query", code::config_metrics_window.code}}) {
+      if (!record.contains(request)) continue;
+      const auto is_outage = [&, code = finding](const Diagnostic& problem) {
+        return problem.code == code && problem.impact == Impact::outage;
+      };
+      const bool fails = record.at(request) != 200;
+      EXPECT_EQ(std::ranges::any_of(judged(record).diagnostics, is_outage), fails)
+          << name_of(record);
+      if (fails) outages.emplace(finding);
+    }
+  EXPECT_EQ(outages.size(), 2U);
 }
 
 TEST(ReceiverFields, AreThoseOfEachReleasesSource) {

@@ -83,15 +83,26 @@ enum class Detail : std::uint8_t {
   probes_wrong_scheme,     // a probe speaks plain HTTP to a port with TLS, or the reverse
   probes_loopback,         // a probe asks a port that Tempo opens only on localhost
   probes_prefixed_path,    // a probe asks a path that `http_path_prefix` takes away
+  probes_mutual_tls,       // an HTTP probe asks a port that requires a client certificate
   probes_sidecar,          // only an injected sidecar could answer a probe
   lacks_receivers,         // other pods reach no receiver of a distributor
   lists_supported_fields,  // no known name is near
+  cannot_make_directory,   // Tempo exits, because its user may not create a directory in the image
+  fails_to_start,          // the container exits at once for another reason that is only a warning
+  ignored_opt_out,         // an unread key is meant to turn off a feature that stays on
   escapes_disabled_compaction  // a tenant loses `compaction_disabled` of the defaults
 };
 
 [[nodiscard]] constexpr bool is_probe_that_must_fail(Detail detail) {
   return detail == Detail::probes_closed_port || detail == Detail::probes_wrong_scheme ||
-         detail == Detail::probes_loopback || detail == Detail::probes_prefixed_path;
+         detail == Detail::probes_loopback || detail == Detail::probes_prefixed_path ||
+         detail == Detail::probes_mutual_tls;
+}
+
+// Unlike a probe that must fail, these cases never cause a refusal, and do not affect whether a
+// namespace is ready to be enforced.
+[[nodiscard]] constexpr bool is_warning_of_failed_start(Detail detail) {
+  return detail == Detail::cannot_make_directory || detail == Detail::fails_to_start;
 }
 
 // A plain value that owns its strings.

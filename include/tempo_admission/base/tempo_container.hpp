@@ -99,6 +99,11 @@ struct TempoContainer {
   // The paths of all that is mounted; nullopt if there may be more.
   std::optional<std::vector<std::string>> mount_paths = {};
   std::optional<double> memory_limit_bytes = {};
+  // Kubernetes' `command` starts with a flag, so it replaces the entrypoint and names no program.
+  bool has_flag_as_command = false;
+
+  // An unknown number of replicas does not count as 0.
+  [[nodiscard]] bool is_scaled_to_zero() const { return replicas == 0; }
 
   // Returns the last occurrence of the flag that takes effect.
   [[nodiscard]] std::optional<PassedFlag> effective_flag(std::string_view flag_name) const {

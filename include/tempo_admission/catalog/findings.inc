@@ -530,6 +530,9 @@ FINDING(manifest_unknown_flag, "manifest/unknown-flag", fatal_start,
 FINDING(manifest_swallowed_flag, "manifest/swallowed-flag", warning,
         "a flag that Tempo ignores, because an argument before it lacks its `=`",
         .is_about_pod = true, .is_about_container = true)
+FINDING(manifest_flag_as_command, "manifest/flag-as-command", warning,
+        "a container whose `command` starts with a flag: Tempo is not started",
+        .is_about_pod = true, .is_about_container = true)
 FINDING(manifest_memory_ballast, "manifest/memory-ballast", warning,
         "`-mem-ballast-size-mbs` is at least the memory limit: the container is killed under load",
         .is_about_pod = true, .is_about_container = true)

@@ -66,6 +66,7 @@ struct ReportedFinding {
   // It would stop Tempo, but what is not known of the installation may remove it.
   bool may_stop_tempo = false;
   bool may_be_rejected = false;  // the same for a finding by which Tempo does not load the file
+  bool may_be_outage = false;    // It would be an outage if all of the installation were known.
   // In a scan: its rule enforces, and only the ratchet has lowered the finding's mode.
   bool is_tolerated = false;
   bool is_told_by_another = false;  // For people, one finding speaks for its whole release.
@@ -161,6 +162,9 @@ struct CheckResult {
 [[nodiscard]] bool is_failing_probe(const Diagnostic& problem);
 // True if either of these two holds.
 [[nodiscard]] bool fails_new_pods(const ReportedFinding& found);
+// Returns true for a warning which says that no new pod becomes ready. It covers more cases than
+// is_failing_probe(), and those do not affect whether a namespace is ready to be enforced.
+[[nodiscard]] bool is_outage_of_new_pods(const Diagnostic& problem);
 
 // "KIND/NAME" of a CheckResult or a NotJudgedObject.
 [[nodiscard]] std::string name_in_namespace(const auto& object) {

@@ -77,6 +77,7 @@ void downgrade(ReportedFinding& found) {
   Diagnostic& what = found.finding.what;
   if (what.stops_tempo()) found.may_stop_tempo = true;
   if (what.tempo_rejects) found.may_be_rejected = true;
+  if (what.impact == Impact::outage) found.may_be_outage = true;
   lower_to_warning(what);
   doubt_outage(what);
   what.edits.clear();

@@ -5,13 +5,14 @@
 #include <string>
 #include <vector>
 
-#include "check/judge/gaps.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/setup.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -21,39 +22,69 @@ bool is_about_credential(const ReportedFinding& found) {
                                              code::overrides_literal_credential.code});
 }
 
-// An entry that Tempo never applies to a span refuses none.
+void rule_out_outage(ReportedFinding& found) {
+  doubt_outage(found.finding.what);
+  found.may_be_outage = false;
+}
+
+bool stops_tenant_on_purpose(const ReportedFinding& found) {
+  const Diagnostic& problem = found.finding.what;
+  return problem.code == code::overrides_no_rate_limit.code && problem.impact != Impact::outage &&
+         !found.may_be_outage;
+}
+
+// An entry causes no outage if Tempo never applies it to a span, or if it is meant to refuse all.
 void spare_unused_entries(CheckResult& result) {
   bool is_unread = false;
   bool is_single_tenant = false;
-  std::set<std::string> misnamed;
+  std::set<std::string> tenants_without_spans;
   for_each_finding(result, [&](const ReportedFinding& found) {
     const Diagnostic& problem = found.finding.what;
     is_unread |= problem.code == code::configmap_overrides_not_read.code;
     is_single_tenant |= problem.code == code::configmap_single_tenant.code;
-    if (is_one_of(problem.code, {code::overrides_glob_tenant.code, code::overrides_tenant_id.code}))
-      misnamed.insert(problem.tenant_name);
+    if (is_one_of(problem.code,
+                  {code::overrides_glob_tenant.code, code::overrides_tenant_id.code}) ||
+        stops_tenant_on_purpose(found))
+      tenants_without_spans.insert(problem.tenant_name);
   });
   for (ReportedFinding& found : result.findings) {
     const std::string& tenant = found.finding.what.tenant_name;
     const bool gets_no_span = is_single_tenant && !is_one_of(tenant, {"*", "single-tenant"});
-    if (!tenant.empty() && (is_unread || gets_no_span || misnamed.contains(tenant)))
-      doubt_outage(found.finding.what);
+    if (!tenant.empty() && (is_unread || gets_no_span || tenants_without_spans.contains(tenant)))
+      rule_out_outage(found);
   }
+}
+
+bool is_scaled_to_zero(const policy::Setup& setup) {
+  return !setup.containers.empty() &&
+         std::ranges::all_of(setup.containers, &TempoContainer::is_scaled_to_zero);
+}
+
+// No known release reads a spare values file, but someone may deploy it by other means.
+bool matters_in_spare_file(const ReportedFinding& found) {
+  const Diagnostic& problem = found.finding.what;
+  const bool is_lowered_error = catalog_row(problem).effect != Effect::warning;
+  // Whether these two are outages depends on the pod's other containers, which are not known.
+  const bool is_about_port = is_one_of(
+      problem.code, {code::config_closed_port.code, code::config_unreachable_receiver.code});
+  return is_lowered_error || found.may_be_outage || is_about_port || is_about_credential(found) ||
+         problem.detail == Detail::ignored_opt_out;
 }
 
 }  // namespace
 
-void settle_impacts(CheckResult& result, Gaps gaps, const policy::FindingCollector& collector) {
+void settle_impacts(CheckResult& result, const policy::Setup& setup,
+                    const policy::FindingCollector& collector) {
   spare_unused_entries(result);
+  if (is_scaled_to_zero(setup)) std::ranges::for_each(result.findings, rule_out_outage);
   // Tempo's charts say nothing of what another chart makes of its values.
-  if (std::ranges::any_of(gaps, &Gap::fits_own_chart))
+  if (std::ranges::any_of(setup.gaps, &Gap::fits_own_chart))
     std::erase_if(result.findings,
                   [](const ReportedFinding& found) { return !is_about_credential(found); });
-  if (std::ranges::none_of(gaps, &Gap::is_spare_file)) return;
+  if (std::ranges::none_of(setup.gaps, &Gap::is_spare_file)) return;
   for (ReportedFinding& found : result.findings) {
     Diagnostic& problem = found.finding.what;
-    const bool is_lowered_error = catalog_row(problem).effect != Effect::warning;
-    if (!is_lowered_error && !is_about_credential(found) && !collector.has_own_severity(problem))
+    if (!matters_in_spare_file(found) && !collector.has_own_severity(problem))
       problem.impact = Impact::minor;
   }
 }

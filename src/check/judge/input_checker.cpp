@@ -256,7 +256,7 @@ void InputChecker::add_findings_of_subject(InputResult& checked) const {
     if (add("kubernetes", refusal)) forget_verdict(checked.result);
   // Values that are not known may undo what Helm does to the others.
   if (!subject.made.empty()) downgrade_uncertain(checked.result, checked.input->setup.gaps);
-  settle_impacts(checked.result, checked.input->setup.gaps, collector_);
+  settle_impacts(checked.result, checked.input->setup, collector_);
 }
 
 }  // namespace tempo_admission::check

@@ -33,6 +33,14 @@ std::string loss_of(AddressUse use) {
   return use == AddressUse::query ? "every query fails" : "no trace arrives";
 }
 
+// Returns a finding about a client that certainly fails, unless the Tempo is scaled to zero anyway.
+Diagnostic failing_client(const FindingInfo& info, const ServiceEndpoint& endpoint,
+                          std::string message, std::string hint) {
+  Diagnostic problem = diagnostic(info, {}, std::move(message), std::move(hint));
+  problem.impact = outage_if(endpoint.pods > 0);
+  return problem;
+}
+
 // The port of the endpoint that leads to where Tempo listens for this; 0 if none is known.
 std::int64_t port_for(AddressUse use, const ServiceEndpoint& endpoint) {
   for (const auto& [port, target] : endpoint.targets)
@@ -50,6 +58,14 @@ bool is_wrong(std::int64_t port, AddressUse use, const ServiceEndpoint& endpoint
   return endpoint.kind == ServiceEndpoint::Kind::cluster_ip || port_for(use, endpoint) > 0;
 }
 
+// A Service with a cluster IP forwards only the ports that it lists, but a variable may stand for
+// any port. Without a cluster IP, the client may reach a sidecar or a further receiver.
+bool may_reach_other_listener(std::int64_t port, const ServiceEndpoint& endpoint) {
+  const bool has_unknown_port = endpoint.targets.contains(0);
+  return !endpoint.targets.contains(port) &&
+         (has_unknown_port || endpoint.kind >= ServiceEndpoint::Kind::headless);
+}
+
 Mismatch check_port(const Link& link, const ServiceEndpoint& endpoint) {
   constexpr auto subjects = std::to_array({"queries", "OTLP over gRPC", "OTLP over HTTP"});
   const auto [use, port] = std::tie(link.reference.use, link.reference.port);
@@ -60,10 +76,12 @@ Mismatch check_port(const Link& link, const ServiceEndpoint& endpoint) {
     hint = std::string("send to the distributor, with traces.otlp.") +
            (use == AddressUse::otlp_grpc ? "grpc" : "http") + ".enabled: true in Tempo's values";
   if (const auto right = port_for(use, endpoint)) hint = "write port " + std::to_string(right);
-  return diagnostic(code::manifest_client_port, {},
-                    in_quotes(endpoint.name) + " does not take " + subject + " on port " +
-                        std::to_string(port) + ": " + loss_of(use),
-                    hint);
+  Diagnostic problem = failing_client(code::manifest_client_port, endpoint,
+                                      in_quotes(endpoint.name) + " does not take " + subject +
+                                          " on port " + std::to_string(port) + ": " + loss_of(use),
+                                      hint);
+  if (may_reach_other_listener(port, endpoint)) doubt_outage(problem);
+  return problem;
 }
 
 // A name without a namespace may be that of another cluster's Tempo.
@@ -89,8 +107,8 @@ Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
                            ? "add jsonData: {httpHeaderName1: X-Scope-OrgID} and secureJsonData: "
                              "{httpHeaderValue1: TENANT} to the data source"
                            : "add headers: {X-Scope-OrgID: TENANT} to the exporter";
-  return diagnostic(
-      code::manifest_client_without_tenant, {},
+  return failing_client(
+      code::manifest_client_without_tenant, endpoint,
       "no tenant is sent to " + in_quotes(endpoint.name) +
           ", which has multitenancy: " + loss_of(client.use),
       endpoint.has_tokens ? "name the gateway instead, and log in with a declared token" : header);
@@ -107,13 +125,13 @@ Mismatch check_tls(const Link& link, const ServiceEndpoint& endpoint) {
     return {};
   const bool is_grpc = client.use == AddressUse::otlp_grpc;
   if (has_tls->second)
-    return diagnostic(code::manifest_client_tls, {},
-                      in_quotes(endpoint.name) +
-                          " takes only TLS, and the exporter uses none: " + loss_of(client.use),
-                      std::string(is_grpc ? "remove insecure: true" : "write https://") +
-                          ", and name the certificate's authority in tls.ca_file");
-  return diagnostic(
-      code::manifest_client_tls, {},
+    return failing_client(code::manifest_client_tls, endpoint,
+                          in_quotes(endpoint.name) +
+                              " takes only TLS, and the exporter uses none: " + loss_of(client.use),
+                          std::string(is_grpc ? "remove insecure: true" : "write https://") +
+                              ", and name the certificate's authority in tls.ca_file");
+  return failing_client(
+      code::manifest_client_tls, endpoint,
       "the exporter starts TLS, and " + in_quotes(endpoint.name) +
           " has none: " + loss_of(client.use),
       is_grpc ? "give the exporter only tls: {insecure: true}, and no https://" : "write http://");

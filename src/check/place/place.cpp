@@ -104,6 +104,7 @@ void add_patch_edits(const Subject& subject, CheckResult& result) {
 bool has_faulty_flag(const TempoContainer& container, const Diagnostic& finding) {
   if (finding.code == code::manifest_memory_ballast.code)
     return tempo::ballast_fills_memory_limit(container);
+  if (finding.code == code::manifest_flag_as_command.code) return container.has_flag_as_command;
   return std::ranges::any_of(flags_in(container.arguments), [&](const PassedFlag& flag) {
     const bool is_misread = !flag.takes_effect() || !flag.stray_word.empty();
     return flag.name.substr(0, flag.name.find(' ')) == go_flag_name(finding.path) &&

@@ -92,6 +92,10 @@ std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Val
   ServiceEndpoint frontend = endpoint;
   for (const ExposedPort& port : ports)
     if (port.is_of_chart) endpoint.targets[port.number] = port.number;
+  for (const TempoContainer& container : config.tempo.containers)
+    if (container.is_scaled_to_zero() &&
+        is_one_of(container.value_of("target"), {"", "distributor"}))
+      endpoint.pods = 0;
   if (!config.chart.starts_with("tempo-distributed")) return {endpoint};
   endpoint.name += "-distributor";
   frontend.name += "-query-frontend";

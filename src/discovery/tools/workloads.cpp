@@ -182,6 +182,9 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
                         expand(text_at(written, "image"), of_flux).text,
                         command_of(written, of_flux)))
     return std::nullopt;
+  const auto command = items_at(written, "command");
+  container.reader.process.has_flag_as_command =
+      !command.empty() && text_at(command.front(), "").starts_with('-');
   container.release = release_label_of(*workload.tree);
   container.chart = chart_in_label(label_at(*workload.tree, "helm.sh/chart"));
   container.reader.process.directory = text_at(written, "workingDir");

@@ -25,6 +25,9 @@ struct CaseWords {
 };
 
 constexpr auto case_words = std::to_array<CaseWords>({
+    {Detail::cannot_make_directory,
+     "Tempo's user cannot create one of its directories, so new pods fail",
+     "mount a volume there, or move the directory to one"},
     {Detail::escapes_disabled_compaction,
      "the defaults' compaction_disabled misses this tenant, so its traces still expire",
      "set 'compaction.compaction_disabled' to true in the tenant"},
@@ -43,6 +46,8 @@ constexpr auto case_words = std::to_array<CaseWords>({
     {Detail::probes_prefixed_path,
      "a probe's path is not found below http_path_prefix, so new pods fail",
      "replace it with the top-level http_api_prefix"},
+    {Detail::probes_mutual_tls, "a probe has no client certificate for Tempo, so new pods fail",
+     "use tcpSocket probes, or probe the internal_server"},
     {Detail::probes_sidecar,
      "Tempo does not answer a probe, so new pods fail unless a sidecar does",
      "suppress this if one does"},

@@ -238,6 +238,14 @@ bool is_positive(const Field* field) {
   return field != nullptr && std::get<std::int64_t>(field->value.value) > 0;
 }
 
+// A negative number stops the tenant too, but it is usually meant as "unlimited".
+bool is_stopped_on_purpose(const Tenant& tenant) {
+  return std::ranges::any_of(required_rate_limits(), [&](const FieldSpec* spec) {
+    const Field* field = tenant.field(spec->path);
+    return field != nullptr && field->value.text == "0";
+  });
+}
+
 // Such a block stops the tenants that have none of their own.
 bool is_closed_wildcard(const Tenant& tenant) {
   return tenant.name == "*" &&
@@ -276,13 +284,12 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
   if (stops_others && file_.tenants().size() > 1) return;
   const auto section = key_of(block, "ingestion", raw.key);
   const auto position = zero != nullptr ? zero->value.position : position_of(section);
-  const bool is_stopped_on_purpose = zero != nullptr;
   const auto words = [&] {
     return Message{why_spans_are_refused(tenant, missing),
                    stops_others
                        ? "give each tenant that may send spans an entry of its own, with a rate"
                        : rate_limit_hint(missing, section != raw.key)}
-        .with(outage_if(!is_stopped_on_purpose));
+        .with(outage_if(!is_stopped_on_purpose(tenant)));
   };
   report_.add(code::overrides_no_rate_limit, position, path, words);
 }

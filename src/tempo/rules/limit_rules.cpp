@@ -123,6 +123,13 @@ void check_cut(const Reading& reading) {
   });
 }
 
+// Returns what a span with nothing but its two IDs counts against the limit at this path, as
+// measured in tests/functional/outages. A rate only refills the burst, so any rate admits a span.
+std::int64_t smallest_span_bytes(std::string_view path) {
+  if (path.ends_with("burst_size_bytes")) return 42;
+  return path.ends_with("max_bytes_per_trace") ? 40 : 0;
+}
+
 }  // namespace
 
 void check_number(const FieldSpec& spec, const Reading& reading) {
@@ -143,8 +150,11 @@ void check_size_in_bytes(const Reading& reading) {
   if (bytes == nullptr || *bytes <= 0 || *bytes >= smallest_useful_bytes) return;
   reading.report.add(code::overrides_tiny_size, reading.value.position, reading.path, [&] {
     const std::string& number = reading.value.text;
-    return Message{"the unit is bytes, so hardly a span fits into " + number,
-                   "write " + number + "000000 if you mean " + number + " MB"};
+    const bool fits_no_span = *bytes < smallest_span_bytes(reading.path.text());
+    const std::string spans = fits_no_span ? "no span" : "hardly a span";
+    return Message{"the unit is bytes, so " + spans + " fits into " + number,
+                   "write " + number + "000000 if you mean " + number + " MB"}
+        .with(outage_if(fits_no_span && !reading.value.has_placeholder));
   });
 }
 

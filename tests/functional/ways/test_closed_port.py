@@ -95,6 +95,7 @@ def test_a_pull_request_fails_if_its_chart_moves_the_probes(tmp_path, policy, ba
 
 TLS = {"http_tls_config": {"cert_file": "/pki/cert", "key_file": "/pki/key"}}
 LOOPBACK, PREFIX = {"http_listen_address": "127.0.0.1"}, {"http_path_prefix": "/traces"}
+MUTUAL_TLS = {"http_tls_config": TLS["http_tls_config"] | {"client_auth_type": "RequireAnyClientCert"}}
 INTERNAL = {"enable": True, "http_listen_port": 3101}
 EXPANDS = with_args("-config.expand-env=true")
 TCP = with_container(livenessProbe={"tcpSocket": {"port": 3200}})
@@ -110,6 +111,12 @@ def injected(answer="true"):
     ({"server": TLS}, [probing(3200), injected()], "refused"),
     ({"server": TLS}, [probing(3200, scheme="HTTPS")], "silent"),
     ({"server": TLS | PREFIX}, [TCP], "silent"),
+    ({"server": MUTUAL_TLS}, [probing(3200, scheme="HTTPS")], "refused"),
+    ({"server": MUTUAL_TLS}, [probing(3200, scheme="HTTPS"), injected()], "warned"),
+    ({"server": MUTUAL_TLS}, [probing(3200), injected()], "refused"),
+    ({"server": MUTUAL_TLS}, [TCP], "silent"),
+    ({"server": MUTUAL_TLS, "internal_server": INTERNAL}, [probing(3101)], "silent"),
+    ({"internal_server": INTERNAL | MUTUAL_TLS}, [probing(3101, scheme="HTTPS")], "refused"),
     ({"server": {"http_tls_config": {"cert_file": "/pki/cert"}}}, [probing(3200)], "silent"),
     ({"server": {"http_tls_config": {"cert": "${C}", "key": "${K}"}}}, [probing(3200), EXPANDS], "silent"),
     ({"server": {"http_tls_config": "${TLS}"}}, [probing(3200, scheme="HTTPS"), EXPANDS], "silent"),
@@ -136,6 +143,17 @@ def test_a_probe_can_fail_on_an_open_port(cluster, tmp_path, settings, modifiers
     assert len(found(tmp_path / "files", CLOSED, config(OTLP | settings), updated)) == (outcome != "silent")
     if outcome == "refused":
         assert not warnings_of(cluster, CLOSED, config(OTLP), component("all", probing(3200))), "the rollback passes"
+
+
+@pytest.mark.parametrize("scheme", ["HTTP", "HTTPS"])
+def test_the_advice_for_mutual_tls_keeps_the_demand_for_a_certificate(cluster, tmp_path, scheme):
+    secured, updated = config(OTLP | {"server": MUTUAL_TLS}), component("all", probing(3200, scheme=scheme), RESTART)
+    warnings_of(cluster, CLOSED, config(OTLP), component("all", probing(3200)) | READY, secured)
+    (tmp_path / "files").mkdir()
+    for advice in (cluster.write(updated).refusal, *found(tmp_path / "files", CLOSED, secured, updated)):
+        assert "tcpSocket" in advice and "internal_server" in advice
+        assert "HTTPS" not in advice and "ClientCert" not in advice and "client_auth_type" not in advice
+    assert not warnings_of(cluster, CLOSED, component("all", TCP))
 
 
 @pytest.mark.parametrize(("secured", "warns"), [(["readinessProbe"], True), (["readinessProbe", "livenessProbe"], False)])

@@ -101,6 +101,7 @@ CHECKED = {
                                        deployment(container(readinessProbe={"exec": {"command": ["curl"]}}))),
     "manifest/swallowed-flag": manifests(config_map({"main.yaml": text(STORAGE)}),
                                          deployment(container(args=[FLAG, "-config.expand-env", "-log.level=warn"]))),
+    "manifest/flag-as-command": manifests(config_map({"main.yaml": text(STORAGE)}), deployment(container(command=[FLAG], args=[]))),
     "manifest/memory-ballast": manifests(config_map({"main.yaml": text(STORAGE)}), deployment(
         container(args=[FLAG, "-mem-ballast-size-mbs=64"], resources={"limits": {"memory": "64Mi"}}))),
     "manifest/remote-write": manifests(*running({"metrics_generator": {"storage": WRITES}}),

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "policy/judge/config_rules/limited_fields.hpp"
+#include "policy/judge/config_rules/unused_defaults.hpp"
 #include "policy/judge/files/config_map_text.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
@@ -79,8 +80,11 @@ class ConfigJudge {
     if (config_map_.is_readable_by_many()) check_credentials();
   }
 
-  void note(const Diagnostic& what, bool is_old) {
-    findings_.note(text_->key, what,
+  void note(Diagnostic what, bool is_old) {
+    if (what.code == code::overrides_tiny_size.code && what.impact == Impact::outage &&
+        may_be_unused_default(what.path, new_config(), config_map_))
+      doubt_outage(what);
+    findings_.note(text_->key, std::move(what),
                    evidence_if(is_old && config_map_.has_ratchet(), Evidence::old));
   }
 

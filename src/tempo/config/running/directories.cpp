@@ -1,5 +1,7 @@
 // Directories that Tempo writes, and that are on a read-only file system of its container, closed
 // to its user, or beside its volume.
+#include "tempo_admission/tempo/directories.hpp"
+
 #include <algorithm>
 #include <array>
 #include <map>
@@ -208,11 +210,23 @@ Obstacle obstacle_for(std::string_view user, const WrittenDirectory& one, Versio
   return is_behind_home && !may_enter_home(user, version) ? Obstacle::image : Obstacle::none;
 }
 
+// Returns whether Tempo certainly exits because it may not create this directory. That is known
+// only in Grafana's image, and only if no further volume can be injected into the pod.
+bool prevents_start(Obstacle obstacle, const WrittenDirectory& written) {
+  const TempoContainer& container = *written.container;
+  const bool is_needed_to_start = written.row->later.empty();
+  const bool exists = is_one_of(written.made, directories_of_image) ||
+                      may_exist(written.made, written.on, container);
+  return obstacle == Obstacle::image && !is_mounted(written.on) && is_needed_to_start && !exists &&
+         container.mount_paths && !container.is_scaled_to_zero();
+}
+
 // The directories that one change would open.
 struct ClosedPlace {
   std::vector<std::string> paths = {};  // of their fields
   std::vector<std::string_view> containers = {};
   std::string directory = {};  // the first
+  bool prevents_start = false;
 };
 
 Message words_about(Obstacle obstacle, const std::string& user, const std::string& mount,
@@ -232,10 +246,12 @@ Message words_about(Obstacle obstacle, const std::string& user, const std::strin
   std::vector<std::string> fields;
   for (const std::string& path : place.paths) fields.push_back(in_quotes(path));
   return {.message = "user " + user + " has no permission to write " + shown(place.directory) +
-                     " in the image" + of,
+                     " in the image" + of + (place.prevents_start ? ": Tempo would not start" : ""),
           .hint = "mount a volume that this user can write at " + shown(mount) + ", or set " +
                   joined(fields) + " to a directory on one",
-          .hint_paths = place.paths};
+          .hint_paths = place.paths,
+          .detail = place.prevents_start ? Detail::cannot_make_directory : Detail::none,
+          .impact = outage_if(place.prevents_start)};
 }
 
 void check_permissions(const WrittenDirectories& all, const StartReport& report) {
@@ -248,6 +264,7 @@ void check_permissions(const WrittenDirectories& all, const StartReport& report)
     const auto mount = obstacle == Obstacle::image ? mount_for(one.directory) : one.on.path;
     ClosedPlace& place = found[{obstacle, user, mount}];
     if (place.paths.empty()) place.directory = one.directory;
+    place.prevents_start |= prevents_start(obstacle, one);
     if (!is_one_of(one.row->path, place.paths)) place.paths.emplace_back(one.row->path);
     if (!is_one_of(one.container->name, place.containers))
       place.containers.emplace_back(one.container->name);
@@ -313,6 +330,17 @@ void check_kept(const TracesRow& row, const WrittenDirectories& all, const Start
 }
 
 }  // namespace
+
+bool is_lost_with_container(std::string_view path, const TempoContainer& container) {
+  if (!container.mount_paths || path.empty()) return false;
+  const std::string directory = as_directory(path, container.directory);
+  const auto is_volume_below = [&](const FileSystem& mount) {
+    return !mount.volume.empty() && as_directory(mount.path).starts_with(directory);
+  };
+  const auto file_system = file_system_of(directory, container);
+  return file_system && file_system->volume.empty() &&
+         std::ranges::none_of(container.file_systems, is_volume_below);
+}
 
 void check_directories(const StartReport& report) {
   if (report.reading().settings().containers.empty()) return;

@@ -17,6 +17,7 @@
 #include "tempo/findings/quoting.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/tempo_flags.hpp"
@@ -239,6 +240,20 @@ std::vector<FlagError> ignored_arguments(const TempoContainer& container, Versio
   return errors;
 }
 
+// Compose passes its `command` to the image's entrypoint, but Kubernetes runs it in the
+// entrypoint's place.
+std::optional<Message> flag_as_command(const ConfigSettings& settings) {
+  AffectedContainers affected;
+  for (const TempoContainer& container : settings.containers)
+    if (container.has_flag_as_command) affected.add(container);
+  if (affected.names.empty()) return std::nullopt;
+  return Message{.message = "the command of " + first_and_more(affected.names) +
+                            " starts with a flag: the container has no program and cannot start",
+                 .hint = "move the flags to args, because command replaces the image's entrypoint",
+                 .detail = Detail::fails_to_start,
+                 .impact = outage_if(affected.has_pods)};
+}
+
 }  // namespace
 
 std::vector<std::string_view> unknown_flags(const std::vector<std::string>& words,
@@ -254,6 +269,8 @@ std::vector<std::string_view> unknown_flags(const std::vector<std::string>& word
 void check_flags(const StartReport& report) {
   for (const auto& [flag, message] : flag_errors(report.reading().settings()))
     report_at(code::manifest_unknown_flag, flag, message, report);
+  if (const auto message = flag_as_command(report.reading().settings()))
+    report_at(code::manifest_flag_as_command, "command", *message, report);
   std::set<std::string> reported;
   for (const TempoContainer& container : report.reading().settings().containers) {
     if (container.has_own_image) continue;

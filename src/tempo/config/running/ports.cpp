@@ -86,11 +86,7 @@ class PortCheck {
  public:
   explicit PortCheck(const StartReport& report) : report_(report), reading_(report.reading()) {
     for (const TempoContainer& container : reading_.settings().containers)
-      if (runs(container, "distributor", reading_))
-        for (const ExposedPort& port : container.ports) {
-          exposed_.emplace(port.number, port.by);
-          cluster_ip_names_.insert(port.cluster_ip_name);
-        }
+      if (runs(container, "distributor", reading_)) add_distributor(container);
     for (const auto& [path, flag] :
          {std::pair(http_port_path, http_port_flag), std::pair(grpc_port_path, grpc_port_flag)})
       if (const auto port = reading_.number(path); port && !may_have_flag(flag, reading_))
@@ -100,6 +96,8 @@ class PortCheck {
   void run(const Receivers& receivers) {
     knows_receivers_ = receivers.is_whole;
     is_cut_off_ = is_cut_off(receivers);
+    has_only_udp_ = receivers.is_whole && !receivers.reads_kafka &&
+                    std::ranges::all_of(receivers.listeners, is_udp);
     // The chart `tempo` opens both UDP ports by default, and is known by this path.
     is_udp_unasked_ =
         std::ranges::count_if(receivers.listeners, is_udp) == 2 &&
@@ -121,6 +119,14 @@ class PortCheck {
     std::string path;
     std::string_view host;
   };
+
+  void add_distributor(const TempoContainer& container) {
+    has_distributor_pods_ |= !container.is_scaled_to_zero();
+    for (const ExposedPort& port : container.ports) {
+      exposed_.emplace(port.number, port.by);
+      cluster_ip_names_.insert(port.cluster_ip_name);
+    }
+  }
 
   // Returns whether no span can arrive. Another container of the pod could send to localhost.
   [[nodiscard]] bool is_cut_off(const Receivers& receivers) const {
@@ -181,10 +187,11 @@ class PortCheck {
     if (is_udp(listener) && !is_udp_unasked_ && address.is != Address::Is::invalid &&
         needs_tenant())
       return add(code::config_udp_without_tenant, listener,
-                 {"every span sent to " + in_quotes(last_of(listener.path)) +
-                      " is dropped without an error: UDP cannot carry X-Scope-OrgID, which "
-                      "multitenancy needs",
-                  "turn it off, and send to OTLP, grpc or thrift_http with that header"});
+                 Message{"every span sent to " + in_quotes(last_of(listener.path)) +
+                             " is dropped without an error: UDP cannot carry X-Scope-OrgID, which "
+                             "multitenancy needs",
+                         "turn it off, and send to OTLP, grpc or thrift_http with that header"}
+                     .with(outage_if(has_only_udp_ && has_distributor_pods_)));
     if (address.is == Address::Is::known) {
       check_shared_port(listener, address);
       check_host(listener, address);
@@ -229,7 +236,8 @@ class PortCheck {
     Message words{"the receiver cannot listen on the cluster IP of Service " +
                       in_quotes(labels.front()) + ": the distributor would not start",
                   "write endpoint: " + open};
-    words.impact = Impact::outage;
+    words.detail = Detail::fails_to_start;
+    words.impact = outage_if(has_distributor_pods_);
     words.fix = {std::string(listener.endpoint.as_string()), '"' + open + '"'};
     add(code::config_unreachable_receiver, listener, words);
   }
@@ -262,7 +270,7 @@ class PortCheck {
                       (is_exposed ? "sent through " + exposed->second : "from other pods") +
                       " are refused",
                   "write endpoint: " + open};
-    words.impact = outage_if(is_exposed || is_cut_off_);
+    words.impact = outage_if(is_exposed ? has_distributor_pods_ : is_cut_off_);
     if (!listener.key) {
       words.hint = "add the receiver to 'distributor.receivers', with endpoint: " + open;
       words.hint_paths = {"distributor.receivers"};
@@ -315,7 +323,7 @@ class PortCheck {
               Message{port.by + " targets port " + wanted + ", but Tempo listens on " +
                           std::to_string(*http) + ": queries and scrapes are refused",
                       steps_to_port(fixed_http_port(container).value_or(*http), *http, container)}
-                  .with(outage_if(!has_other_way))
+                  .with(outage_if(!has_other_way && !container.is_scaled_to_zero()))
                   .about({has_flag ? "" : http_port_path}),
               report_);
   }
@@ -390,6 +398,8 @@ class PortCheck {
   bool is_udp_unasked_ = false;
   bool knows_receivers_ = true;
   bool is_cut_off_ = false;
+  bool has_only_udp_ = false;
+  bool has_distributor_pods_ = false;
 };
 
 }  // namespace

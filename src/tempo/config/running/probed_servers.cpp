@@ -14,6 +14,7 @@
 #include "tempo/findings/report.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 
@@ -42,20 +43,23 @@ class ProbedServer {
     const auto unless_sidecar = [&](Detail detail) {
       return may_get_sidecar ? Detail::probes_sidecar : detail;
     };
-    const std::string tls = path_of("http_tls_config");
     if (port.scheme == ProbedPort::Scheme::http && has_pem("cert") && has_pem("key"))
-      return ProbeFault{tls, Detail::probes_wrong_scheme, "sends plain HTTP to a port with TLS",
-                        "set httpGet.scheme to HTTPS in every probe"};
+      return fault_of_plain_probe();
     if (port.scheme != ProbedPort::Scheme::none && !serves(port.path))
       return ProbeFault{path_of("http_path_prefix"), Detail::probes_prefixed_path,
                         "gets 404 because of the path prefix",
                         block_ == main_server
                             ? "use http_api_prefix instead, which leaves /ready in its place"
                             : "put the prefix into the path of every probe"};
-    if (port.scheme == ProbedPort::Scheme::https && !reading_.values().mentions(tls))
-      return ProbeFault{tls, unless_sidecar(Detail::probes_wrong_scheme),
-                        "sends HTTPS to a port without TLS",
-                        "remove httpGet.scheme from every probe"};
+    if (port.scheme == ProbedPort::Scheme::https) {
+      const std::string tls = path_of("http_tls_config");
+      if (!reading_.values().mentions(tls))
+        return ProbeFault{tls, unless_sidecar(Detail::probes_wrong_scheme),
+                          "sends HTTPS to a port without TLS",
+                          "remove httpGet.scheme from every probe"};
+      if (requires_client_certificate())
+        return lack_of_certificate(unless_sidecar(Detail::probes_mutual_tls));
+    }
     if (is_loopback_host(text_of("http_listen_address")))
       return ProbeFault{path_of("http_listen_address"), unless_sidecar(Detail::probes_loopback),
                         "cannot reach a port on localhost", "remove the address"};
@@ -78,6 +82,33 @@ class ProbedServer {
   [[nodiscard]] bool has_pem(const std::string& name) const {
     const std::string field = "http_tls_config." + name;
     return !text_of(field).empty() || !text_of(field + "_file").empty();
+  }
+
+  // Source: ConfigToTLSConfig in web/tls_config.go of Prometheus' exporter-toolkit.
+  [[nodiscard]] bool requires_client_certificate() const {
+    return is_one_of(text_of("http_tls_config.client_auth_type"),
+                     {"RequireAndVerifyClientCert", "RequireAnyClientCert", "RequireClientCert"});
+  }
+
+  // A weaker client_auth_type would let the probe pass too, but it would also admit every other
+  // client, so the hint never suggests it.
+  [[nodiscard]] ProbeFault lack_of_certificate(Detail detail) const {
+    const std::string tcp_probes = "replace httpGet with tcpSocket in every probe";
+    return {.field = path_of("http_tls_config.client_auth_type"),
+            .detail = detail,
+            .fault = "asks a port that requires a client certificate, which the kubelet lacks",
+            .hint = block_ == main_server
+                        ? tcp_probes + ", or enable internal_server and probe its port"
+                        : tcp_probes};
+  }
+
+  // Switching the probe to HTTPS helps only if the server needs no client certificate.
+  [[nodiscard]] ProbeFault fault_of_plain_probe() const {
+    if (requires_client_certificate()) return lack_of_certificate(Detail::probes_mutual_tls);
+    return {.field = path_of("http_tls_config"),
+            .detail = Detail::probes_wrong_scheme,
+            .fault = "sends plain HTTP to a port with TLS",
+            .hint = "set httpGet.scheme to HTTPS in every probe"};
   }
 
   // The main server keeps its metrics below the prefix, but has /ready nowhere.
@@ -114,7 +145,7 @@ Message about_probe(const ProbedPort& port, const TempoContainer& container,
                                 : ": it fails unless the injected sidecar answers"),
           .hint = {},
           .detail = detail,
-          .impact = outage_if(must_fail && container.replicas != 0)};
+          .impact = outage_if(must_fail && !container.is_scaled_to_zero())};
 }
 
 void check_probed_servers(const StartReport& report) {

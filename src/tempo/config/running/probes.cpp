@@ -12,7 +12,6 @@
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/quoting.hpp"
-#include "tempo/findings/report.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -106,25 +105,27 @@ std::string lack_of(const std::vector<std::string>& words, const TempoContainer&
 
 void check_probes(const StartReport& report) {
   const auto& reading = report.reading();
-  std::map<std::tuple<std::string_view, std::string, std::string>, std::vector<std::string_view>>
-      found;
+  std::map<std::tuple<std::string_view, std::string, std::string>, AffectedContainers> found;
   for (const TempoContainer& container : reading.settings().containers) {
     if (!container.has_released_image) continue;
     for (const Probe& probe : container.probes)
       if (auto lack = lack_of(probe.words, container, reading); !lack.empty())
         found[{probe.key, lack,
                advice_on(probe, http_port_in(container, reading), reading.version())}]
-            .emplace_back(container.name);
+            .add(container);
   }
   for (const auto& [cause, containers] : found) {
     const auto& [key, lack, hint] = cause;
     const bool is_of_kubelet = is_one_of(key, {"livenessProbe", "readinessProbe", "startupProbe"});
-    report_at(
-        code::manifest_health_check, key,
-        Message{in_quotes(key) + ' ' + lack + ": it always fails in " + first_and_more(containers),
-                hint}
-            .with(outage_if(is_of_kubelet)),
-        report);
+    // The kubelet kills a container whose postStart hook fails.
+    const bool prevents_start = key == "lifecycle.postStart";
+    report_at(code::manifest_health_check, key,
+              {.message = in_quotes(key) + ' ' + lack + ": it always fails in " +
+                          first_and_more(containers.names),
+               .hint = hint,
+               .detail = prevents_start ? Detail::fails_to_start : Detail::none,
+               .impact = outage_if((is_of_kubelet || prevents_start) && containers.has_pods)},
+              report);
   }
 }
 

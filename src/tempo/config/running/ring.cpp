@@ -144,12 +144,13 @@ void check_builder_has_partitions(const StartReport& report) {
     return;
   report_at(
       code::config_kafka_partitions, per_instance,
-      Message{
-          "the block-builder has no partitions: it would not start, and no trace would reach "
-          "the storage",
-          "set " + in_quotes(per_instance) + " to 1, and run a block-builder for each live-store"}
-          .about({per_instance})
-          .with(Impact::outage),
+      Message{.message = "the block-builder has no partitions: it would not start, and no trace "
+                         "would reach the storage",
+              .hint = "set " + in_quotes(per_instance) +
+                      " to 1, and run a block-builder for each live-store",
+              .detail = Detail::fails_to_start,
+              .impact = Impact::outage}
+          .about({per_instance}),
       report);
 }
 

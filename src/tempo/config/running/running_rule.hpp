@@ -76,6 +76,17 @@ void check_variables(yaml::GoNode root, const ConfigReading& reading);
 // "Deployment 'a'", "Deployment 'a' and 2 more". There must be a name.
 [[nodiscard]] std::string first_and_more(const std::vector<std::string_view>& names);
 
+// Collects the containers that share one finding. It borrows their names.
+struct AffectedContainers {
+  std::vector<std::string_view> names;
+  bool has_pods = false;  // At least one of them is not scaled to zero.
+
+  void add(const TempoContainer& container) {
+    names.emplace_back(container.name);
+    has_pods |= !container.is_scaled_to_zero();
+  }
+};
+
 // From the root, with one slash at its end.
 [[nodiscard]] std::string as_directory(std::string_view path, std::string_view from = {});
 
