@@ -6,6 +6,7 @@ add_room(discovery
     installations/chart_access.cpp
     installations/environments.cpp
     installations/leftovers.cpp
+    installations/lone_values.cpp
     installations/mounted_limits.cpp
     installations/own_services.cpp
     installations/provisioning.cpp

@@ -11,6 +11,7 @@
 #include "discovery/installations/draft.hpp"
 #include "discovery/installations/environments.hpp"
 #include "discovery/installations/leftovers.hpp"
+#include "discovery/installations/lone_values.hpp"
 #include "discovery/installations/mounted_limits.hpp"
 #include "discovery/installations/own_services.hpp"
 #include "discovery/installations/provisioning.hpp"
@@ -263,6 +264,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
     if (one.scope == nullptr && one.installation.release &&
         repository.facts_of(one.installation.place.file).corrections.empty())
       doubt_lone_values(result.unread, repository, one.installation);
+  mark_only_values_files(found, repository);
   append(result.unread, scopes.unfollowed());
   auto taken = files_taken_by(found, repository);
   if (rendering == Rendering::on)

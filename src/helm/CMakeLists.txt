@@ -33,6 +33,7 @@ add_room(helm
     gateway_bypasses.cpp
     nginx_config.cpp
     object_metadata.cpp
+    opt_outs.cpp
     texts.cpp
     unusable_values.cpp
     value_trees.cpp

@@ -167,6 +167,11 @@ void add_mounts(const ChartPod& pod, std::span<const Value> extra, std::vector<F
   }
 }
 
+bool is_memory_limit_known(const Installation& installation) {
+  return installation.label &&
+         (installation.is_complete || installation.release->is_only_values_file);
+}
+
 // The charts mount Tempo's two files themselves.
 std::vector<std::string> all_mount_paths(const TempoContainer& tempo) {
   std::vector<std::string> paths{"/conf", "/runtime-config"};
@@ -196,7 +201,7 @@ void describe_pod(const ChartContainer& container, const Installation& installat
   pod.claims = tempo.replicas.value_or(default_replicas_of(container));
   const bool is_known = installation.label && installation.is_complete;
   if (is_known) tempo.user = pod.user;
-  if (is_known)
+  if (is_memory_limit_known(installation))
     tempo.memory_limit_bytes = memory_limit_in_bytes(
         text_at(values, path_below(container.own_block(), "resources.limits.memory")));
   if (is_known && pod.has_read_only_root)

@@ -15,6 +15,7 @@
 #include "helm/chart_data.hpp"
 #include "helm/move_outcome.hpp"
 #include "helm/moved_keys.hpp"
+#include "helm/opt_outs.hpp"
 #include "helm/template_reads.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
@@ -73,13 +74,6 @@ void add_ignored(const Value& mapping, const std::string& parent, const ChartRel
     else if (!is_harmless(key))
       keys.push_back(std::move(key));
   }
-}
-
-// The same for "per_tenant_overrides" and "perTenantOverrides".
-std::string folded(std::string_view name) {
-  std::string text = lower_case(name);
-  std::erase_if(text, [](char c) { return c == '_' || c == '-'; });
-  return text;
 }
 
 // "querier" of "querier.config".
@@ -434,8 +428,12 @@ Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
     // lost_retention() reports what only older releases read.
     if (!versions_that_read(*reader.values.release, key.parent, key.member->key))
       say_what_applies(key, reader, found);
-    if (!may_hold_credential(*key.member) && holds_anyway(key, "", reader))
+    if (auto advice = advice_on_opt_out(key.parent, *key.member, reader.values, reader.root)) {
+      found.detail = Detail::ignored_opt_out;
+      if (found.edits.empty()) found.hint = *std::move(advice);
+    } else if (!may_hold_credential(*key.member) && holds_anyway(key, "", reader)) {
       found.impact = Impact::minor;
+    }
     return found;
   }
   auto error = about_member(*key.member, key.path(), ": these tenants are not rendered",

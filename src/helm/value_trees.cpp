@@ -9,6 +9,7 @@
 #include <string>
 #include <variant>
 #include <vector>
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
@@ -103,6 +104,12 @@ void overlay(Value& lower, Value upper, Nulls nulls) {
   std::ranges::move(added, std::back_inserter(lower.members));
   lower.source = upper.source;
   lower.text = upper.text;
+}
+
+std::string folded(std::string_view name) {
+  std::string text = lower_case(name);
+  std::erase_if(text, [](char c) { return c == '_' || c == '-'; });
+  return text;
 }
 
 }  // namespace tempo_admission::helm

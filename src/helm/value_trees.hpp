@@ -23,6 +23,10 @@ using yaml::Value;
 // As the `if` of a template decides. A null pointer is false.
 [[nodiscard]] bool is_true(const yaml::Value* value);
 
+// Returns the name in lower case and without separators, so that "per_tenant_overrides" and
+// "perTenantOverrides" compare equal.
+[[nodiscard]] std::string folded(std::string_view name);
+
 [[nodiscard]] inline std::string path_below(std::string_view parent, std::string_view key) {
   return std::string(parent).append(parent.empty() ? "" : ".").append(key);
 }

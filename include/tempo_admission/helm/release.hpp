@@ -35,6 +35,8 @@ struct Release {
   // Keys beside `subchart` that are meant for Tempo, and that nothing in the umbrella chart reads.
   std::vector<std::string> stray_keys = {};
   std::vector<OwnService> own_services = {};
+  // No release refers to these values, and no other file nearby could be their base or overlay.
+  bool is_only_values_file = false;
 };
 
 }  // namespace tempo_admission::helm

@@ -20,6 +20,7 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -91,7 +92,10 @@ bool counts_in_chart(const Diagnostic& what, const CheckOptions& options, tempo:
   // The new chart writes these blocks for components that the old one did not run.
   if (what.code == code::config_changed_default.code)
     return !what.path.starts_with("live_store.") && !what.path.starts_with("block_builder.");
-  return file.is_whole || (runs_chart && what.code == code::config_broken_ring.code);
+  // The memory limit behind a finding about the ballast is known only if no overlay may change it.
+  return file.is_whole ||
+         (runs_chart && is_one_of(what.code, {code::config_broken_ring.code,
+                                              code::manifest_memory_ballast.code}));
 }
 
 // The findings in a chart's tempo.yaml for one version of Tempo.
