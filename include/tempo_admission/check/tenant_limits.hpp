@@ -62,8 +62,9 @@ struct TenantLimits {
   std::map<std::string, Limits> tenants = {};         // what each block sets; "*" is for all others
   Limits omitted = {};                                // every field, for a block that omits it
   std::map<std::string, nlohmann::json> tokens = {};  // the active ones, of each declared tenant
-  // These two are true only if they are certain.
-  bool sends_retry_hints = false;  // to the tenants that have retry_info_enabled
+  // These three are true only if they are certain.
+  bool lacks_persistent_volume = false;  // The local backend loses its traces with the pod.
+  bool sends_retry_hints = false;        // to the tenants that have retry_info_enabled
   bool has_overrides_api = false;
 
   // The limit of a tenant, whether or not it has a block. `omitted` must have the path.

@@ -33,6 +33,17 @@ std::string one_line_of(const nlohmann::json& value) {
   return escape_deceptive(value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
+// The retention in the table would suggest that the traces are safe, so a missing volume gets a
+// note.
+Lines notes_of(const TenantLimits& limits) {
+  Lines notes(limits.notes.begin(), limits.notes.end());
+  if (limits.lacks_persistent_volume)
+    notes.emplace_back(
+        "the traces are on no persistent volume, so replacing the pod deletes them, whatever the "
+        "retention");
+  return notes;
+}
+
 std::string limit_json(const std::string& path, const Limit& limit) {
   TextBuffer out;
   JsonWriter json(out);
@@ -57,7 +68,7 @@ void print_json(const std::vector<TenantLimits>& all, const TenantsCommand& comm
   for (const TenantLimits& one : all) {
     const auto& [file, line, unused] = one.installation.place;
     json.begin_object().text("name", one.installation.name).text("file", file).number("line", line);
-    json.key("notes").raw(one_line_of(one.notes)).begin_list("tenants");
+    json.key("notes").raw(one_line_of(notes_of(one))).begin_list("tenants");
     std::vector<std::pair<const Limit*, std::string>> last(one.omitted.size());
     for (const std::string& name : names_in(one, command)) {
       json.begin_object().text("name", name);
@@ -141,7 +152,7 @@ void print_tables(const TenantLimits& one, const TenantsCommand& command) {
              command.reads_cluster ? "The Tempo that includes " + place
                                    : place + ' ' + one.installation.name,
              command);
-  for (const std::string& note : one.notes) print_item("- ", "note: " + note, command);
+  for (const std::string& note : notes_of(one)) print_item("- ", "note: " + note, command);
   note_if_unlisted(one, command);
   std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
   for (const check::MainLimit& column : check::main_limits) rows[0].emplace_back(column.title);

@@ -7,10 +7,12 @@
 #include <utility>
 #include <vector>
 #include "check/limits/limit_text.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/directories.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -133,6 +135,20 @@ void PossibleConfigs::attribute_to(const tempo::Tenant& block, std::string_view 
 bool PossibleConfigs::sets(std::string_view field) const {
   return !possible_.empty() && std::ranges::all_of(possible_, [&](const Possible& one) {
     return one.config.value(field).is_on();
+  });
+}
+
+bool PossibleConfigs::lacks_persistent_volume() const {
+  const auto& containers = process_.containers;
+  if (!installed_.setup.gaps.empty() || !has_config() || !loads_config_ || containers.empty())
+    return false;
+  return std::ranges::all_of(possible_, [&](const Possible& possible) {
+    const tempo::Setting backend = possible.config.value("storage.trace.backend");
+    const tempo::Setting path = possible.config.value("storage.trace.local.path");
+    return backend.is_known() && backend.text == "local" && path.is_known() &&
+           std::ranges::all_of(containers, [&](const TempoContainer& container) {
+             return tempo::is_lost_with_container(path.text, container);
+           });
   });
 }
 

@@ -43,6 +43,10 @@ class PossibleConfigs {
   // Whether this switch or number of tempo.yaml is above zero in all configurations.
   [[nodiscard]] bool sets(std::string_view field) const;
 
+  // Whether all configurations store the traces in a local directory that no container has on a
+  // persistent volume. It is false if anything about the installation is unknown.
+  [[nodiscard]] bool lacks_persistent_volume() const;
+
  private:
   struct Possible {
     tempo::EffectiveConfig config;

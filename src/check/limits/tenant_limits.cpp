@@ -187,6 +187,7 @@ TenantLimits limits_of_installation(const policy::Policy& policy, const policy::
   for (const Gap& gap : one.setup.gaps) table.notes.insert(gap.reason);
   unknown.are_all |= !configs.does_tempo_run();
   add_shared_limits(configs, unknown, table);
+  table.lacks_persistent_volume = configs.lacks_persistent_volume();
   table.has_overrides_api = configs.sets("overrides.user_configurable_overrides.enabled");
   table.sends_retry_hints = configs.sets("distributor.retry_after_on_resource_exhausted");
   for (const tempo::Tenant& block : configs.overrides().tenants)

@@ -251,3 +251,23 @@ def test_a_side_that_tempo_refuses_is_one_change_with_its_reason(tmp_path, broke
     assert done.stdout.decode().endswith(f"{message} (compose.yaml:2)\n")
     assert (b"[change/not-known]" in done.stdout) == (broken == "new")
     assert "Tempo does not run with these files" in done.stderr.decode()
+
+
+LOCAL = {**BARE, "tempo.yaml": CONFIG.replace("backend: local", "backend: local, local: {path: /var/tempo/blocks}")}
+
+
+@pytest.mark.parametrize(("files", "has_note"), [
+    ({"release.yaml": RELEASE}, True),
+    ({"release.yaml": RELEASE + "    persistence: {enabled: true}\n"}, False),
+    ({"release.yaml": RELEASE + "      storage: {trace: {backend: gcs, gcs: {bucket_name: spans}}}\n"}, False),
+    ({"release.yaml": RELEASE + "  valuesFrom: [{kind: ConfigMap, name: elsewhere}]\n"}, False),
+    ({"values.yaml": "# tempo-admission/chart: tempo@2.2.4\n" + VALUES}, False),
+    ({**LOCAL, "compose.yaml": COMPOSE}, True),
+    ({**LOCAL, "compose.yaml": COMPOSE.replace("volumes: [", "volumes: [./data:/var/tempo/, ")}, False),
+    ({**LOCAL, "compose.yaml": COMPOSE.replace("volumes: [", "volumes: [./shop:/var/tempo/blocks/shop, ")}, False),
+    (LOCAL, False)])
+def test_traces_that_are_certainly_on_no_persistent_volume_get_a_note(tmp_path, files, has_note):
+    for form in ("text", "json"):
+        assert output(tmp_path, files, "--format", form).count("no persistent volume") == has_note
+    assert b"persistent volume" not in run("check", ".", cwd=tmp_path).stdout
+    assert b"persistent volume" not in run("tenants", ".", "--base", ".", cwd=tmp_path).stderr
