@@ -71,6 +71,7 @@ add_room(tempo
     env/env_findings.cpp
     env/env_output.cpp
     env/env_template.cpp
+    env/expansion_syntax.cpp
     field_tree.cpp
     findings/any_version.cpp
     findings/foreign_fields.cpp

@@ -7,11 +7,10 @@
 #include "tempo/env/env_findings.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/expansion_syntax.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
-
-constexpr std::string_view special("$\\\0", 3);  // envsubst drops what follows a zero byte
 
 // Stand-ins are private-use characters: neighbours have different ones.
 constexpr char32_t first_mark = 0xE000;
@@ -84,7 +83,9 @@ std::vector<Output> outputs_of(const EnvTemplate& read, const std::vector<bool>&
 
 ConfigText::ConfigText(std::string_view original, const ConfigSettings& settings, Report& report)
     : original_(original) {
-  if (!settings.expand_env || original.find_first_of(special) == std::string_view::npos) return;
+  if (!settings.expand_env) return;
+  // envsubst drops what follows a zero byte, even if the file has no variable.
+  if (!may_change_when_expanded(original) && original.find('\0') == std::string_view::npos) return;
   auto read = read_env_template(original, *settings.yaml.effort);
   if (!read) {
     text_.emplace();

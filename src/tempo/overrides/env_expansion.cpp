@@ -12,6 +12,7 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/expansion_syntax.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::tempo {
@@ -77,7 +78,7 @@ class Expander {
   Expander(std::string_view text, Effort& effort)
       : effort_(effort),
         references_(text),
-        can_go_on_(text.find_first_of("}\\") != std::string_view::npos) {}
+        can_go_on_(text.find('}') != text.npos || text.find('\\') != text.npos) {}
 
   yaml::Rewritten expand(const GoNode& string, StringRole role) {
     const auto text = string.as_string();
@@ -153,7 +154,7 @@ class Expander {
 }  // namespace
 
 EnvExpansion expand_env(yaml::GoDocument& document, std::string_view text, Effort& effort) {
-  if (text.find_first_of(characters) == std::string_view::npos) return {};
+  if (!may_change_when_expanded(text)) return {};
   const auto nodes = document.document().node_count();
   if (!effort.spend(steps_of(nodes * for_env_node), doing)) return {};
   Expander expander(text, effort);

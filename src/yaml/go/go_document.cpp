@@ -92,10 +92,10 @@ void take_stream(StreamRead& stream, DecodedTree& tree) {
   tree.nodes.resize(tree.written().records.size());
 }
 
-// Escapes, !!binary and what a Rewriter takes away can end in "<<", too.
+// Escapes and !!binary can spell "<<" too. So can a Rewriter, which rewrite_strings() accounts for.
 bool may_hold_merge_text(std::string_view text) {
   return text.find("<<") != text.npos || text.find('\\') != text.npos ||
-         text.find('!') != text.npos || text.find('$') != text.npos;
+         text.find('!') != text.npos;
 }
 
 void add_children(const GoNode& node, std::vector<std::pair<GoNode, StringRole>>& open) {
@@ -386,11 +386,14 @@ void GoDocument::rewrite_strings(std::string_view characters, const Rewriter& re
     if (record == no_record || seen[slot]) continue;
     seen[slot] = true;
     add_children(node, open);
-    if (node.as_string().find_first_of(characters) == std::string_view::npos) continue;
+    const std::string_view string = node.as_string();
+    if (std::ranges::none_of(characters, [&](char c) { return string.find(c) != string.npos; }))
+      continue;
     auto rewritten = rewriter(node, role);
     if (rewritten.is_marked) tree_->nodes[record].is_marked = true;
     if (rewritten.text) changed[record] = std::move(*rewritten.text);
   }
+  if (!changed.empty()) tree_->may_hold_merge_text = true;
   for (auto& [record, text] : changed)
     tree_->set_new_text(record, Rewriting::new_text, std::move(text));
 }

@@ -82,7 +82,7 @@ def test_it_refuses_what_true_and_false_both_refuse_and_warns_if_one_does(policy
 
 def test_a_budget_that_ends_in_the_second_reading_changes_no_verdict(policy):
     others = "".join(f"  t{n}: {{ingestion: {{rate_limit_bytes: 1, burst_size_bytes: 1}}}}\n" for n in range(200))
-    old, new = overrides(GOOD_TENANT + others + "# $\n"), overrides(GOOD_TENANT.replace("15", "16") + "# $\n")
+    old, new = overrides(GOOD_TENANT + others + "# $$\n"), overrides(GOOD_TENANT.replace("15", "16") + "# $$\n")
     refusals = 0
     for steps in range(10_000, 200_000, 10_000):
         literal, auto = (answer(new, "--policy", policy(rules(value, "changes: {immutable: [ingestion]}", steps)), old=old)

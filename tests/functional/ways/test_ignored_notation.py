@@ -101,7 +101,7 @@ def test_a_comment_in_the_neighbour_or_in_a_mounted_file_hides_no_loss(certs, tm
     long, short = Values(is_hashed=True), Values(is_hashed=True, retention=2)
     with GuardedCluster(certs, tmp_path) as cluster:
         cluster.store(commented(START), runtime_of(START), commented(long), commented(short), runtime_of(long))
-        assert "change/loses-traces" in cluster.write(edited(runtime_of(Values()), "overrides: {}", "overrides: {} # $")).refusal
+        assert "change/loses-traces" in cluster.write(edited(runtime_of(Values()), "overrides: {}", "overrides: {} # $$")).refusal
         cluster.store(workload_of("compactor", [], long))
         assert "change/loses-traces" in cluster.write(workload_of("compactor", [], short)).refusal
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/tempo/expansion_syntax.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -49,7 +50,7 @@ tempo::ConfigContents runnable_contents(std::string_view text, tempo::ConfigSett
   tempo::ConfigContents contents = tempo::config_contents(text, settings, others);
   const bool shows_nothing = contents.fields.empty() && contents.placeholders.empty();
   if (!shows_nothing || !settings.expand_env || contents.is_beyond_limits ||
-      text.find_first_of("$\\") == std::string_view::npos)
+      !tempo::may_change_when_expanded(text))
     return contents;
   settings.expand_env = false;
   tempo::ConfigContents literal = tempo::config_contents(text, settings, others);
@@ -109,8 +110,7 @@ void Readings::take(const std::vector<ConfigMapText>& texts) {
   for (const auto& text : texts) {
     limits_.emplace(&text, left_);
     left_.max_bytes -= std::min(text.text().size(), left_.max_bytes);
-    const auto has = [&](char c) { return text.text().find(c) != std::string_view::npos; };
-    depends_on_variables_ = depends_on_variables_ || has('$') || has('\\');
+    depends_on_variables_ = depends_on_variables_ || tempo::may_change_when_expanded(text.text());
   }
 }
 

@@ -1,0 +1,31 @@
+#include "tempo_admission/tempo/expansion_syntax.hpp"
+
+#include <cstddef>
+#include <string_view>
+
+#include "tempo_admission/base/ascii.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+// A tag starts a token, so an exclamation mark directly after a letter is only text.
+bool may_have_yaml_tag(std::string_view text) {
+  for (std::size_t at = text.find('!'); at != std::string_view::npos; at = text.find('!', at + 1))
+    if (at == 0 || !is_letter(text[at - 1])) return true;
+  return false;
+}
+
+}  // namespace
+
+// The expansion acts only on "${", "$$" and backslashes. But Tempo decodes the overrides file
+// before it expands it, so YAML can spell those characters in other ways: with an escape such as
+// "\x24", in base64 under the tag !!binary, or in UTF-16, which puts a zero byte between them. In
+// tempo.yaml, the expansion also drops all that follows a zero byte.
+bool may_change_when_expanded(std::string_view text) {
+  const auto contains = [text](auto part) { return text.find(part) != std::string_view::npos; };
+  if (contains('\\')) return true;
+  return contains('$') &&
+         (contains("${") || contains("$$") || contains('\0') || may_have_yaml_tag(text));
+}
+
+}  // namespace tempo_admission::tempo
