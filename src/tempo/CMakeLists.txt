@@ -114,6 +114,7 @@ add_room(tempo
     overrides/decoded_tenant.cpp
     overrides/overrides.cpp
     overrides/tenant_name.cpp
+    overrides/tenant_order.cpp
     overrides/tenant_reader.cpp
     overrides/tenant_values.cpp
     rules/limit_rules.cpp

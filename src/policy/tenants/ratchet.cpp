@@ -11,7 +11,6 @@ namespace tempo_admission::policy {
 Ratchet::Ratchet(const RatchetView& view) : view_(view) {
   if (!view_.is_on) return;
   if (!view_.is_same_text) {
-    before_ = by_name(view_.before.tenants);
     for (const Diagnostic& old : view_.before.diagnostics)
       stored_findings_.emplace(view_.before.tenant_of(old.tenant), old.code, old.path,
                                old.offending_value);
@@ -45,7 +44,7 @@ bool Ratchet::is_caused_by_version(const Diagnostic& fault, const tempo::Tenant*
 // Tenants that depend on the environment are never old: a default in the reference can bring any.
 bool Ratchet::was_in_stored_file(const Diagnostic& fault) const {
   if (fault.code == code::tenants_wildcard_required.code)
-    return view_.before.tempo_accepts != false && !before_.contains("*");
+    return view_.before.tempo_accepts != false && stored_tenant("*") == nullptr;
   return std::ranges::any_of(view_.before.diagnostics, [&](const Diagnostic& old) {
     return old.code == fault.code && old.path == fault.path && old.tenant == no_tenant;
   });
@@ -55,16 +54,15 @@ bool Ratchet::was_in_stored_file(const Diagnostic& fault) const {
 // field itself, so the field tells.
 bool Ratchet::was_warned_of(const Diagnostic& warning, const tempo::Tenant* tenant) const {
   if (!view_.is_on || !view_.is_same_version || tenant == nullptr) return false;
-  const auto before = before_.find(tenant->name);
-  if (before == before_.end()) return false;
+  const tempo::Tenant* before = stored_tenant(tenant->name);
+  if (before == nullptr) return false;
   if (warning.is_of_some_versions && warning.path.size() > tenant->name.size()) {
     const auto path = std::string_view(warning.path).substr(tenant->name.size() + 1);
-    const tempo::Field* old = before->second->field(path);
+    const tempo::Field* old = before->field(path);
     const tempo::Field* now = tenant->field(path);
     if (old != nullptr && now != nullptr && old->value.value == now->value.value) return true;
   }
-  return stored_findings_.contains(
-      {before->second, warning.code, warning.path, warning.offending_value});
+  return stored_findings_.contains({before, warning.code, warning.path, warning.offending_value});
 }
 
 bool Ratchet::tolerates_again(const Diagnostic& fault) const {
@@ -82,9 +80,16 @@ Ratchet::Sameness Ratchet::sameness_of(const tempo::Tenant* after) const {
   if (!after) return different;
   const auto [known, is_new] = compared_.try_emplace(after, different);
   if (!is_new) return known->second;
-  const auto before = before_.find(after->name);
-  if (before == before_.end() || !has_same_fields(*before->second, *after)) return different;
-  return known->second = is_same_block(*before->second, *after) ? same_text : same_fields;
+  const tempo::Tenant* before = stored_tenant(after->name);
+  if (before == nullptr || !has_same_fields(*before, *after)) return different;
+  return known->second = is_same_block(*before, *after) ? same_text : same_fields;
+}
+
+const tempo::Tenant* Ratchet::stored_tenant(std::string_view name) const {
+  if (view_.is_same_text) return nullptr;
+  if (!stored_tenants_) stored_tenants_ = by_name(view_.before.tenants);
+  const auto found = stored_tenants_->find(name);
+  return found == stored_tenants_->end() ? nullptr : found->second;
 }
 
 }  // namespace tempo_admission::policy

@@ -2,6 +2,7 @@
 // denied for existing findings.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -55,9 +56,12 @@ class Ratchet {
                                           const tempo::Tenant* tenant) const;
   [[nodiscard]] bool was_in_stored_file(const Diagnostic& fault) const;
   [[nodiscard]] Sameness sameness_of(const tempo::Tenant* after) const;
+  // Returns null if the stored file lacks the tenant, or has the same text as the new file.
+  [[nodiscard]] const tempo::Tenant* stored_tenant(std::string_view name) const;
 
   RatchetView view_;
-  TenantsByName before_;
+  // This index is built on first use, because most files have no finding.
+  mutable std::optional<TenantsByName> stored_tenants_;
   std::set<std::pair<std::string_view, std::string_view>> old_faults_;  // code and path
   std::set<FindingInTenant> stored_findings_;
   mutable std::unordered_map<const tempo::Tenant*, Sameness> compared_;

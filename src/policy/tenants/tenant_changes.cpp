@@ -11,6 +11,7 @@
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
+#include "tempo_admission/tempo/tenant_order.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -87,6 +88,7 @@ TenantChange change_of(const std::string& field, const tempo::Field* before,
 
 void append_field_changes(const tempo::Tenant& before, const tempo::Tenant& after,
                           FreeText free_text, std::vector<TenantChange>& changes) {
+  if (std::ranges::equal(before.fields, after.fields, same)) return;
   const TenantFields old_fields(before);
   const TenantFields new_fields(after);
   const auto first = changes.size();
@@ -106,6 +108,15 @@ void append_field_changes(const tempo::Tenant& before, const tempo::Tenant& afte
   if (changes.size() == first) return;
   const auto name = recorded_name(after.name);
   for (auto i = first; i < changes.size(); ++i) changes[i].tenant = name;
+}
+
+// Returns whether both files list the same tenants in the same order, and each of them only once.
+bool have_same_unique_names(const std::vector<tempo::Tenant>& before,
+                            const std::vector<tempo::Tenant>& after) {
+  if (!std::ranges::equal(before, after, {}, &tempo::Tenant::name, &tempo::Tenant::name))
+    return false;
+  const auto sorted = tempo::sorted_by_name(after);
+  return std::ranges::adjacent_find(sorted, {}, &tempo::Tenant::name) == sorted.end();
 }
 
 }  // namespace
@@ -138,10 +149,15 @@ TenantsByName by_name(const std::vector<tempo::Tenant>& tenants) {
 
 std::vector<TenantPair> pair_tenants(const std::vector<tempo::Tenant>& before,
                                      const std::vector<tempo::Tenant>& after) {
-  const auto old_ones = by_name(before);
-  const auto new_ones = by_name(after);
   std::vector<TenantPair> pairs;
   pairs.reserve(after.size());
+  // Most edits add and remove no tenant, and so need no index.
+  if (have_same_unique_names(before, after)) {
+    for (std::size_t i = 0; i < after.size(); ++i) pairs.push_back({&before[i], &after[i]});
+    return pairs;
+  }
+  const auto old_ones = by_name(before);
+  const auto new_ones = by_name(after);
   const bool any_twice = new_ones.size() < after.size();
   for (const auto& tenant : after) {
     if (any_twice && new_ones.at(tenant.name) != &tenant) continue;

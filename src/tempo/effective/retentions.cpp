@@ -2,7 +2,6 @@
 // in tempodb/retention.go of Tempo.
 #include "tempo_admission/tempo/retentions.hpp"
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -13,6 +12,7 @@
 #include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/tempo/tenant_order.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
@@ -100,14 +100,12 @@ void EffectiveConfig::add_blocks(Retentions& all) const {
     all.more_blocks = {.text = path.text + why, .missing = why};
   if (sources_.overrides == nullptr) return;
   all.blocks.reserve(sources_.overrides->tenants.size());
-  for (const Tenant& tenant : sources_.overrides->tenants)
-    all.blocks.push_back({.tenant = tenant.name,
-                          .position = tenant.position,
+  for (const Tenant* tenant : sorted_by_name(sources_.overrides->tenants))
+    all.blocks.push_back({.tenant = tenant->name,
+                          .position = tenant->position,
                           .retention = retention_of_block(
-                              from_block(tenant, "compaction.block_retention"),
-                              from_block(tenant, "compaction.compaction_disabled"), version())});
-  if (!std::ranges::is_sorted(all.blocks, {}, &TenantBlock::tenant))
-    std::ranges::sort(all.blocks, {}, &TenantBlock::tenant);
+                              from_block(*tenant, "compaction.block_retention"),
+                              from_block(*tenant, "compaction.compaction_disabled"), version())});
 }
 
 Retentions EffectiveConfig::retentions() const {

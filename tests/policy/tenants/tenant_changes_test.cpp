@@ -2,6 +2,9 @@
 
 #include <gmock/gmock.h>
 
+#include <algorithm>
+#include <random>
+
 namespace tempo_admission::policy {
 namespace {
 
@@ -30,6 +33,23 @@ TEST(TenantChanges, AreNoneWhereOnlyTheWritingDiffers) {
 TEST(TenantChanges, NameTenantsThatComeAndGo) {
   EXPECT_THAT(changes("overrides: {a: {}, b: {}}", "overrides: {c: {}, b: {}}"),
               testing::ElementsAre("+c  >", "-a  >"));
+}
+
+TEST(TenantPairs, HaveOnlyTheFirstEntryOfEachNameIfNoNameChanges) {
+  std::mt19937 random(1);
+  for (int round = 0; round < 200; ++round) {
+    std::vector<tempo::Tenant> before(random() % 12);
+    for (tempo::Tenant& tenant : before) tenant.name = std::to_string(random() % 30);
+    const std::vector<tempo::Tenant> after = before;
+    std::vector<std::pair<const tempo::Tenant*, const tempo::Tenant*>> expected;
+    for (std::size_t i = 0; i < after.size(); ++i)
+      if (&*std::ranges::find(after, after[i].name, &tempo::Tenant::name) == &after[i])
+        expected.emplace_back(&before[i], &after[i]);
+    decltype(expected) pairs;
+    for (const TenantPair& pair : pair_tenants(before, after))
+      pairs.emplace_back(pair.before, pair.after);
+    EXPECT_EQ(pairs, expected) << "round " << round;
+  }
 }
 
 TEST(TenantChanges, NameFieldsWithOldAndNewValue) {
