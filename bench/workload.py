@@ -2,7 +2,7 @@
 """What is measured, as files: bench/workload.py DIRECTORY
 
 Two AdmissionReviews as an API server sent them (bench/reviews), one of a ConfigMap of 1,000 tenants (150 KB), one
-of an update to it, and overrides files of 1 to 10,000 tenants (1 MiB).
+of an update to it, two more of such an update with a filter in one tenant, and overrides files of 1 to 10,000 tenants (1 MiB).
 """
 import base64
 import json
@@ -14,6 +14,8 @@ RECORDED = pathlib.Path(__file__).parent / "reviews"
 SERVICES = ("gossip-ring", "distributor")
 CONFIG_MAP = "configmap-1000-tenants"
 UPDATE = "update-1000-tenants"
+# The everyday edit, by the regular expression of a filter in its last tenant.
+EDITS = {"edit-1000-tenants": "/health", "edit-with-dollar-sign": "/health$"}
 TENANTS = (1, 20, 100, 1000, 5000, 10_000)  # 20 are 2 KiB, 10,000 are 1 MiB
 
 SMALL_TENANT = """\
@@ -25,6 +27,20 @@ SMALL_TENANT = """\
 USUAL_TENANT = SMALL_TENANT + """\
     compaction:
       block_retention: 336h
+"""
+
+
+FILTER = """\
+    metrics_generator:
+      processors: [span-metrics]
+      processor:
+        span_metrics:
+          filter_policies:
+          - exclude:
+              match_type: regex
+              attributes:
+              - key: span.http.route
+                value: {}
 """
 
 
@@ -84,6 +100,9 @@ def write(directory):
     (directory / f"{CONFIG_MAP}.json").write_text(json.dumps(review, separators=(",", ":")))
     update = update_review(overrides(1000, USUAL_TENANT))
     (directory / f"{UPDATE}.json").write_text(json.dumps(update, separators=(",", ":")))
+    for name, expression in EDITS.items():
+        edit = update_review(overrides(1000, USUAL_TENANT) + FILTER.format(expression))
+        (directory / f"{name}.json").write_text(json.dumps(edit, separators=(",", ":")))
     (directory / f"{CONFIG_MAP}.yaml").write_text(overrides(1000, USUAL_TENANT))
     for tenants in TENANTS:
         (directory / f"tenants-{tenants}.yaml").write_text(overrides(tenants, SMALL_TENANT))

@@ -2,6 +2,7 @@
 //   pure_path admit REVIEW.json COUNT            decode, decide, encode under the built-in policy
 //   pure_path answer REVIEW.json COUNT [POLICY]  the same, and a denial counts as success
 //   pure_path reading REVIEW.json COUNT POLICY   the same, with the ConfigMaps beside the review
+//   pure_path write REVIEW.json COUNT POLICY     both phases, which must allow the write
 //   pure_path judge OVERRIDES.yaml COUNT         an overrides file alone
 //   pure_path config TEMPO.yaml COUNT            a tempo.yaml alone
 //   pure_path libyaml FILE.yaml COUNT            libyaml's events of it, and nothing of ours
@@ -64,6 +65,16 @@ bool answer(const policy::Policy& policy, const bench::Input& review, int count)
   return answered;
 }
 
+bool admit_in_both_phases(const policy::Policy& policy, const bench::Input& review, int count) {
+  admission::Admitter admitter;
+  bool allowed = true;
+  for (int i = 0; i < count; ++i)
+    for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate})
+      allowed &= admitter.admit(policy, phase, review.json(), nullptr, std::chrono::sys_seconds())
+                     .decision.allowed;
+  return allowed;
+}
+
 // Both calls, as a server that reads ConfigMaps makes them.
 bool answer_reading(const policy::Policy& policy, const bench::Input& review, int count) {
   admission::Admitter admitter;
@@ -86,6 +97,7 @@ bool run(std::string_view what, const bench::Input& input, int count, const char
   if (what == "libyaml") return libyaml(input, count);
   if (what == "admit") return admit(input, count);
   const auto policy = policy_file ? policy_of(policy_file) : bench::default_policy();
+  if (what == "write") return admit_in_both_phases(policy, input, count);
   return what == "reading" ? answer_reading(policy, input, count) : answer(policy, input, count);
 }
 
@@ -94,7 +106,8 @@ bool run(std::string_view what, const bench::Input& input, int count, const char
 int main(int argc, char** argv) {
   if (argc != 4 && argc != 5)
     return std::fputs(
-               "usage: pure_path admit|answer|reading|judge|config|libyaml FILE COUNT [POLICY]\n",
+               "usage: pure_path admit|answer|reading|write|judge|config|libyaml FILE COUNT "
+               "[POLICY]\n",
                stderr),
            EXIT_FAILURE;
   const bench::Input input(argv[2]);

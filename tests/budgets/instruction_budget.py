@@ -10,6 +10,7 @@ from counting import instructions
 
 HERE = pathlib.Path(__file__).resolve().parent
 BUDGETS = HERE / "instructions.toml"
+README_POLICY = HERE.parent.parent / "bench" / "opa" / "values.yaml"
 HEAD_ROOM = 1.10
 sys.path.insert(0, str(HERE.parent.parent / "bench"))
 import workload  # noqa: E402
@@ -17,11 +18,13 @@ import workload  # noqa: E402
 
 def instructions_each(pure_path, name):
     """Of one admission once memory is warm: what more admissions cost more, start and load cancel out."""
-    few, many = (2, 4) if name in (workload.CONFIG_MAP, workload.UPDATE) else (10, 110)
+    few, many = (2, 4) if name in (workload.CONFIG_MAP, workload.UPDATE, *workload.EDITS) else (10, 110)
     with tempfile.TemporaryDirectory() as directory:
         workload.write(directory)
         review = f"{directory}/{name}.json"
-        return (instructions(pure_path, "admit", review, many) - instructions(pure_path, "admit", review, few)) // (many - few)
+        mode, policy = ("write", [README_POLICY]) if name in workload.EDITS else ("admit", [])
+        of_few, of_many = (instructions(pure_path, mode, review, count, *policy) for count in (few, many))
+        return (of_many - of_few) // (many - few)
 
 
 def set_budget(name, counted):

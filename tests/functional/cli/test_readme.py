@@ -73,6 +73,10 @@ def test_the_first_policy_is_that_of_the_readme():
     assert block("yaml") in (ROOT / "docs/install.md").read_text()
 
 
+def test_the_budgets_and_the_benchmark_use_the_policy_of_the_readme():
+    assert yaml.safe_load((ROOT / "bench/opa/values.yaml").read_text())["policy"] == yaml.safe_load(block("yaml"))["policy"]
+
+
 def test_the_readme_shows_what_check_prints_for_the_example():
     command, shown = re.search(r"```\n\$ tempo-admission (check \S+)\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL).groups()
     result = run(*command.split(), cwd=ROOT)
