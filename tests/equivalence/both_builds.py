@@ -10,6 +10,8 @@ DIFFERENT = 99
 ARGUMENTS = sys.argv[1:]
 # Other commands name the build, or change files or a cluster.
 IS_REPEATABLE = ARGUMENTS[:1] in (["check"], ["review"], ["tenants"], ["policy"]) and not any(one.startswith("--fix") for one in ARGUMENTS)
+# A pipe that is named as a file can be read only once, and captured output would no longer go to a terminal.
+USES_OWN_STREAMS = sys.stdout.isatty() or any(one.startswith("/dev/fd/") for one in ARGUMENTS)
 
 
 def outcome(program, given):
@@ -18,7 +20,7 @@ def outcome(program, given):
 
 
 def main():
-    if not IS_REPEATABLE:
+    if USES_OWN_STREAMS or not IS_REPEATABLE:
         os.execv(os.environ["NEW"], [os.environ["NEW"], *ARGUMENTS])
     reads_input = ARGUMENTS[0] == "review" or any(one == "-" or one.endswith("=-") for one in ARGUMENTS)
     given = sys.stdin.buffer.read() if reads_input else b""
