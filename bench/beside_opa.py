@@ -42,8 +42,9 @@ def service(**metadata: dict[str, str]) -> Review:
     return review
 
 
-def edit(tenants: int, rate: int = 15_000_000) -> Review:
-    review: Review = workload.update_review(workload.overrides(tenants, workload.USUAL_TENANT))
+def edit(tenants: int, rate: int = 15_000_000, filter_regex: str = "") -> Review:
+    last_filter = workload.FILTER.format(filter_regex) if filter_regex else ""
+    review: Review = workload.update_review(workload.overrides(tenants, workload.USUAL_TENANT) + last_filter)
     data = review["request"]["object"]["data"]
     data["overrides.yaml"] = data["overrides.yaml"].replace("15000000", str(rate), 1)
     return review
@@ -107,10 +108,10 @@ def cpu_microseconds(server: Server, paths: tuple[str, ...], review: Review, dir
 def print_comparison(name: str, review: Review, ours: Server, opa: Server, directory: Path) -> None:
     pairs = [(cpu_microseconds(ours, OUR_PATHS, review, directory), cpu_microseconds(opa, OPA_PATHS, review, directory))
              for _ in range(RUNS)]
-    ratios = [of_opa / of_ours for of_ours, of_opa in pairs]
+    ratios = [of_ours / of_opa for of_ours, of_opa in pairs]
     of_ours, of_opa = (statistics.median(column) for column in zip(*pairs, strict=True))
     print(f"{name}: CPU of ours {of_ours:,.0f} us, of OPA {of_opa:,.0f} us, "
-          f"ratio {statistics.median(ratios):.2f} ({min(ratios):.2f}..{max(ratios):.2f}); "
+          f"ours over OPA's {statistics.median(ratios):.2f} ({min(ratios):.2f}..{max(ratios):.2f}); "
           f"peak memory so far {ours.memory_mib('VmHWM'):.0f} and {opa.memory_mib('VmHWM'):.0f} MiB", flush=True)
 
 
@@ -124,7 +125,14 @@ def main(build: str, opa_program: str) -> None:
             ours.wait_for_answer(encoded(service()))
             opa.wait_for_answer(encoded(service()), *OPA_PATHS)
             require_same_verdicts(ours, opa)
-            for title, review in ("a Service", service()), ("1 of 20 tenants", edit(20)), ("1 of 1,000 tenants", edit(1000)):
+            writes = {
+                "a Service": service(),
+                "1 of 20 tenants": edit(20),
+                "1 of 1,000 tenants": edit(1000),
+                "1 of 1,000 tenants, with a $": edit(1000, filter_regex="/health$"),
+                "1 of 1,000 tenants, with a variable": edit(1000, filter_regex="${HEALTH_ROUTE}"),
+            }
+            for title, review in writes.items():
                 print_comparison(title, review, ours, opa, Path(directory))
 
 
