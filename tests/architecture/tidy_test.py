@@ -75,7 +75,8 @@ class InProject(InFolder):
 
     def setUp(self):
         super().setUp()
-        self.write(".clang-tidy", CONFIGURATION)
+        # IgnoreHeaders matches any part of a path, so the random name of this folder could hide the planted include.
+        self.write(".clang-tidy", re.sub(r"(?m)^  misc-include-cleaner.IgnoreHeaders: >-\n.*\n", "", CONFIGURATION))
         self.write("cmake/build_settings.cmake", "")
         self.write("system/standard_names", STANDARD_NAMES)
         self.install_tool("19.1")
