@@ -131,6 +131,22 @@ def test_a_first_wildcard_entry_is_no_throttle(certs, tmp_path, cap, shares_conf
     assert ("lower the default rate" in answer.refusal) == (rate < 8 and not is_old_violation)
 
 
+@pytest.mark.parametrize("cap", RETENTION_CAPS)
+def test_a_refused_wildcard_can_be_replaced_by_a_lower_default_or_restored_by_a_rollback(certs, tmp_path, cap):
+    def config(rate):
+        return config_map({"tempo.yaml": tempo_yaml(defaults=entry({RATE: rate, RETENTION: "1200h"}))}, RELEASE, named("quay-config"))
+
+    without_entry = tenants({}, RELEASE, named("quay-runtime"))
+    with_wildcard = tenants({"*": entry({RATE: 7, BURST: 2, RETENTION: "1200h"})}, RELEASE, named("quay-runtime"))
+    with guarded(certs, tmp_path, RETENTION_CAPS[cap]) as cluster:
+        cluster.store(config(8), without_entry)
+        assert not cluster.write(with_wildcard).is_allowed
+        assert cluster.write(config(7)).is_allowed, "the advice of the refusal works"
+        cluster.store(config(8), with_wildcard)
+        assert cluster.write(without_entry).is_allowed
+        assert cluster.write(with_wildcard).is_allowed, "the rollback passes"
+
+
 def release_without_series(has_api, default_series=1, mistake=""):
     api = {"enabled": has_api, "client": {"backend": "gcs", "gcs": {"bucket_name": "limits"}}}
     return config_map({"tempo.yaml": tempo_yaml(user_configurable_overrides=api, defaults=entry({SERIES: default_series})) + mistake,
