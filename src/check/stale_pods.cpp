@@ -78,7 +78,7 @@ void StoredObjects::note_not_restarted(const discovery::Installation& one, Names
     const std::string file = file_of_text(reader.place.file);
     const Kept& workload = objects[file];
     const bool is_behind = workload.rolled && *workload.rolled < updated.at(config->key);
-    if (is_behind && reader.process.replicas != 0 &&
+    if (is_behind && !reader.process.is_scaled_to_zero() &&
         (!holds_tenants || workload.has_chart_checksum))
       note_for_object(reader.place, not_restarted(config->object, file, options_.tempo.kubectl),
                       objects);
@@ -97,7 +97,7 @@ void StoredObjects::trust_ready_pods(const discovery::Installation& tempo, Names
     const Kept& workload = objects[file_of_text(reader.place.file)];
     const bool is_behind =
         updated.contains(config->key) && workload.rolled < updated.at(config->key);
-    return reader.process.replicas == 0 || (workload.runs_its_template && !is_behind);
+    return reader.process.is_scaled_to_zero() || (workload.runs_its_template && !is_behind);
   };
   if (!std::ranges::all_of(tempo.readers, runs_with_file)) return;
   auto& results = stored_.report.results;

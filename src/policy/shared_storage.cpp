@@ -53,7 +53,7 @@ bool names_known_bucket(const RetentionAndStorage& state) {
 bool has_pod_that_deletes(const Model& model, Setup setup) {
   if (setup.containers.empty()) return true;
   std::erase_if(setup.containers,
-                [](const TempoContainer& container) { return container.replicas == 0; });
+                [](const TempoContainer& container) { return container.is_scaled_to_zero(); });
   // Only tempo.yaml matters here, so the other files need not be parsed.
   std::erase_if(setup.texts, [](const Text& text) { return text.format != TextFormat::config; });
   return !setup.containers.empty() && parse_as_running(model, setup).deletes_traces();

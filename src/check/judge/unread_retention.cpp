@@ -20,7 +20,7 @@ namespace tempo_admission::check {
 std::optional<Diagnostic> unread_retention(const policy::Policy& policy, const policy::Terms& terms,
                                            const policy::Setup& setup, std::string_view config,
                                            const TempoContainer& container) {
-  if (terms.upgraded_from || container.replicas == 0 ||
+  if (terms.upgraded_from || container.is_scaled_to_zero() ||
       config.find("backend_worker") == std::string_view::npos)
     return std::nullopt;
   const auto chosen = policy::config_versions(policy, setup, terms).front();

@@ -134,7 +134,7 @@ class PortCheck {
       return address_of(listener, reading_.version()).is_loopback();
     };
     const auto receives_alone = [&](const TempoContainer& container) {
-      return container.is_alone && container.replicas != 0 &&
+      return container.is_alone && !container.is_scaled_to_zero() &&
              runs(container, "distributor", reading_);
     };
     return receivers.is_whole && !receivers.reads_kafka &&
@@ -291,7 +291,7 @@ class PortCheck {
              !exposed_.contains(one.default_port);
     };
     const auto has_own_pod = [&](const TempoContainer& one) {
-      return one.is_alone && target_of(one, reading_) == "distributor" && one.replicas != 0;
+      return one.is_alone && target_of(one, reading_) == "distributor" && !one.is_scaled_to_zero();
     };
     if (!receivers.is_whole || receivers.listeners.empty() ||
         exposed_.contains(default_otlp_http_port) ||

@@ -133,7 +133,7 @@ void check_builder_has_partitions(const StartReport& report) {
   constexpr std::string_view per_instance = "block_builder.partitions_per_instance";
   const auto& reading = report.reading();
   const auto is_builder = [&](const TempoContainer& container) {
-    return target_of(container, reading) == "block-builder" && container.replicas != 0;
+    return target_of(container, reading) == "block-builder" && !container.is_scaled_to_zero();
   };
   const auto assigned = reading.node("block_builder.assigned_partitions");
   if (reading.version() < Version::v2_10 || reading.number(per_instance).value_or(1) > 0 ||
