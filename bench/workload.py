@@ -14,7 +14,7 @@ RECORDED = pathlib.Path(__file__).parent / "reviews"
 SERVICES = ("gossip-ring", "distributor")
 CONFIG_MAP = "configmap-1000-tenants"
 UPDATE = "update-1000-tenants"
-# The everyday edit, by the regular expression of a filter in its last tenant.
+# Each of these reviews edits one tenant. The value is the regular expression of a filter in the last tenant.
 EDITS = {"edit-1000-tenants": "/health", "edit-with-dollar-sign": "/health$"}
 TENANTS = (1, 20, 100, 1000, 5000, 10_000)  # 20 are 2 KiB, 10,000 are 1 MiB
 

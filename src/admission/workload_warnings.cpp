@@ -174,7 +174,8 @@ class ReleaseWarnings {
     // The new file may have caused an outage, which is worth the risk of repeating a warning.
     if (rolls_for_new_file() && find_finding(finding.code)->may_disrupt) return true;
 
-    // Any update replaces the running pods, which may still use the directories of an earlier file.
+    // The running pods may have started with an earlier tempo.yaml, whose directories were
+    // writable. So any update can cause the outage, even if both verdicts have the finding.
     if (finding.detail == Detail::cannot_make_directory)
       return !is_disproved_by_ready_pods(finding);
 

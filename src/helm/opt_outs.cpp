@@ -23,24 +23,25 @@ bool names_usage_reports(const std::string& folded_key) {
          is_one_of(folded_key, {"analytics", "reporting", "telemetry"});
 }
 
+// Returns whether the block, or any block below it, has `enabled: true`.
 bool has_enabled_switch(const Value& block) {
   return is_true(find_member(block, "enabled")) ||
          std::ranges::any_of(block.members, has_enabled_switch, &Member::value);
 }
 
-// The chart `tempo` turns a protocol on by listing it, and tempo-distributed has a switch for each.
-// An empty `folded_protocol` stands for any protocol of the receiver.
+// In the chart `tempo`, a receiver or protocol is on if the values list it. In tempo-distributed,
+// it is on if it has `enabled: true`. An empty `folded_protocol` stands for any protocol.
 bool is_receiver_on(const Value& receiver, std::string_view folded_protocol,
                     const ChartValues& values) {
-  const bool is_listed_to_enable = is_single_binary_chart(values);
+  const bool is_on_if_listed = is_single_binary_chart(values);
   const auto is_on = [&](const Member& protocol) {
     return (folded_protocol.empty() || folded(protocol.key) == folded_protocol) &&
-           (is_listed_to_enable || has_enabled_switch(protocol.value));
+           (is_on_if_listed || has_enabled_switch(protocol.value));
   };
   if (const Value* protocols = find_member(receiver, "protocols"))
     return std::ranges::any_of(protocols->members, is_on);
   if (!folded_protocol.empty()) return std::ranges::any_of(receiver.members, is_on);
-  return is_listed_to_enable ? !is_null(receiver) : has_enabled_switch(receiver);
+  return is_on_if_listed ? !is_null(receiver) : has_enabled_switch(receiver);
 }
 
 // The key is either a receiver, such as `jaeger`, or a protocol directly below one.

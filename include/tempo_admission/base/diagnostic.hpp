@@ -88,7 +88,7 @@ enum class Detail : std::uint8_t {
   lacks_receivers,         // other pods reach no receiver of a distributor
   lists_supported_fields,  // no known name is near
   cannot_make_directory,   // Tempo exits, because its user may not create a directory in the image
-  fails_to_start,          // the container exits at once for another reason that is only a warning
+  fails_to_start,          // the container cannot start, as when its command is a flag
   ignored_opt_out,         // an unread key is meant to turn off a feature that stays on
   escapes_disabled_compaction  // a tenant loses `compaction_disabled` of the defaults
 };
@@ -99,8 +99,9 @@ enum class Detail : std::uint8_t {
          detail == Detail::probes_mutual_tls;
 }
 
-// Unlike a probe that must fail, these cases never cause a refusal, and do not affect whether a
-// namespace is ready to be enforced.
+// Returns whether a warning says that Tempo's container cannot start. Unlike a probe that must
+// fail, such a warning never causes a refusal, and does not affect whether a namespace is ready to
+// be enforced.
 [[nodiscard]] constexpr bool is_warning_of_failed_start(Detail detail) {
   return detail == Detail::cannot_make_directory || detail == Detail::fails_to_start;
 }

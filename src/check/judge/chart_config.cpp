@@ -92,7 +92,8 @@ bool counts_in_chart(const Diagnostic& what, const CheckOptions& options, tempo:
   // The new chart writes these blocks for components that the old one did not run.
   if (what.code == code::config_changed_default.code)
     return !what.path.starts_with("live_store.") && !what.path.starts_with("block_builder.");
-  // The memory limit behind a finding about the ballast is known only if no overlay may change it.
+  // The ballast is reported only if no other values can change the memory limit, so that finding
+  // counts too.
   return file.is_whole ||
          (runs_chart && is_one_of(what.code, {code::config_broken_ring.code,
                                               code::manifest_memory_ballast.code}));

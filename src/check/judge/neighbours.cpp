@@ -33,7 +33,7 @@ std::string loss_of(AddressUse use) {
   return use == AddressUse::query ? "every query fails" : "no trace arrives";
 }
 
-// Returns a finding about a client that certainly fails, unless the Tempo is scaled to zero anyway.
+// Returns a finding about a client that certainly fails. It is an outage unless Tempo has no pods.
 Diagnostic failing_client(const FindingInfo& info, const ServiceEndpoint& endpoint,
                           std::string message, std::string hint) {
   Diagnostic problem = diagnostic(info, {}, std::move(message), std::move(hint));

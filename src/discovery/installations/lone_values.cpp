@@ -18,7 +18,8 @@ namespace {
 
 using Directories = std::multiset<std::string_view>;
 
-// A base with only a few settings is not recognized as Tempo's values, so its keys count too.
+// The search does not recognize a values file with only one or two settings as Tempo's. Such a file
+// may still be the base of another, so a typical top-level key is enough here.
 bool may_be_values_for_tempo(const FileFacts& facts) {
   const auto is_key_of_charts = [](std::string_view key) {
     return is_one_of(key, {"ingester", "tempo", "tempo-distributed"});

@@ -1,4 +1,4 @@
-// Tells a values file that stands alone from one that may be a layer of several.
+// Decides whether a values file stands alone, or may be merged with other values files.
 #pragma once
 
 #include <vector>
