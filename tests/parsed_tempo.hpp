@@ -30,7 +30,7 @@ struct ParsedTempo {
 
   [[nodiscard]] tempo::ConfigSources sources() const {
     return {.version = process.version,
-            .layers = {layer_of(config)},
+            .layers = {make_config_layer(config)},
             .containers = containers,
             .overrides = &overrides};
   }

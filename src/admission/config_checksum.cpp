@@ -134,17 +134,19 @@ std::string data_as_helms_yaml(const kube::Object& config_map) {
 }
 
 std::string_view checksum_annotation_of(const kube::Object& pod) {
-  for (const std::string_view name : {policy::chart_checksum, policy::operator_checksum})
+  for (const std::string_view name :
+       {policy::chart_checksum_annotation, policy::operator_checksum_annotation})
     if (pod.annotations().contains(name)) return name;
   return {};
 }
 
 }  // namespace
 
-ChecksumChange checksum_change_in(const kube::AdmissionRequest& request) {
-  const std::string_view annotation = checksum_annotation_of(kube::Object(pod_of(request.object)));
+ChecksumChange read_checksum_change(const kube::AdmissionRequest& request) {
+  const std::string_view annotation =
+      checksum_annotation_of(kube::Object(pod_template_of(request.object)));
   const auto value_in = [&](const kube::Object& workload) {
-    return kube::Object(pod_of(workload)).annotations().find(annotation).value_or("");
+    return kube::Object(pod_template_of(workload)).annotations().find(annotation).value_or("");
   };
   return {.annotation = annotation,
           .before = value_in(request.old_object),
@@ -152,11 +154,12 @@ ChecksumChange checksum_change_in(const kube::AdmissionRequest& request) {
 }
 
 // Returns every checksum that pods may have in `annotation` if they were made for this ConfigMap.
-std::vector<std::string> checksums_of(const kube::Object& config_map, std::string_view annotation) {
+std::vector<std::string> compute_possible_checksums(const kube::Object& config_map,
+                                                    std::string_view annotation) {
   const auto config = config_map.data().find("tempo.yaml");
   if (!config) return {};
   // The operator hashes tempo.yaml alone. Source: its internal/manifests/config/configmap.go.
-  if (annotation == policy::operator_checksum) return {crypto::sha256_hex(*config)};
+  if (annotation == policy::operator_checksum_annotation) return {crypto::sha256_hex(*config)};
   std::vector<std::string> texts{data_as_helms_yaml(config_map)};
   const auto* const layout = std::ranges::find_if(chart_layouts, [&](const ChartLayout& candidate) {
     return config_map.data().contains(candidate.first_key);

@@ -19,12 +19,12 @@ struct ChecksumChange {
   std::string_view after;
 };
 
-[[nodiscard]] ChecksumChange checksum_change_in(const kube::AdmissionRequest& request);
+[[nodiscard]] ChecksumChange read_checksum_change(const kube::AdmissionRequest& request);
 
 // Returns the checksums that pods may have in `annotation` if they were made for this ConfigMap.
 // There are several candidates: a chart hashes the YAML text of the ConfigMap, and the API server
 // does not keep the layout of that text.
-[[nodiscard]] std::vector<std::string> checksums_of(const kube::Object& config_map,
-                                                    std::string_view annotation);
+[[nodiscard]] std::vector<std::string> compute_possible_checksums(const kube::Object& config_map,
+                                                                  std::string_view annotation);
 
 }  // namespace tempo_admission::admission

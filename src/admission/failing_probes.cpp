@@ -35,20 +35,21 @@ bool replaces_healthy_pods(const kube::AdmissionRequest& request) {
 
 void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
                            MountedVerdict& new_verdict) {
-  const auto finding = std::ranges::find_if(new_verdict.nonfatal, is_failing_probe);
-  if (finding == new_verdict.nonfatal.end() || !new_verdict.stop_tempo.empty() ||
+  const auto finding = std::ranges::find_if(new_verdict.nonfatal_findings, is_failing_probe);
+  if (finding == new_verdict.nonfatal_findings.end() || !new_verdict.fatal_findings.empty() ||
       !replaces_healthy_pods(rollout.request))
     return;
   // If pods with such a probe have got ready on this very file, something unseen answers it.
-  const bool breaks_stored_workload = std::ranges::any_of(old_verdict.nonfatal, is_failing_probe);
-  const auto config_map = files.read(finding->config_map);
+  const bool breaks_stored_workload =
+      std::ranges::any_of(old_verdict.nonfatal_findings, is_failing_probe);
+  const auto config_map = files.read_config_map(finding->config_map);
   if (breaks_stored_workload && config_map &&
-      has_rolled_with(*config_map, rollout.request.old_object))
+      config_map_predates_pods(*config_map, rollout.request.old_object))
     return;
 
   Diagnostic problem =
       diagnostic(code::config_closed_port, Position(),
-                 "with " + finding->place() + ", " + std::string(finding->meaning),
+                 "with " + finding->format_location() + ", " + std::string(finding->description),
                  std::string(policy::advice_for(finding->detail)) + ", and upgrade again");
   start_hint_with(
       problem,
@@ -57,8 +58,8 @@ void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedV
           : "roll back, since Helm may have changed the Services already");
   end_hint_with(problem, "a workload that was applied before its ConfigMap passes on a retry");
   problem.severity = Severity::error;
-  rollout.add(pod_field, std::move(problem), {policy::Evidence::workload});
-  std::erase_if(new_verdict.nonfatal, is_failing_probe);
+  rollout.add(pod_template_field, std::move(problem), {policy::Evidence::workload});
+  std::erase_if(new_verdict.nonfatal_findings, is_failing_probe);
 }
 
 }  // namespace tempo_admission::admission

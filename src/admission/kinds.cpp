@@ -37,7 +37,7 @@ Kind kind_of(const kube::AdmissionRequest& request) {
 std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Question& question) {
   // A policy can give each namespace its own mode.
   const policy::Policy& namespace_policy = in_namespace(policy, question);
-  const auto rule = policy::rollout_rule_for(namespace_policy, question);
+  const auto rule = policy::find_rollout_rule(namespace_policy, question);
   if (!rule || only_serves_deletion(question.request)) return std::nullopt;
   return Rollout{.policy = namespace_policy, .question = question, .rule = *rule};
 }
@@ -58,7 +58,7 @@ std::vector<std::string> wanted_files(const policy::Policy& policy,
   if (kind_of(question.request) != Kind::workload)
     return policy::wanted_config_maps(policy, question.request);
   const auto rollout = rollout_of(policy, question);
-  return rollout ? config_maps_of_workload(*rollout) : std::vector<std::string>();
+  return rollout ? list_workload_config_maps(*rollout) : std::vector<std::string>();
 }
 
 policy::Decision decide_by_kind(const policy::Policy& policy, const policy::Question& question) {
@@ -93,7 +93,7 @@ std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
 
 policy::Decision decide_any_kind(const policy::Policy& policy, const policy::Question& question) {
   if (question.fetched.config_maps.empty()) return decide_by_kind(policy, question);
-  return decide_by_kind(with_owner_confirmations(policy, question), question);
+  return decide_by_kind(apply_owner_confirmations(policy, question), question);
 }
 
 }  // namespace tempo_admission::admission

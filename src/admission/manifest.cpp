@@ -45,7 +45,7 @@ enum class StringEncoding : std::uint8_t { plain, base64 };
 // Copies fields of an object into a manifest, until the size limits in `form` are exceeded.
 class Copier {
  public:
-  explicit Copier(const ManifestForm& form) : form_(form) {}
+  explicit Copier(const ManifestOptions& form) : form_(form) {}
 
   // Copies the field at a path such as "spec.replicas" to the same path in the manifest.
   void copy(JsonValue object, std::string_view path, Json& manifest) {
@@ -62,19 +62,19 @@ class Copier {
 
   // Charges the cost of parsing the manifest to `effort`, and returns false if the budget runs out.
   // The cost is estimated from the size. But a long string may hold YAML whose aliases expand to
-  // much more, so pay_for_reading() parses the long strings to measure their cost.
+  // much more, so charge_for_parsing() parses the long strings to measure their cost.
   [[nodiscard]] bool pay(Effort& effort) const {
     constexpr std::uint64_t instructions_per_value = 3500;
     constexpr std::uint64_t instructions_per_byte = 60;
     return effort.spend(
                steps_of((values_ * instructions_per_value) + (bytes_ * instructions_per_byte)),
                "reading the object") &&
-           (long_strings_.empty() || pay_for_reading(as_yaml(long_strings_), effort));
+           (long_strings_.empty() || charge_for_parsing(as_yaml(long_strings_), effort));
   }
 
  private:
-  // Keeps a long string for pay_for_reading(). The strings are grouped as in a ConfigMap, so that
-  // pay_for_reading() knows which of them to decode.
+  // Keeps a long string for charge_for_parsing(). The strings are grouped as in a ConfigMap, so
+  // that charge_for_parsing() knows which of them to decode.
   void remember_long_string(std::string_view text, StringEncoding encoding) {
     const char* const group = encoding == StringEncoding::base64 ? "binaryData" : "data";
     long_strings_[group].push_back(text);
@@ -101,7 +101,7 @@ class Copier {
     return copy;
   }
 
-  const ManifestForm& form_;
+  const ManifestOptions& form_;
   std::size_t values_ = 0;
   std::size_t bytes_ = 0;
   Json long_strings_;
@@ -111,9 +111,9 @@ class Copier {
 
 // Returns a manifest with the object's labels and the fields at `paths`, or nullopt if the manifest
 // is too large or too costly to parse.
-std::optional<std::string> manifest_of(JsonValue object, const ManifestForm& form,
-                                       std::initializer_list<std::string_view> paths,
-                                       Effort& effort) {
+std::optional<std::string> build_manifest(JsonValue object, const ManifestOptions& form,
+                                          std::initializer_list<std::string_view> paths,
+                                          Effort& effort) {
   constexpr std::size_t max_name_bytes = 253;  // Kubernetes allows no longer name.
   Json manifest = {{"apiVersion", form.api_version},
                    {"kind", form.kind},

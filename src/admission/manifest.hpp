@@ -1,6 +1,6 @@
 // The webhook checks a Deployment or a TempoStack by reusing the offline command `check`. That
 // command takes the text of a manifest, and parses it with no limit on the work. A request is
-// untrusted, so manifest_of() makes such a text only if it is small and cheap enough to parse.
+// untrusted, so build_manifest() makes such a text only if it is small and cheap enough to parse.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +15,7 @@
 namespace tempo_admission::admission {
 
 // Says which object a manifest declares, and how large the manifest may be.
-struct ManifestForm {
+struct ManifestOptions {
   std::string api_version;
   std::string_view kind;
   std::string_view name;
@@ -27,9 +27,8 @@ struct ManifestForm {
 // Returns a manifest with the object's labels and the fields at `paths`, such as
 // "spec.template.spec". The cost of parsing the manifest is charged in advance to `effort`, a
 // budget of work. Returns nullopt if the manifest exceeds that budget or the limits of `form`.
-[[nodiscard]] std::optional<std::string> manifest_of(kube::JsonValue object,
-                                                     const ManifestForm& form,
-                                                     std::initializer_list<std::string_view> paths,
-                                                     Effort& effort);
+[[nodiscard]] std::optional<std::string> build_manifest(
+    kube::JsonValue object, const ManifestOptions& form,
+    std::initializer_list<std::string_view> paths, Effort& effort);
 
 }  // namespace tempo_admission::admission

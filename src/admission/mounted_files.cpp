@@ -58,7 +58,7 @@ std::string_view file_at(const std::vector<Installation>& installations, const s
                          const std::string& key) {
   for (const Installation& installation : installations)
     for (const discovery::TempoFile& file : installation.files) {
-      if (file.key != key || config_map_in(file.object) != name) continue;
+      if (file.key != key || parse_config_map_name(file.object) != name) continue;
       if (file.kind == Content::config) return "tempo.yaml";
       if (file.kind == Content::overrides) return "overrides";
     }
@@ -91,14 +91,14 @@ MountedFinding to_mounted_finding(const policy::Finding& finding, const std::str
           .file = file,
           .line = problem.position.line,
           .code = catalog_row(problem).code,
-          .meaning = policy::meaning_of(problem),
+          .description = policy::meaning_of(problem),
           .detail = problem.detail,
           .mode = mode_for_workload(finding)};
 }
 
 // Describes a finding that breaks a limit of the policy.
-MountedBreach breach_of(const policy::Finding& finding, const policy::BrokenLimit& limit,
-                        const std::string& config_map, std::string_view file) {
+MountedViolation breach_of(const policy::Finding& finding, const policy::BrokenLimit& limit,
+                           const std::string& config_map, std::string_view file) {
   const Diagnostic& problem = finding.what;
   // A warning is marked as `advice`, so that it can never refuse the workload.
   policy::EvidenceSet evidence = finding.evidence;
@@ -125,11 +125,12 @@ void sort_into_verdict(const policy::Finding& finding, const std::string& config
   const bool stops_tempo = check::keeps_tempo_from_starting(finding.what);
   if (!stops_tempo && is_about_size(finding.what)) {
     // The file exceeds only the webhook's own bounds, so its ConfigMap counts as unread.
-    if (verdict.unread.emplace(config_map, too_costly).second) verdict.too_large.insert(config_map);
+    if (verdict.unread_config_maps.emplace(config_map, too_costly).second)
+      verdict.oversized_config_maps.insert(config_map);
   } else if (finding.broken_limit) {
-    verdict.breaches.push_back(breach_of(finding, *finding.broken_limit, config_map, file));
+    verdict.violations.push_back(breach_of(finding, *finding.broken_limit, config_map, file));
   } else {
-    auto& group = stops_tempo ? verdict.stop_tempo : verdict.nonfatal;
+    auto& group = stops_tempo ? verdict.fatal_findings : verdict.nonfatal_findings;
     group.insert(to_mounted_finding(finding, config_map, file));
   }
 }
@@ -153,13 +154,13 @@ std::string secret_name_in(const std::string& reference) {
 void add_gaps(const Installation& installation,
               const std::map<std::string, std::string>& read_failures, MountedVerdict& verdict) {
   for (const Gap& gap : installation.gaps) {
-    const std::string name = config_map_in(gap.source);
+    const std::string name = parse_config_map_name(gap.source);
     if (const auto read_failure = read_failures.find(name); read_failure != read_failures.end())
-      verdict.unread.insert(*read_failure);
+      verdict.unread_config_maps.insert(*read_failure);
     else if (gap.source.starts_with(secret_prefix))
       verdict.secrets.insert(secret_name_in(gap.source));
-    else if (check::is_missing(installation, gap))
-      verdict.stop_tempo.insert(
+    else if (check::is_missing_config_map_file(installation, gap))
+      verdict.fatal_findings.insert(
           {.config_map = name, .file = std::string_view(), .code = code::scan_missing_file.code});
   }
 }
@@ -169,13 +170,13 @@ void add_gaps(const Installation& installation,
 void classify_unread_config_maps(const policy::Fetched& fetched,
                                  const std::map<std::string, policy::FetchedObject>& decoded,
                                  MountedVerdict& verdict) {
-  for (const auto& [name, reason] : verdict.unread) {
+  for (const auto& [name, reason] : verdict.unread_config_maps) {
     const auto entry = fetched.config_maps.find(name);
     if (entry == fetched.config_maps.end() || entry->second.is_too_large ||
         has_too_many_keys(decoded.at(name).object()))
-      verdict.too_large.insert(name);
+      verdict.oversized_config_maps.insert(name);
     else if (entry->second.is_absent)
-      verdict.absent.insert(name);
+      verdict.absent_config_maps.insert(name);
   }
 }
 
@@ -190,7 +191,8 @@ std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Wo
         setups.emplace_back(policy::Setup{.image_tag = spec.tag, .containers = {spec.process}});
     // The image's tag gives the version, unless the policy names one. The first rule decides.
     const policy::Terms& review_options = rollout.question.terms;
-    const auto version_per_rule = policy::config_versions(rollout.policy, setup, review_options);
+    const auto version_per_rule =
+        policy::choose_config_versions(rollout.policy, setup, review_options);
     setup.version = version_per_rule.front();
   }
   return setups;
@@ -224,16 +226,16 @@ void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
   policy::Decision decision = decide_with_empty_config(rollout, setup);
   for (policy::Finding& finding : decision.findings) {
     const auto& limit = finding.broken_limit;
-    if (!limit || flags.flags_for(limit->field).empty()) continue;
+    if (!limit || flags.flag_settings_for(limit->field).empty()) continue;
     // tempo.yaml was not seen, so the breach only warns unless the policy sets `strictUpdates`.
     finding.evidence.add(policy::Evidence::incomplete);
-    verdict.breaches.push_back(breach_of(finding, *limit, /*config_map=*/"", /*file=*/""));
+    verdict.violations.push_back(breach_of(finding, *limit, /*config_map=*/"", /*file=*/""));
   }
 }
 
 }  // namespace
 
-std::string MountedFinding::place() const {
+std::string MountedFinding::format_location() const {
   const std::string line_suffix = line == 0 ? "" : ", line " + std::to_string(line);
   return "ConfigMap " + in_quotes(config_map) +
          (file.empty() ? "" : " (" + std::string(file) + line_suffix + ")");
@@ -245,7 +247,7 @@ MountedFiles::MountedFiles(const Rollout& rollout)
     : rollout_(rollout), comparison_effort_(policy::budget_of(rollout.policy).steps / 3) {}
 
 // Returns a ConfigMap that was fetched for this review, or the reason why it cannot be checked.
-Result<kube::Object> MountedFiles::read(const std::string& name) {
+Result<kube::Object> MountedFiles::read_config_map(const std::string& name) {
   const policy::Fetched& fetched = rollout_.question.fetched;
   if (!fetched.config_maps.contains(name))
     return failure("the workload mounts too many ConfigMaps");
@@ -272,7 +274,7 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
   check::ConfigMapsByName config_maps;
   std::map<std::string, std::string> read_failures;
   for (const std::string& name : workload.config_maps()) {
-    if (const auto object = read(name))
+    if (const auto object = read_config_map(name))
       config_maps.emplace(name, *object);
     else
       read_failures.emplace(name, object.error().message);
@@ -286,21 +288,21 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
   // The check also returns decompressed copies of the files, for the later comparison.
   auto decompression_limits = policy::budget_of(rollout_.policy).limits;
   decompression_limits.effort = &comparison_effort_;
-  check::MountedRun run =
-      check_mounted(rollout_.policy, options, workload.facts, config_maps, decompression_limits);
+  check::MountedCheckResult run = check_mounted_config_maps(
+      rollout_.policy, options, workload.facts, config_maps, decompression_limits);
 
   MountedVerdict verdict{.setups = std::move(run.setups)};
   for (const Installation& installation : run.installations) {
     add_gaps(installation, read_failures, verdict);
     for (const discovery::TempoFile& file : installation.files) {
-      const std::string name = config_map_in(file.object);
+      const std::string name = parse_config_map_name(file.object);
       if (const auto role = file_at(run.installations, name, file.key); !role.empty())
         verdict.files[role] = {.config_map = name, .key = file.key};
     }
     const auto config =
         std::ranges::find(installation.files, Content::config, &discovery::TempoFile::kind);
     if (config != installation.files.end())
-      verdict.tempo_config_map_name = config_map_in(config->object);
+      verdict.tempo_config_map_name = parse_config_map_name(config->object);
   }
   for (const check::CheckResult& result : run.results)
     add_findings(result, run.installations, verdict);

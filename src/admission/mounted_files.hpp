@@ -38,7 +38,7 @@ struct MountedFinding {
   std::uint32_t line = 0;  // Line 0 stands for the whole file.
   std::string_view code;   // This is a static string such as "scan/missing-file".
   // This fixed sentence describes the problem in place of a message, which might quote the file.
-  std::string_view meaning = {};
+  std::string_view description = {};
   // If the code covers several cases, this names the case, so that a fitting hint can be chosen.
   Detail detail = Detail::none;
   // A violation of the user's policy has the mode of the violated rule, such as `warn`. Any other
@@ -46,14 +46,14 @@ struct MountedFinding {
   policy::Mode mode = policy::Mode::enforce;
 
   // Returns a text such as "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
-  [[nodiscard]] std::string place() const;
+  [[nodiscard]] std::string format_location() const;
 
   friend std::strong_ordering operator<=>(const MountedFinding&, const MountedFinding&) = default;
 };
 
 // A breach is a setting that breaks a limit of the policy, such as "the retention must be at least
 // 10d". The setting comes from tempo.yaml, or from a flag on Tempo's command line.
-struct MountedBreach {
+struct MountedViolation {
   MountedFinding finding;
   policy::BrokenLimit limit;
   // This key recognizes the same breach in the old and the new workload. It contains the tenant and
@@ -64,30 +64,31 @@ struct MountedBreach {
 };
 
 // Says where one of Tempo's files is stored. The key must never be shown.
-struct MountedKey {
+struct MountedFileLocation {
   std::string config_map;
   std::string key;
 
-  friend bool operator==(const MountedKey&, const MountedKey&) = default;
+  friend bool operator==(const MountedFileLocation&, const MountedFileLocation&) = default;
 };
 
 // Holds the result of checking one workload with its files.
 struct MountedVerdict {
   // Each finding is in one of these three groups.
-  std::set<MountedFinding> stop_tempo = {};  // These findings keep Tempo from starting.
-  std::vector<MountedBreach> breaches = {};
-  std::set<MountedFinding> nonfatal = {};
+  std::set<MountedFinding> fatal_findings = {};  // These findings keep Tempo from starting.
+  std::vector<MountedViolation> violations = {};
+  std::set<MountedFinding> nonfatal_findings = {};
 
   // Tempo needs a file from each of these ConfigMaps, but the webhook could not read them. The map
   // gives the reason for each name.
-  std::map<std::string, std::string> unread = {};
-  std::set<std::string> absent = {};     // These unread ConfigMaps do not exist.
-  std::set<std::string> too_large = {};  // These unread ConfigMaps are too large to check.
+  std::map<std::string, std::string> unread_config_maps = {};
+  std::set<std::string> absent_config_maps = {};  // These unread ConfigMaps do not exist.
+  std::set<std::string> oversized_config_maps =
+      {};  // These unread ConfigMaps are too large to check.
   // Tempo needs a file from each of these Secrets, which the webhook never fetches.
   std::set<std::string> secrets = {};
 
   // These files were read. Each is listed under its role, "tempo.yaml" or "overrides".
-  std::map<std::string_view, MountedKey> files = {};
+  std::map<std::string_view, MountedFileLocation> files = {};
   // This is the name of the ConfigMap with tempo.yaml, or "" if no tempo.yaml was read.
   std::string tempo_config_map_name = {};
   // Each Tempo of the pod has a setup: its version, flags and files. The setups serve the check for
@@ -97,7 +98,7 @@ struct MountedVerdict {
   [[nodiscard]] bool has_read_tempo_yaml() const { return !tempo_config_map_name.empty(); }
   [[nodiscard]] bool runs_tempo() const { return !setups.empty(); }
   [[nodiscard]] bool loads_all_files() const {
-    return stop_tempo.empty() && unread.empty() && secrets.empty();
+    return fatal_findings.empty() && unread_config_maps.empty() && secrets.empty();
   }
 };
 
@@ -111,13 +112,13 @@ class MountedFiles {
   // no right to read ConfigMaps, the verdict rests on the pod template alone.
   [[nodiscard]] MountedVerdict judge(const Workload& workload);
   // Returns the budget of work and the parsed files for comparing the old workload with the new.
-  [[nodiscard]] policy::SharedWork for_comparing() {
+  [[nodiscard]] policy::SharedWork comparison_budget_and_cache() {
     return {.effort = &comparison_effort_, .cache = &cache_};
   }
 
   // Returns the fetched ConfigMap, or the reason why it cannot be checked, such as "it does not
   // exist".
-  [[nodiscard]] Result<kube::Object> read(const std::string& name);
+  [[nodiscard]] Result<kube::Object> read_config_map(const std::string& name);
 
  private:
   [[nodiscard]] MountedVerdict judge_with_files(const Workload& workload);

@@ -48,9 +48,10 @@ std::optional<std::string> manifest_of_resource(const Rollout& rollout,
   constexpr std::size_t max_resource_bytes = 256U << 10;
   constexpr std::uint64_t max_parsing_steps = 1'000'000;
   Effort effort(max_parsing_steps);
-  const ManifestForm name_and_limits = rollout.manifest_form(max_json_values, max_resource_bytes);
-  return manifest_of(object.json(), name_and_limits,
-                     {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
+  const ManifestOptions name_and_limits =
+      rollout.manifest_options(max_json_values, max_resource_bytes);
+  return build_manifest(object.json(), name_and_limits,
+                        {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
 }
 
 // Returns the policy to give to `check`: the same rules with a smaller budget. `check` takes a
@@ -58,8 +59,8 @@ std::optional<std::string> manifest_of_resource(const Rollout& rollout,
 // for each keeps the whole review within about twice the usual cost.
 policy::Policy make_check_policy(const Rollout& rollout) {
   constexpr std::size_t budget_shares = 12;
-  return policy::with_steps(rollout.policy,
-                            policy::budget_of(rollout.policy).steps / budget_shares);
+  return policy::with_step_budget(rollout.policy,
+                                  policy::budget_of(rollout.policy).steps / budget_shares);
 }
 
 // Checks one resource, or returns nullopt if it is too large. The result has the findings in
@@ -70,9 +71,9 @@ std::optional<check::CheckRun> check_resource(const Rollout& rollout,
   auto manifest = manifest_of_resource(rollout, object);
   if (!manifest) return std::nullopt;
   check::CheckOptions options = rollout.options();
-  options.wants_parts = true;
+  options.include_installation_parts = true;
   check::CheckRun run =
-      check_all(check_policy, options, check::texts_of({{"resource", *std::move(manifest)}}));
+      check_all(check_policy, options, check::to_named_texts({{"resource", *std::move(manifest)}}));
   for (check::ResolvedInstallation& part : run.parts)
     part.installation.resource_kind = rollout.request.kind.kind;
   return run;
@@ -140,7 +141,7 @@ check::CheckReport changes_between(Rollout& rollout, const policy::Policy& check
   if (!effort.is_spent() || has_certain_loss(report)) return report;
   // The budget ran out before a loss was proven, so the partial report is dropped. The user is told
   // of that if the update touches a field that can lose traces.
-  if (update_affects_traces(rollout.request)) rollout.add_possible_loss(resource_field);
+  if (update_affects_traces(rollout.request)) rollout.report_possible_loss(resource_field);
   return {};
 }
 
@@ -170,8 +171,8 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old_i
     finding.mode = collector.mode_in_rollout(finding);
     const bool is_old = old_identities.contains(policy::identity_across_states(finding.what));
     // A rule with the option `ratchet` refuses only new errors.
-    if (is_old && has_ratchet_for(rollout.policy, finding)) tolerate_old_fault(collector, finding);
-    return rollout.attributed_to(resource_field, std::move(finding));
+    if (is_old && rule_has_ratchet(rollout.policy, finding)) tolerate_old_fault(collector, finding);
+    return rollout.attribute_finding(resource_field, std::move(finding));
   };
   policy::Decision& decision = rollout.decision;
   for (check::CheckResult& result : report.results) {
@@ -187,7 +188,7 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old_i
 
 void judge_resource_creation(Rollout& rollout, const policy::Policy& check_policy) {
   auto created = check_resource(rollout, check_policy, rollout.request.object);
-  if (!created) return rollout.add_object_too_large(resource_field, /*may_lose_traces=*/false);
+  if (!created) return rollout.report_object_too_large(resource_field, /*may_lose_traces=*/false);
   take_findings(std::move(created->report), /*old_identities=*/{}, rollout);
 }
 
@@ -195,7 +196,7 @@ void judge_resource_update(Rollout& rollout, const policy::Policy& check_policy)
   auto after = check_resource(rollout, check_policy, rollout.request.object);
   auto before = check_resource(rollout, check_policy, rollout.request.old_object);
   if (!after || !before) {
-    rollout.add_object_too_large(resource_field, update_affects_traces(rollout.request));
+    rollout.report_object_too_large(resource_field, update_affects_traces(rollout.request));
     // If only the stored resource is too large, the new resource still gets its own findings.
     if (after) take_findings(std::move(after->report), /*old_identities=*/{}, rollout);
     return;

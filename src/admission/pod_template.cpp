@@ -75,15 +75,15 @@ discovery::FileFacts examine_workload_manifest(std::string_view manifest) {
   constexpr std::string_view file_name = "Workload";
   // A file that the user has named needs less proof of being Tempo's than a file found by a search.
   constexpr auto as_if_named_by_user = discovery::Chosen::by_name;
-  return discovery::examine(
+  return discovery::examine_file(
       {.file = file_name, .path = {}, .text = manifest, .chosen = as_if_named_by_user});
 }
 
 }  // namespace
 
 bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
-  const kube::JsonValue before = pod_of(request.old_object)["spec"];
-  const kube::JsonValue after = pod_of(request.object)["spec"];
+  const kube::JsonValue before = pod_template_of(request.old_object)["spec"];
+  const kube::JsonValue after = pod_template_of(request.object)["spec"];
   const kube::JsonValue old_containers = before["containers"];
   auto old_container = old_containers.begin();
   for (const auto& [index, container] : after["containers"]) {
@@ -95,7 +95,7 @@ bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
   return old_container == old_containers.end() && are_equal(before["volumes"], after["volumes"]);
 }
 
-std::string config_map_in(std::string_view reference) {
+std::string parse_config_map_name(std::string_view reference) {
   constexpr std::string_view config_map_prefix = "ConfigMap/";
   if (!reference.starts_with(config_map_prefix)) return {};
   reference.remove_prefix(config_map_prefix.size());
@@ -106,7 +106,7 @@ std::vector<std::string> Workload::config_maps() const {
   std::vector<std::string> names;
   for (const discovery::Container& container : containers())
     for (const discovery::Mount& mount : container_spec(container).mounts)
-      if (auto name = config_map_in(mount.object);
+      if (auto name = parse_config_map_name(mount.object);
           !name.empty() && std::ranges::count(names, name) == 0)
         names.push_back(std::move(name));
   return names;
@@ -118,18 +118,18 @@ std::string Workload::tag() const {
   return tempo_container == containers().end() ? "" : container_spec(*tempo_container).tag;
 }
 
-bool Workload::runs_like(const Workload& other) const {
+bool Workload::has_same_tempo_containers(const Workload& other) const {
   return std::ranges::equal(containers(), other.containers(), run_alike);
 }
 
 std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
   if (!object.present()) return Workload();
   Effort effort(max_pod_steps);
-  const ManifestForm name_and_limits = rollout.manifest_form(max_pod_values, max_pod_bytes);
-  auto manifest = manifest_of(object.json(), name_and_limits,
-                              {"spec.template.spec", "spec.volumeClaimTemplates", "spec.replicas",
-                               "spec.persistentVolumeClaimRetentionPolicy"},
-                              effort);
+  const ManifestOptions name_and_limits = rollout.manifest_options(max_pod_values, max_pod_bytes);
+  auto manifest = build_manifest(object.json(), name_and_limits,
+                                 {"spec.template.spec", "spec.volumeClaimTemplates",
+                                  "spec.replicas", "spec.persistentVolumeClaimRetentionPolicy"},
+                                 effort);
   if (!manifest) return std::nullopt;
   auto facts = examine_workload_manifest(*manifest);
   if (facts.declared.containers.size() > max_containers) return std::nullopt;

@@ -20,21 +20,22 @@
 namespace tempo_admission::admission {
 
 // A finding about the pods names this field of the workload.
-inline constexpr std::string_view pod_field = policy::pod_template_key;
+inline constexpr std::string_view pod_template_field = policy::pod_template_key;
 
-[[nodiscard]] inline kube::JsonValue pod_of(const kube::Object& workload) {
+[[nodiscard]] inline kube::JsonValue pod_template_of(const kube::Object& workload) {
   return workload.json()["spec"]["template"];
 }
 
 [[nodiscard]] inline bool changes_pod_spec(const kube::AdmissionRequest& request) {
-  return !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
+  return !are_equal(pod_template_of(request.old_object)["spec"],
+                    pod_template_of(request.object)["spec"]);
 }
 
 // Returns whether an update keeps the pod's volumes, and each container's command line and mounts.
 [[nodiscard]] bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request);
 
 // Returns "a" for "ConfigMap/a" and for "ConfigMap/a/KEY", and "" for any other reference.
-[[nodiscard]] std::string config_map_in(std::string_view reference);
+[[nodiscard]] std::string parse_config_map_name(std::string_view reference);
 
 // Returns the container's image, command line and mounts.
 [[nodiscard]] inline const discovery::WorkloadContainer& container_spec(
@@ -45,7 +46,7 @@ inline constexpr std::string_view pod_field = policy::pod_template_key;
 // Returns whether the container's image or name shows that it runs Tempo. For any other container,
 // only the mounted files could show that.
 [[nodiscard]] inline bool certainly_runs_tempo(const discovery::Container& container) {
-  return container.is_evident;
+  return container.is_clearly_tempo;
 }
 
 // Describes how one Deployment, StatefulSet or DaemonSet runs Tempo.
@@ -63,7 +64,7 @@ struct Workload {
   // no container certainly runs Tempo.
   [[nodiscard]] std::string tag() const;
   // Returns whether Tempo has the same image, arguments, variables and mounts in both workloads.
-  [[nodiscard]] bool runs_like(const Workload& other) const;
+  [[nodiscard]] bool has_same_tempo_containers(const Workload& other) const;
 };
 
 // Reads the old or the new object of `rollout`. Returns nullopt if the object is too large. The

@@ -55,7 +55,7 @@ class TrialReader {
 
 // Returns whether the trial stays within the budget, so that the manifest is safe to give to
 // `check`.
-bool pay_for_reading(std::string_view manifest, Effort& effort) {
+bool charge_for_parsing(std::string_view manifest, Effort& effort) {
   TrialReader(effort).read(manifest);
   return !effort.is_spent();
 }

@@ -18,6 +18,6 @@ inline constexpr std::size_t long_string_bytes = 48;
 
 // Does the trial parse of the manifest and of its long strings, with aliases expanded. Charges the
 // work to the budget `effort`, and returns false if the budget runs out.
-[[nodiscard]] bool pay_for_reading(std::string_view manifest, Effort& effort);
+[[nodiscard]] bool charge_for_parsing(std::string_view manifest, Effort& effort);
 
 }  // namespace tempo_admission::admission

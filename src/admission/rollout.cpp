@@ -43,11 +43,11 @@ check::CheckOptions Rollout::options() const {
           .now = question.now,
           .namespace_name = std::string(request.namespace_name),
           .tempo = {.asker = policy::Asker::rollout},
-          .release = std::string(policy::release_of(request))};
+          .release = std::string(policy::release_name_of(request))};
 }
 
 // Returns the identity and the size limits of the manifest to generate from the reviewed object.
-ManifestForm Rollout::manifest_form(std::size_t max_values, std::size_t max_bytes) const {
+ManifestOptions Rollout::manifest_options(std::size_t max_values, std::size_t max_bytes) const {
   const policy::RolloutKind& kind = *policy::rollout_kind_of(request);
   return {.api_version = std::string(kind.group) + '/' + std::string(kind.version),
           .kind = kind.kind,
@@ -59,7 +59,7 @@ ManifestForm Rollout::manifest_form(std::size_t max_values, std::size_t max_byte
 
 // Returns the finding, labelled with the rule that selected the object and with a field of the
 // object, such as "spec.template".
-policy::Finding Rollout::attributed_to(std::string_view field, policy::Finding finding) const {
+policy::Finding Rollout::attribute_finding(std::string_view field, policy::Finding finding) const {
   finding.rule = policy.rules()[rule.rule].name;
   finding.key = field;
   // The position refers to the generated manifest, which the user has never seen.
@@ -71,7 +71,7 @@ policy::Finding Rollout::attributed_to(std::string_view field, policy::Finding f
 // `handling` says so, and the collector suppresses the finding.
 void Rollout::add(std::string_view field, policy::Finding finding,
                   const policy::Handling& handling) {
-  collector().add(attributed_to(field, std::move(finding)), decision, handling);
+  collector().add(attribute_finding(field, std::move(finding)), decision, handling);
 }
 
 // The finding starts in the strictest mode, which the collector lowers to the mode of the rule.
@@ -82,16 +82,16 @@ void Rollout::add(std::string_view field, Diagnostic problem, policy::EvidenceSe
 
 // Reports that an update may lose traces, because comparing the old and the new object is too
 // costly. The loop is empty if the policy has turned the check for losses off.
-void Rollout::add_possible_loss(std::string_view field) {
-  for (policy::Loss& loss : losses_if_too_large(policy, question))
+void Rollout::report_possible_loss(std::string_view field) {
+  for (policy::Loss& loss : make_too_large_losses(policy, question))
     add(field, std::move(loss.finding), loss.handling);
 }
 
 // A possible loss of traces is added only if it is an error, because a second warning would say
 // nothing new.
-void Rollout::add_object_too_large(std::string_view field, bool may_lose_traces) {
+void Rollout::report_object_too_large(std::string_view field, bool may_lose_traces) {
   if (may_lose_traces) {
-    for (policy::Loss& loss : losses_if_too_large(policy, question))
+    for (policy::Loss& loss : make_too_large_losses(policy, question))
       if (treats_possible_loss_as_error(collector(), loss.finding))
         add(field, std::move(loss.finding), loss.handling);
   }

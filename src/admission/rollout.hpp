@@ -36,7 +36,8 @@ struct Rollout {
   [[nodiscard]] check::CheckOptions options() const;
   // Returns what is needed to generate the object's manifest: its apiVersion, kind, name and
   // namespace, and the given limits on the number of JSON values and bytes.
-  [[nodiscard]] ManifestForm manifest_form(std::size_t max_values, std::size_t max_bytes) const;
+  [[nodiscard]] ManifestOptions manifest_options(std::size_t max_values,
+                                                 std::size_t max_bytes) const;
 
   [[nodiscard]] bool is_refused() const {
     return std::ranges::any_of(decision.findings, policy::denies);
@@ -57,8 +58,8 @@ struct Rollout {
   // Below, `field` is the part of the object that a finding blames, such as "spec.template".
 
   // Returns the finding, labelled with this field and with the name of `rule`.
-  [[nodiscard]] policy::Finding attributed_to(std::string_view field,
-                                              policy::Finding finding) const;
+  [[nodiscard]] policy::Finding attribute_finding(std::string_view field,
+                                                  policy::Finding finding) const;
   // Labels the finding in that way, and adds it to the decision through the collector. If the
   // policy has an entry that confirms a loss of traces as intended, `handling` points to the entry,
   // and the finding is suppressed.
@@ -68,16 +69,16 @@ struct Rollout {
 
   // Reports that the update may lose traces. Call this if the new object was checked, but comparing
   // it with the stored object would take too much work.
-  void add_possible_loss(std::string_view field);
+  void report_possible_loss(std::string_view field);
   // Warns that an object is too large to be checked at all. Set `may_lose_traces` if the update
   // changes a field on which traces depend, so that a strict policy can still refuse the update.
-  void add_object_too_large(std::string_view field, bool may_lose_traces);
+  void report_object_too_large(std::string_view field, bool may_lose_traces);
 };
 
 // Checks a Deployment, StatefulSet or DaemonSet, and adds the findings to the rollout.
 void judge_workload(Rollout& rollout);
 // Returns the names of the ConfigMaps to fetch before calling judge_workload().
-[[nodiscard]] std::vector<std::string> config_maps_of_workload(const Rollout& rollout);
+[[nodiscard]] std::vector<std::string> list_workload_config_maps(const Rollout& rollout);
 
 // Checks a TempoStack or TempoMonolithic, and adds the findings to the rollout.
 void judge_operator_resource(Rollout& rollout);

@@ -16,13 +16,13 @@ std::int64_t replicas_of(const kube::Object& workload) {
 }
 
 bool starts_pods(const kube::AdmissionRequest& request) {
-  return !are_equal(pod_of(request.old_object), pod_of(request.object)) ||
+  return !are_equal(pod_template_of(request.old_object), pod_template_of(request.object)) ||
          (replicas_of(request.old_object) == 0 && replicas_of(request.object) > 0);
 }
 
-bool has_rolled_with(const kube::Object& config_map, const kube::Object& workload) {
-  const auto written = kube::last_write_of(config_map, {"data"});
-  return written && written < kube::last_write_of(workload, {"spec", "template"});
+bool config_map_predates_pods(const kube::Object& config_map, const kube::Object& workload) {
+  const auto written = kube::last_write_time_of(config_map, {"data"});
+  return written && written < kube::last_write_time_of(workload, {"spec", "template"});
 }
 
 bool downgrades_tempo(const Workload& before, const Workload& after) {

@@ -16,7 +16,8 @@ namespace tempo_admission::admission {
 [[nodiscard]] bool starts_pods(const kube::AdmissionRequest& request);
 
 // Returns whether the workload's pod template was written after the ConfigMap's data.
-[[nodiscard]] bool has_rolled_with(const kube::Object& config_map, const kube::Object& workload);
+[[nodiscard]] bool config_map_predates_pods(const kube::Object& config_map,
+                                            const kube::Object& workload);
 
 [[nodiscard]] bool downgrades_tempo(const Workload& before, const Workload& after);
 

@@ -122,7 +122,8 @@ class TestRun {
     const std::string kind = request.at("kind").at("kind");
     // The rules would judge a Secret, but the API server sends one only if a rule asks for that.
     if (kind == "Secret" && !policy::checks_secrets(policy_))
-      return TestOutcome{.why_unselected = "a Secret is sent only to a rule with secrets: true"};
+      return TestOutcome{.not_selected_reason =
+                             "a Secret is sent only to a rule with secrets: true"};
     if (kind == "Service" && request.at("operation") == "UPDATE") {
       const Annotations webhook_annotations = annotations_from_webhook(request);
       add_field_manager(webhook_annotations, request.at("oldObject"));
@@ -163,7 +164,7 @@ class TestRun {
     std::erase_if(stored, [&](const auto& annotation) {
       return annotation.first != policy::added_annotation &&
              std::ranges::count(added, annotation) == 0 &&
-             !policy::is_recorded(record_text, annotation.first, annotation.second);
+             !policy::is_annotation_recorded(record_text, annotation.first, annotation.second);
     });
     return stored;
   }
@@ -177,8 +178,8 @@ class TestRun {
         // An unlabelled hit means that the rule does not select the object, whose files merely look
         // like Tempo's.
         if (!hit.is_unlabelled) outcome.rules.insert(policy_.rules().at(hit.rule).name);
-      outcome.why_unselected =
-          outcome.rules.empty() ? policy::why_unselected(policy_, admission.request) : "";
+      outcome.not_selected_reason =
+          outcome.rules.empty() ? policy::explain_why_not_selected(policy_, admission.request) : "";
       for (const policy::Finding& finding : admission.decision.findings)
         outcome.findings.push_back({.code = finding.what.code,
                                     .path = finding.what.path,

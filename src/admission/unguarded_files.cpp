@@ -23,8 +23,8 @@ namespace {
 
 // The result has no reason if a rule selects the next update of the file.
 policy::NotJudged why_unguarded(const Rollout& rollout, MountedFiles& files,
-                                const MountedKey& file) {
-  const kube::Object stored = files.read(file.config_map).value_or(kube::Object());
+                                const MountedFileLocation& file) {
+  const kube::Object stored = files.read_config_map(file.config_map).value_or(kube::Object());
   return policy::unguarded(rollout.policy,
                            kube::config_map_request(rollout.request.namespace_name, stored, stored),
                            file.key);
@@ -39,7 +39,7 @@ bool has_guarded(std::string_view role, const Rollout& rollout, MountedFiles& fi
 void report_leaving(Rollout& rollout, std::string_view role, const std::string& place,
                     const std::string& hint) {
   rollout.add(
-      pod_field,
+      pod_template_field,
       diagnostic(code::manifest_leaves_policy, Position(),
                  "the policy would no longer check the " + std::string(role) + ", now in " + place,
                  hint),
@@ -60,7 +60,7 @@ void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedV
     if (has_guarded(role, rollout, files, old_verdict))
       report_leaving(rollout, role, place, hint);
     else
-      rollout.add(pod_field,
+      rollout.add(pod_template_field,
                   diagnostic(code::configmap_not_read, Position(),
                              "Tempo's file in " + place + " is not checked", hint),
                   {policy::Evidence::unchecked_secret});
@@ -68,8 +68,8 @@ void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedV
 }
 
 void warn_if_under_other_key(Rollout& rollout, MountedFiles& files, std::string_view role,
-                             const MountedKey& file) {
-  const kube::Object stored = files.read(file.config_map).value_or(kube::Object());
+                             const MountedFileLocation& file) {
+  const kube::Object stored = files.read_config_map(file.config_map).value_or(kube::Object());
   const auto format =
       role == "overrides" ? policy::TextFormat::overrides : policy::TextFormat::config;
   if (!policy::is_under_other_key(
@@ -77,7 +77,7 @@ void warn_if_under_other_key(Rollout& rollout, MountedFiles& files, std::string_
           kube::config_map_request(rollout.request.namespace_name, stored, stored), file.key,
           format))
     return;
-  rollout.add(pod_field,
+  rollout.add(pod_template_field,
               diagnostic(code::configmap_other_key, Position(),
                          "no rule checks edits of the " + std::string(role) + " in ConfigMap " +
                              in_quotes(file.config_map) + ", because it has another key",

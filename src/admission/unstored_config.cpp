@@ -36,7 +36,8 @@ std::string allowing_value_for(std::string_view checksum) {
 bool is_allowed_by(const kube::Object& workload, std::string_view checksum) {
   const std::string allowing_value = allowing_value_for(checksum);
   return workload.annotations().find(allowing_annotation) == allowing_value ||
-         kube::Object(pod_of(workload)).annotations().find(allowing_annotation) == allowing_value;
+         kube::Object(pod_template_of(workload)).annotations().find(allowing_annotation) ==
+             allowing_value;
 }
 
 // Returns whether the pods get a new checksum that should fit the stored file. A dry run is exempt,
@@ -49,7 +50,8 @@ bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& ch
 // Returns the clients that wrote this annotation of the pods, according to managedFields.
 std::vector<kube::FieldManager> pod_annotation_writers(const kube::Object& workload,
                                                        std::string_view annotation) {
-  return kube::managers_of(workload, {"spec", "template", "metadata", "annotations", annotation});
+  return kube::find_field_managers(workload,
+                                   {"spec", "template", "metadata", "annotations", annotation});
 }
 
 // Returns the entry of the same client in `writers`, or null.
@@ -66,7 +68,7 @@ bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_v
                             const kube::Object& config_map) {
   const auto new_checksum_writers = pod_annotation_writers(request.object, annotation);
   const auto old_checksum_writers = pod_annotation_writers(request.old_object, annotation);
-  for (const kube::FieldManager& file_writer : kube::managers_of(config_map, {"data"})) {
+  for (const kube::FieldManager& file_writer : kube::find_field_managers(config_map, {"data"})) {
     if (find_same_client(new_checksum_writers, file_writer) == nullptr) continue;
     const auto* const old_checksum_writer = find_same_client(old_checksum_writers, file_writer);
     if (old_checksum_writer == nullptr) continue;
@@ -82,11 +84,11 @@ bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_v
 // Reports the update of a workload if the stored file fits the old checksum, but not the new one.
 void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
-  const ChecksumChange change = checksum_change_in(request);
+  const ChecksumChange change = read_checksum_change(request);
   if (!needs_check(request, change) ||
       !has_skipped_config_map(request, change.annotation, config_map))
     return;
-  const auto stored_checksums = checksums_of(config_map, change.annotation);
+  const auto stored_checksums = compute_possible_checksums(config_map, change.annotation);
   if (is_one_of(change.after, stored_checksums)) return;
   // If the old checksum does not fit either, it may be computed in a way that we do not know.
   if (!is_one_of(change.before, stored_checksums)) return;
@@ -94,7 +96,7 @@ void check_update_for_unstored_config(Rollout& rollout, const kube::Object& conf
   const policy::EvidenceSet evidence{policy::Evidence::incomplete,
                                      policy::Evidence::awaits_config_map};
   const std::string name = "ConfigMap " + in_quotes(config_map.name());
-  rollout.add(pod_field,
+  rollout.add(pod_template_field,
               diagnostic(code::manifest_config_not_stored, Position(),
                          rollout.only_warns(evidence)
                              ? name + " was not updated, so the pods restart on the old file"
@@ -106,13 +108,13 @@ void check_update_for_unstored_config(Rollout& rollout, const kube::Object& conf
 // changes.
 void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
-  const ChecksumChange change = checksum_change_in(request);
+  const ChecksumChange change = read_checksum_change(request);
   const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);
   const bool is_refused_creation =
       !request.old_object.present() && error != rollout.decision.findings.end();
   if (!is_refused_creation || !needs_check(request, change)) return;
   const bool fits_stored_file =
-      is_one_of(change.after, checksums_of(config_map, change.annotation));
+      is_one_of(change.after, compute_possible_checksums(config_map, change.annotation));
   if (fits_stored_file) return;
   error->what.hint = "the update of ConfigMap " + in_quotes(config_map.name()) +
                      " was probably refused; an earlier warning or the Event Refused says why";

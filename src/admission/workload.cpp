@@ -96,7 +96,8 @@ std::optional<Change> change_in(const Rollout& rollout) {
   auto after = read_workload(rollout, request.object);
   const bool is_comparable = before && after;
   if (after && after->containers().empty()) return std::nullopt;
-  if (is_comparable && !checks_restarts(rollout) && before->runs_like(*after)) return std::nullopt;
+  if (is_comparable && !checks_restarts(rollout) && before->has_same_tempo_containers(*after))
+    return std::nullopt;
   return Change{.before = std::move(before).value_or(Workload()),
                 .after = std::move(after),
                 .is_comparable = is_comparable};
@@ -106,7 +107,7 @@ std::optional<Change> change_in(const Rollout& rollout) {
 std::string labelled_version_of(const kube::Object& workload) {
   auto label = workload.labels().find(policy::pinned_version_label);
   if (!label) label = workload.labels().find(kube::version_label);
-  if (!label) label = kube::Object(pod_of(workload)).labels().find(kube::version_label);
+  if (!label) label = kube::Object(pod_template_of(workload)).labels().find(kube::version_label);
   return label && tempo::parse_version(*label) ? std::string(*label) : "";
 }
 
@@ -150,7 +151,7 @@ void check_label(Rollout& rollout, const Workload& before, const Workload& after
   const auto contradiction = contradiction_in(rollout.request.object, after);
   if (!contradiction || contradiction == contradiction_in(rollout.request.old_object, before))
     return;
-  rollout.add(pod_field,
+  rollout.add(pod_template_field,
               diagnostic(code::manifest_version_differs, Position(),
                          "the image is Tempo " + after.tag() + ", but the version label is " +
                              labelled_version_of(rollout.request.object),
@@ -202,12 +203,12 @@ bool protects_no_pod(const Rollout& rollout, const Change& change,
   if (!starts_pods(rollout.request)) return true;
 
   // Pods that are all waiting for a missing ConfigMap have nothing to lose.
-  const bool lacks_config_map = !old_verdict.absent.empty();
+  const bool lacks_config_map = !old_verdict.absent_config_maps.empty();
   if (lacks_config_map && !has_ready_pods(old_workload)) return true;
 
   // Running pods keep the files with which they started, so they may be healthy although the stored
   // files are broken. But once pods fail, or the user rolls back, the write may be the way out.
-  const bool has_fatal_finding = !old_verdict.stop_tempo.empty();
+  const bool has_fatal_finding = !old_verdict.fatal_findings.empty();
   const bool would_not_start_again = has_fatal_finding || lacks_config_map;
   return would_not_start_again &&
          (has_unavailable_pods(old_workload) || downgrades_tempo(change.before, *change.after));
@@ -219,7 +220,7 @@ policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& chang
                                      const MountedVerdict& new_verdict) {
   policy::EvidenceSet evidence{Evidence::workload};
   // A finding with `incomplete` evidence only warns, unless the policy sets `strictUpdates`.
-  if (!new_verdict.unread.empty()) evidence.add(Evidence::incomplete);
+  if (!new_verdict.unread_config_maps.empty()) evidence.add(Evidence::incomplete);
   if (protects_no_pod(rollout, change, old_verdict)) evidence.add(Evidence::protects_no_pod);
   return evidence;
 }
@@ -251,18 +252,18 @@ bool is_absence_an_error(const Rollout& rollout, const Change& change,
 // Reports the mounted ConfigMaps that were not checked.
 void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
                       const MountedVerdict& new_verdict) {
-  const bool refuses_absence =
-      !new_verdict.absent.empty() && is_absence_an_error(rollout, change, old_verdict, new_verdict);
-  for (const auto& [name, reason] : new_verdict.unread) {
+  const bool refuses_absence = !new_verdict.absent_config_maps.empty() &&
+                               is_absence_an_error(rollout, change, old_verdict, new_verdict);
+  for (const auto& [name, reason] : new_verdict.unread_config_maps) {
     const std::string subject = "ConfigMap " + in_quotes(name);
-    if (refuses_absence && new_verdict.absent.contains(name))
+    if (refuses_absence && new_verdict.absent_config_maps.contains(name))
       rollout.add(
-          pod_field,
+          pod_template_field,
           diagnostic(code::manifest_would_not_start, Position(),
                      "Tempo would not start, because " + subject + " does not exist",
                      "store the ConfigMap first; if it was refused, that refusal has the cause"));
     else
-      rollout.add(pod_field,
+      rollout.add(pod_template_field,
                   diagnostic(code::configmap_not_read, Position(),
                              subject + " was not checked, because " + reason),
                   {Evidence::advice});
@@ -285,10 +286,10 @@ Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
                                    ? "if the field is right, suppress that finding by its path, or "
                                      "lower its severity in the policy; "
                                    : "";
-  return diagnostic(
-      code::manifest_would_not_start, Position(),
-      tempo + " would not start with " + reason.place() + " because of " + std::string(reason.code),
-      "store a file that it loads first; " + way_past + "for the cause, " + command);
+  return diagnostic(code::manifest_would_not_start, Position(),
+                    tempo + " would not start with " + reason.format_location() + " because of " +
+                        std::string(reason.code),
+                    "store a file that it loads first; " + way_past + "for the cause, " + command);
 }
 
 bool mounts_all_of(const Workload& workload, const std::set<std::string>& config_map_names) {
@@ -302,9 +303,9 @@ bool mounts_all_of(const Workload& workload, const std::set<std::string>& config
 bool adds_or_removes_large_file(const Change& change, const MountedVerdict& old_verdict,
                                 const MountedVerdict& new_verdict) {
   if (!old_verdict.runs_tempo()) return false;
-  const bool adds_large_file = !mounts_all_of(change.before, new_verdict.too_large);
+  const bool adds_large_file = !mounts_all_of(change.before, new_verdict.oversized_config_maps);
   if (adds_large_file) return true;
-  const bool removes_large_file = !mounts_all_of(*change.after, old_verdict.too_large);
+  const bool removes_large_file = !mounts_all_of(*change.after, old_verdict.oversized_config_maps);
   return removes_large_file;
 }
 
@@ -314,8 +315,8 @@ void add_start_failures(Rollout& rollout, const Change& change, const MountedVer
   const Workload& after = *change.after;
   const std::string command = hint_to_see_cause(rollout, change.before, after);
   const policy::EvidenceSet evidence = evidence_against(rollout, change, old_verdict, new_verdict);
-  for (const MountedFinding& reason : first_reasons(new_verdict.stop_tempo))
-    rollout.add(pod_field, would_not_start(reason, after, command), evidence);
+  for (const MountedFinding& reason : first_reasons(new_verdict.fatal_findings))
+    rollout.add(pod_template_field, would_not_start(reason, after, command), evidence);
 }
 
 // Runs the checks that need the mounted files, and adds their findings to the review. Returns true
@@ -324,7 +325,7 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   MountedFiles files(rollout);
   MountedVerdict new_verdict = files.judge(after);
-  const auto tempo_config_map = files.read(new_verdict.tempo_config_map_name);
+  const auto tempo_config_map = files.read_config_map(new_verdict.tempo_config_map_name);
 
   // The pods may expect a new tempo.yaml that is not stored yet. An update must then wait for its
   // ConfigMap. Helm's checksum on the pods reveals this case.
@@ -332,27 +333,27 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   if (rollout.is_refused()) return false;
 
   const MountedVerdict old_verdict =
-      change.before.runs_like(after) ? new_verdict : files.judge(change.before);
+      change.before.has_same_tempo_containers(after) ? new_verdict : files.judge(change.before);
   add_unread_files(rollout, change, old_verdict, new_verdict);
   check_unguarded_files(rollout, files, old_verdict, new_verdict);
   add_start_failures(rollout, change, old_verdict, new_verdict);
   if (!downgrades_tempo(change.before, after))
     refuse_failing_probes(rollout, files, old_verdict, new_verdict);
   if (adds_or_removes_large_file(change, old_verdict, new_verdict))
-    rollout.add_possible_loss(pod_field);
-  check_losses(rollout, old_verdict, new_verdict, after, files.for_comparing());
+    rollout.report_possible_loss(pod_template_field);
+  check_losses(rollout, old_verdict, new_verdict, after, files.comparison_budget_and_cache());
 
   // The policy can limit settings such as the retention. A flag that breaks a limit is reported at
   // once. A file that breaks a limit is not the workload's fault, and only deserves a warning.
   std::set<MountedFinding> limits_broken_by_files =
       check_workload_limits(rollout, old_verdict, new_verdict);
-  new_verdict.nonfatal.merge(limits_broken_by_files);
+  new_verdict.nonfatal_findings.merge(limits_broken_by_files);
 
   // A refused creation may also just have to wait for its ConfigMap. But waiting repairs no flag.
   if (tempo_config_map && unknown_flags_in(after).empty())
     hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
   // This reports the warnings that the user has not seen yet.
-  add_new_warnings(rollout, files, after, old_verdict, new_verdict);
+  report_new_warnings(rollout, files, after, old_verdict, new_verdict);
   return rollout.question.fetched.may_read_config_maps && new_verdict.loads_all_files();
 }
 
@@ -361,16 +362,17 @@ bool check_with_files(Rollout& rollout, const Change& change) {
 void check_scrapes(Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
   const auto asks_for_scrapes = [](const kube::Object& workload) {
-    return kube::Object(pod_of(workload)).annotations().find(kube::scrape_annotation) == "true";
+    return kube::Object(pod_template_of(workload)).annotations().find(kube::scrape_annotation) ==
+           "true";
   };
   if (!asks_for_scrapes(request.object) || asks_for_scrapes(request.old_object) ||
-      !policy::scrapes_service_of(rollout.policy, request))
+      !policy::is_workload_service_scraped(rollout.policy, request))
     return;
   if (const auto workload = read_workload(rollout, request.object);
       !workload || workload->containers().empty())
     return;
   rollout.add(
-      pod_field,
+      pod_template_field,
       diagnostic(
           code::manifest_scraped_twice, Position(),
           "the pods are scraped twice if their Service is annotated too",
@@ -413,7 +415,7 @@ void check_command(Rollout& rollout, const Workload& workload) {
     return certainly_runs_tempo(container) && container_spec(container).process.has_flag_as_command;
   };
   if (std::ranges::none_of(workload.containers(), has_no_program)) return;
-  rollout.add(pod_field,
+  rollout.add(pod_template_field,
               diagnostic(code::manifest_flag_as_command, Position(),
                          "the command starts with a flag, so new pods have no program to run",
                          "move the flags to args"),
@@ -424,8 +426,8 @@ void check_command(Rollout& rollout, const Workload& workload) {
 void check_change(Rollout& rollout, const Change& change) {
   const bool may_lose_traces =
       rollout.request.old_object.present() && changes_pod_spec(rollout.request);
-  if (!change.after) return rollout.add_object_too_large(pod_field, may_lose_traces);
-  if (!change.is_comparable && may_lose_traces) rollout.add_possible_loss(pod_field);
+  if (!change.after) return rollout.report_object_too_large(pod_template_field, may_lose_traces);
+  if (!change.is_comparable && may_lose_traces) rollout.report_possible_loss(pod_template_field);
   const Workload& after = *change.after;
   const bool loads_all_files = check_with_files(rollout, change);
   auto& findings = rollout.decision.findings;
@@ -445,14 +447,15 @@ void check_change(Rollout& rollout, const Change& change) {
     check_label(rollout, change.before, after);
   }
   // Unknown flags do not depend on any file, so a dry run gets all of them too.
-  for (Diagnostic& problem : unknown_flags_in(after)) rollout.add(pod_field, std::move(problem));
+  for (Diagnostic& problem : unknown_flags_in(after))
+    rollout.add(pod_template_field, std::move(problem));
   check_command(rollout, after);
 }
 
 }  // namespace
 
 // Returns the names of the ConfigMaps that the webhook must fetch before judge_workload().
-std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
+std::vector<std::string> list_workload_config_maps(const Rollout& rollout) {
   if (!is_of_concern(rollout)) return {};
   // This shortcut avoids parsing the old workload, which mounts the same ConfigMaps.
   if (checks_restarts(rollout) && keeps_arguments_and_mounts(rollout.request))

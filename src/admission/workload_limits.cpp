@@ -33,20 +33,20 @@ Flags flags_for(std::string_view field, const MountedVerdict& verdict) {
   for (const policy::Setup& setup : verdict.setups) {
     const tempo::EffectiveConfig config(
         {.version = setup.version->version, .containers = setup.containers});
-    std::ranges::move(config.flags_for(field), std::back_inserter(flags));
+    std::ranges::move(config.flag_settings_for(field), std::back_inserter(flags));
   }
   return flags;
 }
 
 // Words a breach that comes from setting, changing or removing a flag. At least one of `before` and
 // `after` must hold the flag.
-Diagnostic describe_flag_breach(const MountedBreach& breach, const Flags& before,
+Diagnostic describe_flag_breach(const MountedViolation& violation, const Flags& before,
                                 const Flags& after) {
-  const policy::BrokenLimit& limit = breach.limit;
+  const policy::BrokenLimit& limit = violation.limit;
   const bool is_removed = after.empty();
   const std::string flag = "the flag -" + std::string((is_removed ? before : after).front().flag);
   Diagnostic problem = diagnostic(
-      *find_finding(breach.finding.code), Position(),
+      *find_finding(violation.finding.code), Position(),
       (is_removed ? "removing " : "") + flag + " breaks a limit of the policy: " + limit.demand,
       is_removed ? "keep the flag, or first set " + limit.field + " in tempo.yaml"
                  : "change the flag");
@@ -56,9 +56,9 @@ Diagnostic describe_flag_breach(const MountedBreach& breach, const Flags& before
 }
 
 // Returns whether a default for all tenants exceeds a limit, and that is more than a warning.
-bool is_refused_default(const MountedBreach& breach) {
-  return breach.finding.code == code::configmap_defaults_above_limit.code &&
-         !breach.evidence.has(policy::Evidence::advice);
+bool is_refused_default(const MountedViolation& violation) {
+  return violation.finding.code == code::configmap_defaults_above_limit.code &&
+         !violation.evidence.has(policy::Evidence::advice);
 }
 
 // Returns whether both workloads read the same tempo.yaml, and the stored workload can run with
@@ -66,16 +66,16 @@ bool is_refused_default(const MountedBreach& breach) {
 bool keeps_working_config(const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
   const std::string& old_config_map = old_verdict.tempo_config_map_name;
   const std::string& new_config_map = new_verdict.tempo_config_map_name;
-  const bool had_fatal_finding = !old_verdict.stop_tempo.empty();
+  const bool had_fatal_finding = !old_verdict.fatal_findings.empty();
   return !new_config_map.empty() && old_config_map == new_config_map && !had_fatal_finding;
 }
 
-Diagnostic describe_raised_default(const MountedBreach& breach) {
+Diagnostic describe_raised_default(const MountedViolation& violation) {
   Diagnostic problem = diagnostic(
       code::configmap_defaults_above_limit, Position(),
-      "in the new pods, the default breaks a limit of the policy: " + breach.limit.demand,
-      "first set " + breach.limit.field + " in " + breach.finding.place());
-  add_reason(problem, breach.limit.reason);
+      "in the new pods, the default breaks a limit of the policy: " + violation.limit.demand,
+      "first set " + violation.limit.field + " in " + violation.finding.format_location());
+  add_reason(problem, violation.limit.reason);
   problem.from_policy = true;
   return problem;
 }
@@ -90,9 +90,9 @@ bool was_reported(const policy::Finding& finding, const policy::Decision& decisi
 
 // Reports a breach. The breach can refuse the update of a workload, but only warns at a creation.
 // An upgrade to Tempo 3 creates workloads, and refusing them would leave the upgrade half applied.
-void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic problem) {
+void report_breach(Rollout& rollout, const MountedViolation& violation, Diagnostic problem) {
   policy::Finding finding{
-      .mode = breach.finding.mode, .what = std::move(problem), .evidence = breach.evidence};
+      .mode = violation.finding.mode, .what = std::move(problem), .evidence = violation.evidence};
   finding.evidence.add(rollout.request.old_object.present() ? policy::Evidence::workload
                                                             : policy::Evidence::advice);
   // The evidence is the set of facts that decides between a refusal and a warning. weigh() makes
@@ -100,7 +100,7 @@ void report_breach(Rollout& rollout, const MountedBreach& breach, Diagnostic pro
   rollout.collector().weigh(finding);
   // One flag may break a limit for many tenants. Repeating the finding would reveal their number to
   // a sender who may have no right to read the files.
-  if (!was_reported(finding, rollout.decision)) rollout.add(pod_field, std::move(finding));
+  if (!was_reported(finding, rollout.decision)) rollout.add(pod_template_field, std::move(finding));
 }
 
 }  // namespace
@@ -111,19 +111,20 @@ std::set<MountedFinding> check_workload_limits(Rollout& rollout, const MountedVe
                                                const MountedVerdict& new_verdict) {
   // Two breaches have the same identity if their limit, tenant and value are equal.
   std::set<std::string_view> old_identities;
-  for (const MountedBreach& breach : old_verdict.breaches) old_identities.insert(breach.identity);
+  for (const MountedViolation& violation : old_verdict.violations)
+    old_identities.insert(violation.identity);
   std::set<MountedFinding> caused_by_files;
-  for (const MountedBreach& breach : new_verdict.breaches) {
-    if (old_identities.contains(breach.identity)) continue;
-    const Flags before = flags_for(breach.limit.field, old_verdict);
-    const Flags after = flags_for(breach.limit.field, new_verdict);
+  for (const MountedViolation& violation : new_verdict.violations) {
+    if (old_identities.contains(violation.identity)) continue;
+    const Flags before = flags_for(violation.limit.field, old_verdict);
+    const Flags after = flags_for(violation.limit.field, new_verdict);
     // The cause of a new breach is a changed flag, else a new image or variable, else a file.
     if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
-      report_breach(rollout, breach, describe_flag_breach(breach, before, after));
-    else if (is_refused_default(breach) && keeps_working_config(old_verdict, new_verdict))
-      report_breach(rollout, breach, describe_raised_default(breach));
-    else if (!breach.finding.config_map.empty())
-      caused_by_files.insert(breach.finding);
+      report_breach(rollout, violation, describe_flag_breach(violation, before, after));
+    else if (is_refused_default(violation) && keeps_working_config(old_verdict, new_verdict))
+      report_breach(rollout, violation, describe_raised_default(violation));
+    else if (!violation.finding.config_map.empty())
+      caused_by_files.insert(violation.finding);
   }
   return caused_by_files;
 }

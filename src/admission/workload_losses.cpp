@@ -71,7 +71,7 @@ void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
   if (std::ranges::any_of(rollout.decision.findings, is_same_warning)) return;
   // There may be no compactor. The hint goes on: "roll back or finish the upgrade, ...".
   warning->hint.insert(0, "if one runs, ");
-  rollout.add(pod_field, *std::move(warning), {policy::Evidence::advice});
+  rollout.add(pod_template_field, *std::move(warning), {policy::Evidence::advice});
 }
 
 }  // namespace
@@ -88,8 +88,8 @@ void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
         .before = before.empty() ? nullptr : &before[std::min(i, before.size() - 1)],
         .after = after[i],
         .pod = settings_of_pod(workload)};
-    for (policy::Loss& loss : losses_of_workload(rollout.policy, rollout.question, change, work))
-      rollout.add(pod_field, std::move(loss.finding), loss.handling);
+    for (policy::Loss& loss : find_workload_losses(rollout.policy, rollout.question, change, work))
+      rollout.add(pod_template_field, std::move(loss.finding), loss.handling);
   }
   if (rollout.is_refused() && !after.empty())
     warn_of_old_compactor(rollout, old_verdict, new_verdict, work);

@@ -83,7 +83,7 @@ FindingKind kind_of(const MountedFinding& finding) {
 }
 
 std::ptrdiff_t count_of_same_kind(const MountedFinding& finding, const MountedVerdict& verdict) {
-  return std::ranges::count_if(verdict.nonfatal, [&](const MountedFinding& other) {
+  return std::ranges::count_if(verdict.nonfatal_findings, [&](const MountedFinding& other) {
     return kind_of(other) == kind_of(finding);
   });
 }
@@ -98,7 +98,7 @@ bool is_just_created(const kube::Object& config_map, const policy::Question& que
   constexpr std::chrono::minutes longest_install{10};
   const auto created = parse_rfc3339(config_map.metadata()["creationTimestamp"].string_or_empty());
   return created && question.now && *question.now - *created < longest_install &&
-         kube::last_write_of(config_map, {"data"}) <= created;
+         kube::last_write_time_of(config_map, {"data"}) <= created;
 }
 
 // Replays the review of the ConfigMap's creation, and returns the codes that it reports. `fetched`
@@ -139,14 +139,14 @@ class ReleaseWarnings {
 
   [[nodiscard]] bool is_first_install() {
     const std::string& config_map_name = new_verdict_.tempo_config_map_name;
-    const auto config_map = files_.read(config_map_name);
+    const auto config_map = files_.read_config_map(config_map_name);
     return config_map && is_just_created(*config_map, rollout_.question);
   }
 
   // Returns whether the pods restart for a new tempo.yaml, whose checksum charts put on the pod
   // template. A dry run does not count, because it has not stored the new file.
   [[nodiscard]] bool rolls_for_new_file() const {
-    const ChecksumChange checksum = checksum_change_in(rollout_.request);
+    const ChecksumChange checksum = read_checksum_change(rollout_.request);
     return checksum.after != checksum.before && !rollout_.request.dry_run;
   }
 
@@ -163,9 +163,9 @@ class ReleaseWarnings {
   // Returns whether ready pods have started with the same file and the same finding.
   [[nodiscard]] bool is_disproved_by_ready_pods(const MountedFinding& finding) const {
     const kube::Object& stored_workload = rollout_.request.old_object;
-    const auto config_map = files_.read(finding.config_map);
-    return !occurs_more_often_now(finding) && kube::runs_its_template(stored_workload) &&
-           config_map && has_rolled_with(*config_map, stored_workload);
+    const auto config_map = files_.read_config_map(finding.config_map);
+    return !occurs_more_often_now(finding) && kube::is_rollout_complete(stored_workload) &&
+           config_map && config_map_predates_pods(*config_map, stored_workload);
   }
 
   // Returns whether the finding may come from this write. The previous tempo.yaml is gone by now,
@@ -181,7 +181,7 @@ class ReleaseWarnings {
 
     // The old Tempo may reject the current file, as in an upgrade from Tempo 2 to 3. The old
     // verdict is then incomplete, and a comparison would repeat old warnings.
-    const bool is_old_verdict_incomplete = !old_verdict_.stop_tempo.empty();
+    const bool is_old_verdict_incomplete = !old_verdict_.fatal_findings.empty();
     if (is_old_verdict_incomplete) {
       // An upgrade can raise the built-in defaults, so a broken limit still gets its warning.
       const bool looks_like_upgrade = rolls_for_new_file();
@@ -234,7 +234,7 @@ class ReleaseWarnings {
   [[nodiscard]] bool was_reported_for_config_map(const MountedFinding& finding) {
     if (is_default_above_limit(finding)) return was_default_above_limit_reported(finding);
     const auto [codes, is_first] = codes_by_config_map_.try_emplace(finding.config_map);
-    if (const auto object = files_.read(finding.config_map); object && is_first)
+    if (const auto object = files_.read_config_map(finding.config_map); object && is_first)
       codes->second = replay_config_map_review(rollout_, *object, policy::nothing_fetched);
     return codes->second.contains(finding.code);
   }
@@ -248,7 +248,7 @@ class ReleaseWarnings {
     if (is_new_workload())
       for (auto& [name, config_map] : seen_by_review.config_maps)
         config_map = {.failure = "it does not exist", .is_absent = true};
-    const auto config = files_.read(finding.config_map);
+    const auto config = files_.read_config_map(finding.config_map);
     return config &&
            replay_config_map_review(rollout_, *config, seen_by_review).contains(finding.code);
   }
@@ -275,8 +275,8 @@ std::string hint_for(const Rollout& rollout, const MountedFinding& finding) {
 
 policy::Finding warning_of(const Rollout& rollout, const MountedFinding& finding) {
   const bool is_in_file = !find_finding(finding.code)->is_about_container;
-  const std::string message =
-      (is_in_file ? "in " + finding.place() + ": " : "") + std::string(finding.meaning);
+  const std::string message = (is_in_file ? "in " + finding.format_location() + ": " : "") +
+                              std::string(finding.description);
   return {.mode = finding.mode,
           .what = diagnostic(*find_finding(finding.code), Position(), message,
                              hint_for(rollout, finding)),
@@ -285,15 +285,15 @@ policy::Finding warning_of(const Rollout& rollout, const MountedFinding& finding
 
 }  // namespace
 
-void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
-                      const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
+void report_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
+                         const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
   if (rollout.is_refused()) return;
   ReleaseWarnings warnings(rollout, files, workload, old_verdict, new_verdict);
   std::set<std::pair<FindingKind, policy::Mode>> seen_kinds;
-  for (const MountedFinding& finding : new_verdict.nonfatal)
+  for (const MountedFinding& finding : new_verdict.nonfatal_findings)
     if (seen_kinds.emplace(kind_of(finding), finding.mode).second &&
         warnings.should_report(finding))
-      rollout.add(pod_field, warning_of(rollout, finding));
+      rollout.add(pod_template_field, warning_of(rollout, finding));
 }
 
 }  // namespace tempo_admission::admission

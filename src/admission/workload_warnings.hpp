@@ -14,7 +14,7 @@ namespace tempo_admission::admission {
 //   - `files` reads and caches the mounted ConfigMaps. They are checked again to learn which
 //     warnings the user already got when writing them.
 //   - `old_verdict` and `new_verdict` list the workload's mistakes before and after the write.
-void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
-                      const MountedVerdict& old_verdict, const MountedVerdict& new_verdict);
+void report_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
+                         const MountedVerdict& old_verdict, const MountedVerdict& new_verdict);
 
 }  // namespace tempo_admission::admission

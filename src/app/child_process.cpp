@@ -31,14 +31,14 @@ namespace {
 constexpr int exit_not_started = 127;
 constexpr std::size_t output_limit_bytes = 64U << 20U;
 
-std::vector<char*> pointers_to(std::vector<std::string>& words) {
+std::vector<char*> to_c_string_array(std::vector<std::string>& words) {
   std::vector<char*> pointers(words.size() + 1);
   for (std::size_t i = 0; i < words.size(); ++i) pointers[i] = words[i].data();
   return pointers;
 }
 
 // Appends what can be read now. Returns false at the end of the stream.
-bool read_piece(int descriptor, std::string& text) {
+bool read_chunk(int descriptor, std::string& text) {
   std::array<char, 4096> piece{};
   const ssize_t size = ::read(descriptor, piece.data(), piece.size());
   if (size > 0) text.append(piece.data(), static_cast<std::size_t>(size));
@@ -48,7 +48,7 @@ bool read_piece(int descriptor, std::string& text) {
 }  // namespace
 
 // Runs between fork and exec, so it only makes system calls. The input never reaches a disk.
-bool ChildProcess::detach(const Detached& detached) const {
+bool ChildProcess::detach(const DetachedOptions& detached) const {
   const int input = ::memfd_create("input", MFD_CLOEXEC);
   const auto size = static_cast<ssize_t>(detached.input.size());
   return ::setsid() >= 0 && ::chdir(detached.directory.c_str()) == 0 &&
@@ -56,10 +56,11 @@ bool ChildProcess::detach(const Detached& detached) const {
          ::dup2(input, STDIN_FILENO) >= 0 && ::dup2(errors_, STDERR_FILENO) >= 0;
 }
 
-ChildProcess::ChildProcess(std::vector<std::string> words, std::optional<Detached> detached)
+ChildProcess::ChildProcess(std::vector<std::string> words, std::optional<DetachedOptions> detached)
     : name_(words.at(0)), errors_(detached ? ::memfd_create("errors", MFD_CLOEXEC) : -1) {
-  const auto argv = pointers_to(words);
-  const auto environment = detached ? pointers_to(detached->environment) : std::vector<char*>();
+  const auto argv = to_c_string_array(words);
+  const auto environment =
+      detached ? to_c_string_array(detached->environment) : std::vector<char*>();
   std::array<int, 2> ends{-1, -1};
   const pid_t parent = ::getpid();
   if (::pipe2(ends.data(), O_CLOEXEC) == 0) id_ = ::fork();
@@ -86,8 +87,8 @@ ChildProcess::~ChildProcess() {
     ::waitpid(id_, nullptr, 0);
 }
 
-std::optional<Error> ChildProcess::why_to_stop(std::chrono::steady_clock::time_point deadline,
-                                               std::size_t output_bytes) const {
+std::optional<Error> ChildProcess::reason_to_abort(std::chrono::steady_clock::time_point deadline,
+                                                   std::size_t output_bytes) const {
   if (DeferredEnd::is_requested()) return Error{name_ + " was interrupted"};
   if (std::chrono::steady_clock::now() >= deadline) return Error{name_ + " timed out"};
   const auto error_bytes =
@@ -104,9 +105,9 @@ Result<std::string> ChildProcess::read(std::chrono::milliseconds limit, char unt
   pollfd output{.fd = output_, .events = POLLIN, .revents = 0};
   siginfo_t end{};
   while (id_ > 0 && end.si_status != exit_not_started) {
-    if (auto why = why_to_stop(deadline, text.size())) return tl::unexpected(*std::move(why));
+    if (auto why = reason_to_abort(deadline, text.size())) return tl::unexpected(*std::move(why));
     if (::poll(&output, 1, 1) > 0) {
-      if (!read_piece(output_, text)) output.fd = -1;  // poll() then only waits
+      if (!read_chunk(output_, text)) output.fd = -1;  // poll() then only waits
       if (until != '\0' && text.find(until) != std::string::npos) return text;
     } else if (end.si_pid == 0) {
       // WNOWAIT keeps the id from being reused before the destructor's signal.

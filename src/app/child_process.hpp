@@ -12,7 +12,7 @@
 namespace tempo_admission::app {
 
 // All that a child gets which has no terminal and asks nobody.
-struct Detached {
+struct DetachedOptions {
   std::string program;  // an absolute path
   std::string directory;
   std::vector<std::string> environment;  // "NAME=VALUE"
@@ -25,7 +25,8 @@ struct Detached {
 class ChildProcess {
  public:
   // The first word is looked up in PATH.
-  explicit ChildProcess(std::vector<std::string> words, std::optional<Detached> detached = {});
+  explicit ChildProcess(std::vector<std::string> words,
+                        std::optional<DetachedOptions> detached = {});
   ChildProcess(const ChildProcess&) = delete;
   ChildProcess& operator=(const ChildProcess&) = delete;
   ~ChildProcess();
@@ -38,9 +39,9 @@ class ChildProcess {
   [[nodiscard]] std::string errors() const;
 
  private:
-  [[nodiscard]] bool detach(const Detached& detached) const;
-  [[nodiscard]] std::optional<Error> why_to_stop(std::chrono::steady_clock::time_point deadline,
-                                                 std::size_t output_bytes) const;
+  [[nodiscard]] bool detach(const DetachedOptions& detached) const;
+  [[nodiscard]] std::optional<Error> reason_to_abort(std::chrono::steady_clock::time_point deadline,
+                                                     std::size_t output_bytes) const;
 
   std::string name_;
   int id_ = -1;

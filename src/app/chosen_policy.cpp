@@ -23,22 +23,24 @@
 namespace tempo_admission::app {
 namespace {
 
-constexpr std::chrono::seconds time_for_installed_policy{30};
+constexpr std::chrono::seconds installed_policy_timeout{30};
 
-Result<ChosenPolicy> read_installed(const std::string& registration, const PolicyChoice& choice,
-                                    client::ClusterAccess cluster, Probing probing) {
-  const auto kubectl = prepare_access(cluster, CurrentContext::used, time_for_installed_policy);
+Result<ChosenPolicy> read_installed_policy(const std::string& registration,
+                                           const PolicyChoice& choice,
+                                           client::ClusterAccess cluster, Probing probing) {
+  const auto kubectl =
+      prepare_cluster_access(cluster, CurrentContext::used, installed_policy_timeout);
   if (!kubectl) return failure("--policy installed needs a cluster: " + kubectl.error().message);
   auto api = client::ApiServer::open(cluster);
   if (!api) return tl::unexpected(api.error());
   auto installed = require_installed_policy(
-      *api, registration, choice, client::Deadline::clock::now() + time_for_installed_policy);
+      *api, registration, choice, client::Deadline::clock::now() + installed_policy_timeout);
   if (!installed) return tl::unexpected(installed.error());
   WebhookState state =
-      state_of(*installed, *api, client::Deadline::clock::now() + time_for_installed_policy);
+      state_of(*installed, *api, client::Deadline::clock::now() + installed_policy_timeout);
   if (probing == Probing::on)
     state.probe = probe_webhook(*api, *installed, state.unsent, {},
-                                client::Deadline::clock::now() + time_for_installed_policy);
+                                client::Deadline::clock::now() + installed_policy_timeout);
   return ChosenPolicy{std::move(installed->text), std::move(installed->choice), std::move(state)};
 }
 
@@ -46,8 +48,8 @@ Result<ChosenPolicy> read_installed(const std::string& registration, const Polic
 
 Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice, client::ClusterAccess cluster,
                                         Probing probing) {
-  if (const auto registration = registration_named_by(choice.source))
-    return read_installed(*registration, choice, std::move(cluster), probing);
+  if (const auto registration = parse_registration_name(choice.source))
+    return read_installed_policy(*registration, choice, std::move(cluster), probing);
   return read_policy_text(choice.source).map([&](PolicyText text) {
     return ChosenPolicy{std::move(text), choice};
   });

@@ -68,7 +68,7 @@ Result<std::string> find_context(const client::ClusterAccess& access,
 }
 
 // kubectl and Helm prefer that variable to the pod's own cluster.
-void note_unused_kubeconfig() {
+void warn_if_kubeconfig_ignored() {
   if (const char* files = std::getenv("KUBECONFIG"); files != nullptr && *files != '\0')
     print_notes(
         {"using this pod's own cluster, because KUBECONFIG is not used in a pod; for "
@@ -95,11 +95,11 @@ std::string collection_path(const check::StoredKind& kind, const std::string& na
   return path + std::string(kind.resource);
 }
 
-std::string list_failure(const check::StoredKind& kind,
-                         const Result<client::Response, client::Failure>& last,
-                         client::Deadline deadline) {
+std::string describe_list_failure(const check::StoredKind& kind,
+                                  const Result<client::Response, client::Failure>& last,
+                                  client::Deadline deadline) {
   std::string text = "cannot list " + std::string(kind.resource) + ": " +
-                     (last ? client::refusal_text(*last) : last.error().message);
+                     (last ? client::describe_error_response(*last) : last.error().message);
   if (!last) return text + (client::Deadline::clock::now() < deadline ? "" : "; raise --timeout");
   if (last->status == 401)
     return text + "; log in again: the token is missing, expired or of another cluster";
@@ -110,20 +110,20 @@ std::string list_failure(const check::StoredKind& kind,
          (kind.kind == "ServiceMonitor" ? ", or give --skip-service-monitors" : "");
 }
 
-ShellCommand kubectl_for(const client::ClusterAccess& access) {
+ShellCommand kubectl_command_for(const client::ClusterAccess& access) {
   ShellCommand command{"kubectl"};
   if (!access.kubeconfig.empty()) command.add_assignment("--kubeconfig", access.kubeconfig);
   if (!access.context.empty()) command.add_assignment("--context", access.context);
   return command;
 }
 
-Result<Kubectl> prepare_access(client::ClusterAccess& access, CurrentContext current,
-                               std::chrono::milliseconds limit) {
+Result<Kubectl> prepare_cluster_access(client::ClusterAccess& access, CurrentContext current,
+                                       std::chrono::milliseconds limit) {
   const bool is_named = !(access.kubeconfig + access.context).empty();
   const bool is_direct = !(access.url + access.token_file + access.ca_file).empty();
   const bool is_in_pod = std::getenv("KUBERNETES_SERVICE_HOST") != nullptr;
   if (!is_named && (is_direct || is_in_pod)) {
-    if (!is_direct) note_unused_kubeconfig();
+    if (!is_direct) warn_if_kubeconfig_ignored();
     return keep_piped_token(access.token_file).map([] { return Kubectl(); });
   }
   if (is_direct)

@@ -11,15 +11,15 @@ namespace tempo_admission::app {
 class EventPace {
  public:
   // When the next Event may be sent; the time may have passed.
-  [[nodiscard]] client::Deadline next_turn() {
+  [[nodiscard]] client::Deadline reserve_send_time() {
     constexpr std::chrono::milliseconds gap{200};
     constexpr int burst = 25;
-    turn_ = std::max(turn_, client::Deadline::clock::now() - burst * gap) + gap;
-    return turn_;
+    last_send_time_ = std::max(last_send_time_, client::Deadline::clock::now() - burst * gap) + gap;
+    return last_send_time_;
   }
 
  private:
-  client::Deadline turn_;
+  client::Deadline last_send_time_;
 };
 
 }  // namespace tempo_admission::app

@@ -53,7 +53,7 @@ inline constexpr std::array fail_on_words = {
   return names;
 }
 
-[[nodiscard]] constexpr std::optional<FailOn> causes_of(std::string_view word) {
+[[nodiscard]] constexpr std::optional<FailOn> parse_fail_on_word(std::string_view word) {
   for (const FailOnWord& row : fail_on_words)
     if (row.word == word) return row.causes;
   return std::nullopt;

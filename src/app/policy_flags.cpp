@@ -31,7 +31,7 @@ void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
   add_webhook_output(sub, webhooks.output);
 }
 
-void add_values_dir(CLI::App& sub, PolicyChoice& policy) {
+void add_values_dir_flag(CLI::App& sub, PolicyChoice& policy) {
   add_text(sub, "--values-dir", policy.values_dir,
            "Directory of the files that fromFile names in the policy")
       ->type_name("DIR");
@@ -48,7 +48,7 @@ void add_policy_test(CLI::App& policy, std::optional<Command>& chosen) {
            "Policy file, chart values, preset:NAME, or installed for the webhook's")
       ->required()
       ->type_name("FILE");
-  add_values_dir(sub, test.policy);
+  add_values_dir_flag(sub, test.policy);
   add_setter(sub, "--require-coverage", test.requires_coverage, true,
              "Also fail if no test covers one of your rules, limits or protections");
   add_now(sub, test.now);
@@ -70,7 +70,7 @@ void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
       .add_option("VALUES", validate.later_values,
                   "Further files of chart values, merged as Helm merges them")
       ->type_name("");
-  add_values_dir(checking, validate.policy);
+  add_values_dir_flag(checking, validate.policy);
   add_text(checking, "--webhooks", validate.webhooks,
            "Your webhook configurations; also report what the policy covers and they miss")
       ->type_name("FILE");

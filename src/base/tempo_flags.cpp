@@ -80,7 +80,7 @@ bool PassedFlag::is_on() const {
          is_one_of(value, {"1", "t", "T", "true", "TRUE", "True"});
 }
 
-std::vector<PassedFlag> flags_in(std::span<const std::string> words) {
+std::vector<PassedFlag> parse_tempo_flags(std::span<const std::string> words) {
   Parsing parsing = skip_program(words);
   std::vector<PassedFlag> flags;
   flags.reserve(words.size());

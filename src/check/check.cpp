@@ -53,8 +53,8 @@ void hide_file_values(std::vector<kube::PatchOp>& patch,
 }
 
 CheckRun finished(CheckRun run, const CheckOptions& options) {
-  note_installations(options.installations, run.report);
-  leave_upgraded_alone(options, run.report);
+  assign_results_to_installations(options.installations, run.report);
+  mark_already_upgraded(options, run.report);
   for (CheckResult& result : run.report.results)
     hide_file_values(result.patch, options.file_of_value);
   return run;
@@ -66,12 +66,12 @@ CheckRun check_with_layers(const policy::Policy& policy, const CheckOptions& opt
   if (options.input != InputKind::helm_values || !options.installations.empty())
     return check_texts(policy, options, std::move(texts));
   CheckRun run = check_texts(policy, options, texts);
-  note_hidden_errors(policy, options, std::move(texts), run.report);
+  report_hidden_errors(policy, options, std::move(texts), run.report);
   return run;
 }
 
-CheckReport report_for(const policy::Policy& policy, CheckOptions options, tempo::Version version,
-                       const std::vector<NamedText>& texts) {
+CheckReport check_for_version(const policy::Policy& policy, CheckOptions options,
+                              tempo::Version version, const std::vector<NamedText>& texts) {
   options.tempo.version = tempo::ParsedVersion{.version = version};
   options.tempo.upgraded_from.reset();
   return check_with_layers(policy, options, texts).report;
@@ -93,21 +93,23 @@ Checks checks_for(const policy::Policy& policy, const CheckOptions& options) {
 
 CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
                    std::vector<NamedText> texts) {
-  const auto is_unpinned = [](const auto* one) { return unpinned_reader(*one) != nullptr; };
+  const auto is_unpinned = [](const auto* one) { return find_unpinned_container(*one) != nullptr; };
   if (std::ranges::none_of(options.installations, is_unpinned))
     return finished(check_with_layers(policy, options, std::move(texts)), options);
   CheckRun run = check_with_layers(policy, options, texts);
-  const auto again = [&](auto version) { return report_for(policy, options, version, texts); };
-  note_unpinned_images(options, again, policy::FindingCollector(policy.model(), options.now),
-                       run.report);
+  const auto again = [&](auto version) {
+    return check_for_version(policy, options, version, texts);
+  };
+  report_unpinned_images(options, again, policy::FindingCollector(policy.model(), options.now),
+                         run.report);
   return finished(std::move(run), options);
 }
 
 CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
                      std::vector<NamedText> texts) {
   ResolvedInputs resolved = resolve(policy, options, std::move(texts));
-  resolved.known.parts = installed_parts(policy, resolved);
-  return std::move(resolved.known);
+  resolved.initial_run.parts = collect_installation_parts(policy, resolved);
+  return std::move(resolved.initial_run);
 }
 
 CheckRun fix_all(const policy::Policy& policy, const CheckOptions& options,
@@ -124,7 +126,7 @@ CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
   for (const CheckResult& result : run.report.results)
     if (result.upgraded_from) running.insert(*result.upgraded_from);
   for (const tempo::Version version : running)
-    note_new_findings(report_for(policy, options, version, texts), version, run.report);
+    note_new_findings(check_for_version(policy, options, version, texts), version, run.report);
   note_fix_outcomes(report_after_fix(options, texts, checks), run.report);
   return finished(std::move(run), options);
 }
@@ -141,8 +143,8 @@ void check_installations(const policy::Policy& policy, const CheckOptions& optio
                          std::vector<ResolvedInstallation> parts, CheckReport& report) {
   const policy::FindingCollector collector(policy.model(), options.now);
   const ResolvedInstallations all = join_parts(policy, options.tempo, std::move(parts));
-  auto findings = provisioning_findings(policy, options, all);
-  std::ranges::move(shared_storage_findings(policy, options, all.tempos),
+  auto findings = check_provisioning(policy, options, all);
+  std::ranges::move(check_shared_storage(policy, options, all.tempos),
                     std::back_inserter(findings));
   for (auto& [place, what, tempo] : findings) {
     const Position position = what.position = {place.line, 1};
@@ -151,7 +153,7 @@ void check_installations(const policy::Policy& policy, const CheckOptions& optio
                    .in_file = position,
                    .installations = {tempo.text()}},
                   report.results.emplace_back(
-                      result_for_line(place, space.empty() ? options.namespace_name : space)));
+                      make_file_result(place, space.empty() ? options.namespace_name : space)));
   }
 }
 

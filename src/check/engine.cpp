@@ -17,7 +17,7 @@ CheckRun check_texts(const policy::Policy& policy, const CheckOptions& options,
                      std::vector<NamedText> texts) {
   const ResolvedInputs resolved = resolve(policy, options, std::move(texts));
   CheckRun run = place(judge(policy, options, resolved));
-  if (options.wants_parts) run.parts = installed_parts(policy, resolved);
+  if (options.include_installation_parts) run.parts = collect_installation_parts(policy, resolved);
   return run;
 }
 

@@ -47,7 +47,7 @@ std::vector<discovery::ExposedServices> chosen_services(
 }  // namespace
 
 std::vector<discovery::Link> links_in(const LinkSources& all) {
-  return discovery::links_between(chosen_services(all.installations, all.of_releases),
+  return discovery::resolve_links(chosen_services(all.installations, all.of_releases),
                                   all.external_references);
 }
 

@@ -68,9 +68,9 @@ class MountedCheck {
         part.setup.image_tag = object.labels().find(kube::version_label).value_or("");
       const auto format =
           file.kind == Content::config ? policy::TextFormat::config : policy::TextFormat::overrides;
-      if (auto text = policy::file_in(object, file.key, limits))
+      if (auto text = policy::read_config_map_file(object, file.key, limits))
         part.add({format, *std::move(text)},
-                 {.key = file.key, .holder = {.planned = metadata_of(object, file.key)}});
+                 {.key = file.key, .holder = {.planned = selector_metadata_of(object, file.key)}});
     }
     return part;
   }
@@ -80,7 +80,7 @@ class MountedCheck {
     const Installation* const only = &one;
     CheckOptions options = options_;
     options.installations = {&only, 1};
-    const Setups setups(options);
+    const SetupIndex setups(options);
     std::vector<CheckResult> results;
     for (const discovery::TempoFile& file : one.files) {
       if (file.kind == Content::other ||
@@ -88,7 +88,7 @@ class MountedCheck {
         continue;
       const Creation creation = creation_named(file.file);
       const Subject subject{.file = file.file, .asked = creation};
-      for (const InputGroup& group : setups.groups_of(subject))
+      for (const InputGroup& group : setups.input_groups_for(subject))
         results.push_back(judge(creation, group.inputs.front()));
     }
     return results;
@@ -119,7 +119,7 @@ class MountedCheck {
       checked.texts.try_emplace(finding.key, object.data().find(finding.key).value_or(""));
       checked.result.findings.push_back({std::move(finding)});
     }
-    forget_variables(checked, input.setup.gaps);
+    drop_findings_on_unknown_values(checked, input.setup.gaps);
     downgrade_uncertain(checked.result, input.setup.gaps);
     return std::move(checked.result);
   }
@@ -131,15 +131,17 @@ class MountedCheck {
 
 }  // namespace
 
-MountedRun check_mounted(const policy::Policy& policy, const CheckOptions& options,
-                         const discovery::FileFacts& workload, const ConfigMapsByName& config_maps,
-                         const yaml::Limits& for_unpacking) {
+MountedCheckResult check_mounted_config_maps(const policy::Policy& policy,
+                                             const CheckOptions& options,
+                                             const discovery::FileFacts& workload,
+                                             const ConfigMapsByName& config_maps,
+                                             const yaml::Limits& unpack_limits) {
   const MountedCheck check(policy, options, config_maps);
-  MountedRun run{.installations = check.installations_of(workload)};
+  MountedCheckResult run{.installations = check.installations_of(workload)};
   std::vector<ResolvedInstallation> parts;
   for (const Installation& one : run.installations) {
     for (CheckResult& result : check.judge(one)) run.results.push_back(std::move(result));
-    parts.push_back(check.with_texts(one, for_unpacking));
+    parts.push_back(check.with_texts(one, unpack_limits));
   }
   for (const ResolvedInstallation& one : join_parts(policy, options.tempo, std::move(parts)).tempos)
     run.setups.push_back(setup_with_version(policy, options.tempo, one));

@@ -64,7 +64,7 @@ void add_refused_edits(policy::Decision of_edits, const policy::Policy& policy,
   for (policy::Finding& finding : of_edits.findings) {
     if (!refuses_edit_if_enforced(finding)) continue;
     const bool spares_others =
-        has_overrides && !finding.what.counts_as_stopping() && has_ratchet_for(policy, finding);
+        has_overrides && !finding.what.counts_as_stopping() && rule_has_ratchet(policy, finding);
     std::string tenant = spares_others ? finding.what.tenant_name : "";
     tempo::redact(tenant);
     tempo::redact_urls(tenant);
@@ -92,9 +92,9 @@ bool depends_on_edit(const CheckResult& result) {
   return !result.allowed() || result.kind == "Service";
 }
 
-bool passes_despite_errors(const CheckResult& result, const policy::Decision& of_edit) {
-  return result.kind == "ConfigMap" && !result.allowed() && !of_edit.rules.empty() &&
-         !denies_edit(of_edit, enforce);
+bool passes_despite_errors(const CheckResult& result, const policy::Decision& edit_decision) {
+  return result.kind == "ConfigMap" && !result.allowed() && !edit_decision.rules.empty() &&
+         !denies_edit(edit_decision, enforce);
 }
 
 bool has_finding(const CheckResult& result, const FindingInfo& info) {
@@ -159,9 +159,9 @@ void note_tolerated(const policy::Decision& of_creation, const policy::FindingCo
   collector.add({{"scan", audit, refusal->key, std::move(what)}}, result);
 }
 
-void show_as_at_edit(const policy::Decision& of_edit, policy::Mode of_webhook,
+void show_as_at_edit(const policy::Decision& edit_decision, policy::Mode of_webhook,
                      CheckResult& result) {
-  const bool is_allowed = !denies_edit(of_edit, enforce);
+  const bool is_allowed = !denies_edit(edit_decision, enforce);
   for (ReportedFinding& found : result.findings) {
     reword(found.finding, result, of_webhook);
     if (is_allowed && denies(found.finding))
@@ -172,20 +172,21 @@ void show_as_at_edit(const policy::Decision& of_edit, policy::Mode of_webhook,
 }  // namespace
 
 bool StoredObjects::passes_selectors(const kube::AdmissionRequest& request) const {
-  return !left_out_.contains(request.namespace_name) &&
+  return !excluded_namespaces_.contains(request.namespace_name) &&
          matches(webhook_.objects, request.object.labels());
 }
 
-void StoredObjects::note_unguarded(const kube::AdmissionRequest& update, bool is_sent,
-                                   CheckResult& result) const {
+void StoredObjects::report_unguarded_files(const kube::AdmissionRequest& update, bool is_sent,
+                                           CheckResult& result) const {
   const std::string selector =
-      left_out_.contains(update.namespace_name) ? "namespaceSelector" : "objectSelector";
+      excluded_namespaces_.contains(update.namespace_name) ? "namespaceSelector" : "objectSelector";
   for (const std::string& key : result.keys) {
     const auto why = is_sent
                          ? unguarded(policy_, update, key)
                          : policy::NotJudged{key, "the webhook's " + selector + " leaves it out"};
     if (why.reason.empty()) continue;
-    policy::Finding finding = unguarded_file(policy_, update, why, result, options_.tempo.kubectl);
+    policy::Finding finding =
+        unguarded_file_finding(policy_, update, why, result, options_.tempo.kubectl);
     if (!is_sent) {
       finding.what.hint = "widen the selector";
       finding.rule_to_add.clear();
@@ -206,8 +207,8 @@ policy::Decision StoredObjects::decide_edit(const policy::Policy& policy,
 
 // To enforce is to raise the policy's strictest mode, so a rule that is held below it counts as
 // audited.
-void StoredObjects::note_effect_of_enforcing(const kube::AdmissionRequest& update,
-                                             CheckResult& result) {
+void StoredObjects::record_effect_of_enforcing(const kube::AdmissionRequest& update,
+                                               CheckResult& result) {
   Summary summary;
   summary += result;
   if (summary.errors == 0 && result.kind != "Service") return;
@@ -224,13 +225,14 @@ void StoredObjects::note_effect_of_enforcing(const kube::AdmissionRequest& updat
   add_names(result.audited_edits, result, row.audited);
 }
 
-void StoredObjects::plan_annotations(const kube::Object& service, const policy::Decision& of_edit,
-                                     CheckResult& result) {
+void StoredObjects::plan_annotations(const kube::Object& service,
+                                     const policy::Decision& edit_decision, CheckResult& result) {
   std::string risk = risk_of_annotating(service, result);
   if (!risk.empty()) withhold_patch_command(risk, result);
   result.lacks_tempo_labels = !is_recognized(policy_, service);
-  const bool lacks_some = std::ranges::any_of(of_edit.rules, &policy::RuleHit::would_patch);
-  if (!webhook_.annotates || webhook_.mode.value_or(enforce) != enforce || of_edit.patch.empty())
+  const bool lacks_some = std::ranges::any_of(edit_decision.rules, &policy::RuleHit::would_patch);
+  if (!webhook_.annotates || webhook_.mode.value_or(enforce) != enforce ||
+      edit_decision.patch.empty())
     return;
   if (risk.empty() && result.lacks_tempo_labels)
     risk = "the scanner may patch only Services with Tempo's name or chart label";
@@ -245,7 +247,7 @@ void StoredObjects::plan_annotations(const kube::Object& service, const policy::
   }
   stored_.to_annotate.push_back({result.namespace_name, result.name,
                                  std::string(service.metadata()["uid"].string_or_empty()),
-                                 annotations_in(of_edit.patch)});
+                                 annotations_in(edit_decision.patch)});
 }
 
 // Errors stay errors, whatever the webhook does about them.
@@ -254,9 +256,9 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   update.operation = kube::Operation::update;
   update.old_object = update.object;
   const bool is_sent = passes_selectors(update);
-  note_unguarded(update, is_sent, result);
+  report_unguarded_files(update, is_sent, result);
   if (is_sent)
-    note_effect_of_enforcing(update, result);
+    record_effect_of_enforcing(update, result);
   else if (result.keys.empty())
     stored_.namespaces[result.namespace_name].unguarded.insert(name_in_namespace(result));
   policy::Decision decision;
@@ -277,7 +279,7 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
 }
 
 // Such a file gets no finding, but a suppression of scan/unguarded is meant for it too.
-void StoredObjects::note_unjudged_file(const NotJudgedObject& file) {
+void StoredObjects::record_unjudged_file(const NotJudgedObject& file) {
   NamespaceReadiness& row = stored_.namespaces[file.namespace_name];
   if (guarded_secrets_.contains(file.file + '/' + file.key)) {
     row.unread_secrets.insert(name_in_namespace(file));
@@ -289,10 +291,10 @@ void StoredObjects::note_unjudged_file(const NotJudgedObject& file) {
           .add({{"scan", audit, file.key, diagnostic(code::scan_unguarded, {}, file.reason)}},
                stand_in))
     row.unguarded.insert(name_in_namespace(file));
-  note_used_suppressions(stand_in);
+  record_used_suppressions(stand_in);
 }
 
-void StoredObjects::sum_up_namespaces() {
+void StoredObjects::summarize_namespaces() {
   for (const CheckResult& result : stored_.report.results) {
     NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
     Summary summary;
@@ -304,10 +306,11 @@ void StoredObjects::sum_up_namespaces() {
     if (has_finding(result, code::scan_unguarded)) row.unguarded.insert(name_in_namespace(result));
   }
   for (const auto& [key, file] : not_judged_)
-    if (!bystanders_.contains(key)) note_unjudged_file(file);
+    if (!possibly_foreign_files_.contains(key)) record_unjudged_file(file);
   for (auto& [name, row] : stored_.namespaces) {
-    row.is_exempt = policy::exempts_namespace(policy_, name) || ceiling_in(policy_, name) == off;
-    if (!row.is_exempt && !left_out_.contains(name))
+    row.is_exempt =
+        policy::exempts_namespace(policy_, name) || namespace_ceiling(policy_, name) == off;
+    if (!row.is_exempt && !excluded_namespaces_.contains(name))
       row.mode = under_ceiling(strictest_mode(in_namespace(policy_, name)),
                                webhook_.mode.value_or(enforce));
     row.is_complete = stored_.failures.empty();

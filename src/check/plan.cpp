@@ -127,10 +127,10 @@ std::optional<discovery::FileFacts> look_at(const NamedText& file, std::string_v
   const std::string_view text = without_mark(decoded.empty() ? file.text : decoded);
   if (chosen == discovery::Chosen::by_search && !discovery::may_concern_tempo(path, text, words))
     return std::nullopt;
-  return discovery::examine({.file = file.file, .path = path, .text = text, .chosen = chosen});
+  return discovery::examine_file({.file = file.file, .path = path, .text = text, .chosen = chosen});
 }
 
-CheckOptions options_for(const Group& group, CheckOptions given) {
+CheckOptions options_for_group(const Group& group, CheckOptions given) {
   if (!group.kind) return given;
   given.is_search = !group.is_named;
   given.input = *group.kind;
@@ -160,7 +160,7 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
     return text;
   };
   const std::string for_helm = namespace_name_ == "default" ? "" : namespace_name_;  // Helm's own
-  auto survey = run ? rendered_survey(facts_, std::move(files), decoded, for_helm, run, plan)
+  auto survey = run ? survey_with_rendering(facts_, std::move(files), decoded, for_helm, run, plan)
                     : discovery::survey(facts_, std::move(files), decoded);
   plan.installations = std::move(survey.installations);
   for (auto& numbers : discovery::group_files(traits_)) {
@@ -177,7 +177,7 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
   add_groups_of_values(plan);
   describe_groups(plan);
   for (const Installation& one : plan.installations)
-    if (!one.release) list_installation(one, one.gaps, namespace_name_, plan.report);
+    if (!one.release) add_installation_to_report(one, one.gaps, namespace_name_, plan.report);
   plan.wanted = std::move(survey.wanted);
   plan.surroundings = std::move(survey.external_references);
   list_unread(survey.unread, plan);

@@ -18,27 +18,28 @@
 namespace tempo_admission::check {
 
 // The operator may run several versions of Tempo, so only the first file of each kind counts.
-void StoredObjects::note_files_of_resource(const std::string& namespace_name,
-                                           std::string manifest) {
+void StoredObjects::record_operator_files(const std::string& namespace_name, std::string manifest) {
   CheckOptions options = options_;
-  options.wants_parts = true;
-  const CheckRun run = check_all(policy_, options, texts_of({{"resource", std::move(manifest)}}));
+  options.include_installation_parts = true;
+  const CheckRun run =
+      check_all(policy_, options, to_named_texts({{"resource", std::move(manifest)}}));
   for (const auto format : {policy::TextFormat::overrides, policy::TextFormat::config})
     for (const ResolvedInstallation& part : run.parts)
       if (const policy::Text* text = part.setup.text(format)) {
-        planned_files_.push_back({namespace_name, part.holder_of(format), {format, text->bytes}});
+        planned_files_.push_back(
+            {namespace_name, part.holder_object(format), {format, text->bytes}});
         break;
       }
 }
 
-void StoredObjects::note_used_suppressions(const CheckResult& result) {
+void StoredObjects::record_used_suppressions(const CheckResult& result) {
   for (const auto& [reported, reason] : result.suppressed)
     used_suppressions_.add(reported.finding.what, reason, result.namespace_name);
   if (result.suppressed_count > result.suppressed.size())
     used_suppressions_.add_unlisted(result.namespace_name);
 }
 
-void StoredObjects::sum_up_policy() {
+void StoredObjects::summarize_policy_use() {
   std::vector<policy::ScannedObject> scanned;
   for (const auto& [name, objects] : namespaces_)
     for (const auto& [file, kept] : objects)
@@ -49,8 +50,8 @@ void StoredObjects::sum_up_policy() {
       planned_files_.push_back({secret->second.namespace_name,
                                 {secret->second.name, secret->second.key},
                                 {.is_secret = true}});
-  stored_.reach = reach_of(policy_, options_.now, scanned, planned_files_);
-  for (const CheckResult& result : stored_.report.results) note_used_suppressions(result);
+  stored_.reach = compute_reach(policy_, options_.now, scanned, planned_files_);
+  for (const CheckResult& result : stored_.report.results) record_used_suppressions(result);
   stored_.suppressions = used_suppressions_.exceptions();
 }
 

@@ -45,7 +45,7 @@ void move_to_render(const Render& render, Installation& one) {
 class RenderedSurvey {
  public:
   RenderedSurvey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                 const discovery::ReadFile& read, std::string namespace_name, Rendered& made)
+                 const discovery::ReadFile& read, std::string namespace_name, RenderedFiles& made)
       : facts_(facts),
         read_(read),
         namespace_name_(std::move(namespace_name)),
@@ -88,7 +88,7 @@ class RenderedSurvey {
  private:
   // The output is searched on its own, except for the files that Compose mounts and the sources of
   // charts.
-  Survey survey_of(FileFacts output) {
+  Survey survey_output(FileFacts output) {
     std::vector<FileFacts> facts;
     for (const FileFacts& one : facts_) {
       if (output.is_compose && one.content > discovery::Content::manifests)
@@ -108,17 +108,18 @@ class RenderedSurvey {
   }
 
   Result<void> add(Render render, RenderOutput& output) {
-    if (render.variables && !substitute(*render.variables, output.text))
+    if (render.variables && !substitute_flux_variables(*render.variables, output.text))
       output.lacks_variables = true;
     const auto name = render.address + " (rendered)";
-    FileFacts facts = discovery::examine({name, "output", output.text, discovery::Chosen::by_name});
+    FileFacts facts =
+        discovery::examine_file({name, "output", output.text, discovery::Chosen::by_name});
     facts.has_post_build = output.lacks_variables;
     facts.corrections.clear();
     const bool is_usable =
         facts.is_compose || !facts.objects.empty() || !facts.declared.releases.empty();
     if (!is_usable) return failure("the output has no workload, ConfigMap or release");
     RenderedText& own = made_.rendered[name] = {std::move(render), std::move(output.text)};
-    Survey inner = survey_of(std::move(facts));
+    Survey inner = survey_output(std::move(facts));
     // The values of an environment may leave Tempo out of a chart of the user's own.
     if (inner.installations.empty() &&
         (own.render.covered.empty() || discovery::says_tempo(own.text)))
@@ -189,7 +190,7 @@ class RenderedSurvey {
   std::span<const FileFacts> facts_;
   const discovery::ReadFile& read_;
   std::string namespace_name_;
-  Rendered& made_;
+  RenderedFiles& made_;
   Survey survey_;
   std::size_t written_;  // the number of installations that are not from an output
   std::vector<std::string_view> files_;
@@ -199,9 +200,9 @@ class RenderedSurvey {
 
 }  // namespace
 
-Survey rendered_survey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                       const discovery::ReadFile& read, const std::string& namespace_name,
-                       const RunRenders& run, Rendered& made) {
+Survey survey_with_rendering(std::span<const FileFacts> facts, std::vector<std::string_view> files,
+                             const discovery::ReadFile& read, const std::string& namespace_name,
+                             const RunRenders& run, RenderedFiles& made) {
   return RenderedSurvey(facts, std::move(files), read, namespace_name, made).run(run);
 }
 

@@ -83,7 +83,7 @@ void merge_part(ResolvedInstallation part, ResolvedInstallation& whole) {
 }
 
 std::size_t number_of(const ResolvedInstallation& one, TextFormat format) {
-  return one.setup.number_of(*one.setup.text(format));
+  return one.setup.index_of_text(*one.setup.text(format));
 }
 
 void remove_tenants(ResolvedInstallation& one) {
@@ -98,14 +98,14 @@ void add_no_tenants(ResolvedInstallation& one) {
   one.add({.format = TextFormat::overrides, .bytes = "overrides: {}", .origin = {}}, {});
 }
 
-// As path_of_tenants(), for the newest tempo.yaml.
+// As overrides_file_path(), for the newest tempo.yaml.
 std::optional<std::string> newest_path_of_tenants(const ResolvedInstallation& one, bool expands_env,
                                                   std::span<const TempoContainer> containers) {
   const auto& texts = one.setup.texts;
   const auto config = std::find_if(texts.rbegin(), texts.rend(), [](const policy::Text& text) {
     return text.format == TextFormat::config && text.is_whole;
   });
-  return path_of_tenants(config->bytes, expands_env, containers);
+  return overrides_file_path(config->bytes, expands_env, containers);
 }
 
 bool has_tenants_at(const std::string& path, const ResolvedInstallation& one) {
@@ -133,7 +133,7 @@ void keep_named_tenants(ResolvedInstallation& one, bool expands_env) {
          .reason = "a flag gives one component another overrides file, which is not known",
          .kind = GapKind::file});
   if (!path) return remove_tenants(one);
-  const bool is_of_chart = one.installation.release && is_one_of(*path, overrides_paths_of_charts);
+  const bool is_of_chart = one.installation.release && is_one_of(*path, chart_overrides_paths);
   if (!is_of_chart && !has_tenants_at(*path, one)) remove_tenants(one);
   if (!has(one, TextFormat::overrides) && (is_of_chart || path->empty())) add_no_tenants(one);
 }
@@ -214,13 +214,13 @@ std::vector<ResolvedInstallation> with_their_tenants(
 
 }  // namespace
 
-std::optional<std::string> path_of_tenants(std::string_view config, bool expands_env,
-                                           std::span<const TempoContainer> containers) {
+std::optional<std::string> overrides_file_path(std::string_view config, bool expands_env,
+                                               std::span<const TempoContainer> containers) {
   tempo::ConfigSettings settings;
   settings.expand_env = expands_env;
   const tempo::ConfigContents contents = tempo::config_contents(config, settings);
   const tempo::Setting path =
-      tempo::EffectiveConfig({.layers = {layer_of(contents)}, .containers = containers})
+      tempo::EffectiveConfig({.layers = {make_config_layer(contents)}, .containers = containers})
           .value(tempo::overrides_path_field);
   return path.is_known() ? std::optional(path.text) : std::nullopt;
 }
@@ -242,7 +242,7 @@ std::map<std::string, tempo::DeclaredObjects::Tenant> declared_tenants(
 }
 
 Place TextSource::place_of(const policy::Text& text, Position position) const {
-  const Position at = text.in_users_file(position);
+  const Position at = text.position_in_users_file(position);
   if (!at.known() || files.empty()) return {{}, 0};
   const auto& [lines_before, file] = *std::prev(files.lower_bound(at.line));
   return {file, at.line - lines_before};
@@ -253,9 +253,10 @@ void ResolvedInstallation::add(policy::Text text, TextSource source) {
   sources.push_back(std::move(source));
 }
 
-kube::PlannedObject ResolvedInstallation::holder_of(policy::TextFormat format) const {
+kube::PlannedObject ResolvedInstallation::holder_object(policy::TextFormat format) const {
   const policy::Text* text = setup.text(format);
-  return text != nullptr ? sources[setup.number_of(*text)].holder.planned : kube::PlannedObject();
+  return text != nullptr ? sources[setup.index_of_text(*text)].holder.planned
+                         : kube::PlannedObject();
 }
 
 std::string ResolvedInstallation::namespace_name() const {
@@ -271,9 +272,9 @@ std::string_view ResolvedInstallation::writer() const {
 policy::Setup setup_with_version(const policy::Policy& policy, const policy::Terms& terms,
                                  const ResolvedInstallation& one) {
   policy::Setup setup = one.setup;
-  const kube::PlannedObject object = one.holder_of(TextFormat::config);
+  const kube::PlannedObject object = one.holder_object(TextFormat::config);
   setup.version =
-      policy::config_versions(policy, setup, terms, object, one.namespace_name()).front();
+      policy::choose_config_versions(policy, setup, terms, object, one.namespace_name()).front();
   return setup;
 }
 

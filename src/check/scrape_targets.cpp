@@ -21,7 +21,7 @@
 namespace tempo_admission::check {
 namespace {
 
-using By = ScrapeTarget::By;
+using Mechanism = ScrapeTarget::Mechanism;
 
 std::vector<kube::JsonValue> container_ports(const ScrapeObject& workload) {
   std::vector<kube::JsonValue> ports;
@@ -85,10 +85,10 @@ std::vector<ScrapeTarget> by_annotations_of(const ScrapeObject& source,
     std::from_chars(named.data(), named.data() + named.size(), number);
   if (number > 0) ports = {number};
   ports.erase(0);
-  const By of_service =
-      source.added.contains(scrape) ? By::added_annotations : By::service_annotations;
+  const Mechanism of_service =
+      source.added.contains(scrape) ? Mechanism::added_annotations : Mechanism::service_annotations;
   for (const std::int64_t port : ports)
-    targets.push_back({is_service ? of_service : By::pod_annotations, &source,
+    targets.push_back({is_service ? of_service : Mechanism::pod_annotations, &source,
                        is_service ? &source : nullptr, port,
                        value_of("prometheus.io/scheme") == "https",
                        path_or_default(value_of("prometheus.io/path"))});
@@ -97,7 +97,7 @@ std::vector<ScrapeTarget> by_annotations_of(const ScrapeObject& source,
 
 ScrapeTarget by_endpoint(const ScrapeObject& monitor, kube::JsonValue endpoint,
                          const ScrapeObject* service, std::int64_t port) {
-  return {service != nullptr ? By::service_monitor : By::pod_monitor,
+  return {service != nullptr ? Mechanism::service_monitor : Mechanism::pod_monitor,
           &monitor,
           service,
           port,
@@ -116,7 +116,7 @@ bool is_pod_endpoint_for(kube::JsonValue endpoint, kube::JsonValue port) {
 
 }  // namespace
 
-std::vector<NamespaceOrAll> namespaces_reached_by(const kube::Object& selecting) {
+std::vector<NamespaceOrAll> selected_namespaces(const kube::Object& selecting) {
   const auto names = selecting.json()["spec"]["namespaceSelector"];
   if (names["any"].boolean().value_or(false)) return {std::nullopt};
   std::vector<NamespaceOrAll> reached;
@@ -130,7 +130,7 @@ bool monitor_selects(const kube::Object& monitor, std::string_view namespace_nam
   const auto has_object = [&](NamespaceOrAll reached) {
     return !reached || reached == namespace_name;
   };
-  return std::ranges::any_of(namespaces_reached_by(monitor), has_object) &&
+  return std::ranges::any_of(selected_namespaces(monitor), has_object) &&
          kube::matches(kube::read_label_selector(monitor.json()["spec"]["selector"]), labels);
 }
 
@@ -151,8 +151,9 @@ bool selects_pods(const ScrapeObject& service, const ScrapeObject& workload) {
   return selector.size_hint() > 0;
 }
 
-std::vector<ScrapeTarget> targets_through(const ScrapeObject& service, const ScrapeObject* workload,
-                                          std::span<const ScrapeObject* const> monitors) {
+std::vector<ScrapeTarget> scrape_targets_via_service(
+    const ScrapeObject& service, const ScrapeObject* workload,
+    std::span<const ScrapeObject* const> monitors) {
   auto ports = service.object.service_ports();
   std::erase_if(ports, [&](const kube::ServicePort& one) {
     return !one.can_serve_http() || port_behind(one, workload) == 0;
@@ -172,8 +173,8 @@ std::vector<ScrapeTarget> targets_through(const ScrapeObject& service, const Scr
   return targets;
 }
 
-std::vector<ScrapeTarget> own_targets(const ScrapeObject& workload,
-                                      std::span<const ScrapeObject* const> monitors) {
+std::vector<ScrapeTarget> direct_scrape_targets(const ScrapeObject& workload,
+                                                std::span<const ScrapeObject* const> monitors) {
   const auto ports = container_ports(workload);
   std::set<std::int64_t> numbers;
   for (const kube::JsonValue port : ports) numbers.insert(number_of_port(port));

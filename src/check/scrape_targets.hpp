@@ -29,7 +29,7 @@ struct ScrapeObject {
 
 struct ScrapeTarget {
   // Of two ways to the same pods, the later one is easier to do without.
-  enum class By : std::uint8_t {
+  enum class Mechanism : std::uint8_t {
     service_monitor,
     pod_monitor,
     pod_annotations,
@@ -37,7 +37,7 @@ struct ScrapeTarget {
     added_annotations
   };
 
-  By by = By::service_monitor;
+  Mechanism mechanism = Mechanism::service_monitor;
   const ScrapeObject* source = nullptr;   // that asks for it
   const ScrapeObject* service = nullptr;  // through which it is found; may be null
   std::int64_t port = 0;
@@ -45,10 +45,10 @@ struct ScrapeTarget {
   std::string path;
 
   [[nodiscard]] bool is_by_monitor() const {
-    return by == By::service_monitor || by == By::pod_monitor;
+    return mechanism == Mechanism::service_monitor || mechanism == Mechanism::pod_monitor;
   }
   [[nodiscard]] bool is_by_service_annotations() const {
-    return by == By::service_annotations || by == By::added_annotations;
+    return mechanism == Mechanism::service_annotations || mechanism == Mechanism::added_annotations;
   }
 };
 
@@ -56,7 +56,7 @@ struct ScrapeTarget {
 using NamespaceOrAll = std::optional<std::string_view>;
 
 // The namespaces in which a monitor or a Service selects objects.
-[[nodiscard]] std::vector<NamespaceOrAll> namespaces_reached_by(const kube::Object& selecting);
+[[nodiscard]] std::vector<NamespaceOrAll> selected_namespaces(const kube::Object& selecting);
 
 // Whether a monitor's selectors take an object of this namespace with these labels.
 [[nodiscard]] bool monitor_selects(const kube::Object& monitor, std::string_view namespace_name,
@@ -69,11 +69,11 @@ using NamespaceOrAll = std::optional<std::string_view>;
 [[nodiscard]] bool selects_pods(const ScrapeObject& service, const ScrapeObject& workload);
 
 // `workload` is null if the Service's pods are not known.
-[[nodiscard]] std::vector<ScrapeTarget> targets_through(
+[[nodiscard]] std::vector<ScrapeTarget> scrape_targets_via_service(
     const ScrapeObject& service, const ScrapeObject* workload,
     std::span<const ScrapeObject* const> monitors);
 // Those that need no Service.
-[[nodiscard]] std::vector<ScrapeTarget> own_targets(const ScrapeObject& workload,
-                                                    std::span<const ScrapeObject* const> monitors);
+[[nodiscard]] std::vector<ScrapeTarget> direct_scrape_targets(
+    const ScrapeObject& workload, std::span<const ScrapeObject* const> monitors);
 
 }  // namespace tempo_admission::check

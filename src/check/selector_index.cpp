@@ -39,7 +39,7 @@ std::vector<kube::SelectorRequirement> labels_needed_by(const kube::Object& sele
 // It is filed under its rarest label, because nearly all selectors share the application's name.
 void SelectorIndex::add(const kube::Object& selecting) {
   const auto needed = labels_needed_by(selecting);
-  for (const NamespaceOrAll& space : namespaces_reached_by(selecting)) {
+  for (const NamespaceOrAll& space : selected_namespaces(selecting)) {
     const auto rarest =
         std::ranges::min_element(needed, {}, [&](const kube::SelectorRequirement& one) {
           return numbers_[{space, one.key, one.values.front()}].size();

@@ -88,7 +88,8 @@ std::map<std::string, std::chrono::sys_seconds> updates_of_keys(const kube::Obje
   const auto created = parse_rfc3339(config_map.metadata()["creationTimestamp"].string_or_empty());
   std::map<std::string, std::chrono::sys_seconds> updates;
   for (const auto& [key, value] : config_map.data().entries())
-    if (const auto time = kube::last_write_of(config_map, {"data", key}); time && time > created)
+    if (const auto time = kube::last_write_time_of(config_map, {"data", key});
+        time && time > created)
       updates.emplace(key, *time);
   return updates;
 }
@@ -103,17 +104,17 @@ Place place_of_stored(const std::string& file) {
 }
 
 discovery::ExposedServices with_stored_files(discovery::ExposedServices exposed) {
-  exposed.place.file = file_of_text(exposed.place.file);
+  exposed.place.file = display_file_name(exposed.place.file);
   for (discovery::ServiceEndpoint& endpoint : exposed.endpoints) endpoint.place = exposed.place;
   for (discovery::AddressReference& own : exposed.addresses)
-    own.place.file = file_of_text(own.place.file);
+    own.place.file = display_file_name(own.place.file);
   return exposed;
 }
 
 void add_stored_addresses(const discovery::ExternalReferences& of_namespace,
                           discovery::ExternalReferences& all) {
   for (const discovery::AddressReference& reference : of_namespace.mentions)
-    all.mentions.emplace_back(reference).place.file = file_of_text(reference.place.file);
+    all.mentions.emplace_back(reference).place.file = display_file_name(reference.place.file);
 }
 
 // By its image or by a label. Annotations such as "prometheus.io/scrape" do not count.
@@ -140,7 +141,7 @@ bool mounts_config_map(const discovery::Container& container) {
 // A file that a container reads may be in a Secret, or in no object.
 NotJudgedObject unseen_file(const Gap& gap) {
   const std::string& namespace_name = gap.place.namespace_name;
-  NotJudgedObject unseen{.file = file_of_text(gap.place.file),
+  NotJudgedObject unseen{.file = display_file_name(gap.place.file),
                          .kind = "Container",
                          .namespace_name = namespace_name,
                          .name = gap.place.file.substr(gap.place.file.rfind(':') + 1),
@@ -163,7 +164,8 @@ void place_in_object(ReportedFinding& found, const std::string& file) {
   if (found.in_file) found.excerpt = {};
   found.in_file = found.key_in_file = std::nullopt;
   found.edits_in_file.clear();
-  for (auto& place : found.installations) place = file_of_text(place.substr(0, place.rfind(':')));
+  for (auto& place : found.installations)
+    place = display_file_name(place.substr(0, place.rfind(':')));
   found.file = finding.key.empty() ? file : file + '/' + finding.key;
   if (!finding.key.empty() && finding.what.position.known()) found.in_file = finding.what.position;
 }
@@ -172,13 +174,13 @@ void place_in_object(CheckResult& result) {
   result.file = stored_file(result.namespace_name, result.kind, result.name);
   result.patch_edits.clear();
   if (const auto line = result.installation.rfind(':'); line != std::string::npos)
-    result.installation.replace(0, line, file_of_text(result.installation.substr(0, line)));
+    result.installation.replace(0, line, display_file_name(result.installation.substr(0, line)));
   for_each_finding(result, [&](ReportedFinding& found) { place_in_object(found, result.file); });
 }
 
 }  // namespace
 
-struct StoredObjects::Item {
+struct StoredObjects::IncomingObject {
   const StoredKind& kind;
   std::string_view json;
   kube::AdmissionRequest request;
@@ -210,9 +212,10 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
   const auto value = reader_.read({json});
   if (!value) return tl::unexpected(value.error());
   ++stored_.report.objects;
-  const Item item{kind, json, stored_request(kind, kube::Object(*value))};
-  if (kind.is_of_network()) {
-    if (with_tokens_.contains(item.request.namespace_name)) keep(item, item.request.namespace_name);
+  const IncomingObject item{kind, json, stored_request(kind, kube::Object(*value))};
+  if (kind.is_network_kind()) {
+    if (namespaces_with_tokens_.contains(item.request.namespace_name))
+      track(item, item.request.namespace_name);
     return {};
   }
   if (kind.kind != "ConfigMap" && may_be_prometheus(json))
@@ -223,52 +226,53 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
     add_service(item);
   else if (kind.kind.ends_with("Monitor"))
     add_monitor(item);
-  else if (kind.is_of_operator())
+  else if (kind.is_operator_kind())
     add_operator_resource(item);
   else if (kind.kind != "Namespace")
     add_workload(item);
   else if (!matches(webhook_.namespaces, item.request.object.labels()))
-    left_out_.emplace(item.request.name);
+    excluded_namespaces_.emplace(item.request.name);
   return {};
 }
 
-policy::Question StoredObjects::question_about(const Item& item) const {
+policy::Question StoredObjects::build_question(const IncomingObject& item) const {
   return {.request = item.request, .now = options_.now, .terms = options_.tempo};
 }
 
-void StoredObjects::add_workload(const Item& item) {
-  for (const std::string& name : config_maps_beside_tokens(item.request.object)) {
-    keep(item, item.request.namespace_name);
-    mounted_.insert(stored_file(item.request.namespace_name, "ConfigMap", name));
+void StoredObjects::add_workload(const IncomingObject& item) {
+  for (const std::string& name : config_maps_mounted_with_tokens(item.request.object)) {
+    track(item, item.request.namespace_name);
+    mounted_objects_.insert(stored_file(item.request.namespace_name, "ConfigMap", name));
   }
   if (item.json.find("config.file") == item.json.npos) return;
   const auto facts = look_at({item.file(), item.manifest()}, {}, discovery::Chosen::by_search);
   if (!facts || facts->declared.containers.empty()) return;
   // Loki and Mimir have -config.file, too.
-  if (!facts->declared.containers.front().is_evident &&
+  if (!facts->declared.containers.front().is_clearly_tempo &&
       item.request.object.labels().find("app.kubernetes.io/name") != "tempo")
     return;
   const kube::Object pod(item.request.object.json()["spec"]["template"]);
-  Kept& kept = keep(item, item.request.namespace_name);
+  TrackedObject& kept = track(item, item.request.namespace_name);
   kept.pod_labels = labels_as_json(pod);
-  kept.rolled = kube::last_write_of(item.request.object, {"spec", "template"});
-  kept.runs_its_template = kube::runs_its_template(item.request.object);
-  kept.has_chart_checksum = pod.annotations().contains(policy::chart_checksum);
+  kept.last_rollout = kube::last_write_time_of(item.request.object, {"spec", "template"});
+  kept.is_rollout_complete = kube::is_rollout_complete(item.request.object);
+  kept.has_chart_checksum = pod.annotations().contains(policy::chart_checksum_annotation);
   if (webhook_.checks_workloads && passes_selectors(item.request) &&
       mounts_config_map(facts->declared.containers.front()))
-    kept.unguarded = unguarded_workload(policy_, question_about(item));
+    kept.unguarded = check_unguarded_workload(policy_, build_question(item));
   for (const discovery::Container& container : facts->declared.containers)
     for (const discovery::Mount& mount : container.reader.mounts)
-      mounted_.insert(std::string(item.request.namespace_name) + '/' + lower_case(mount.object));
+      mounted_objects_.insert(std::string(item.request.namespace_name) + '/' +
+                              lower_case(mount.object));
 }
 
-void StoredObjects::add_confirmations(const Item& item) {
+void StoredObjects::add_confirmations(const IncomingObject& item) {
   CheckResult result;
   result.kind = item.kind.kind;
   result.namespace_name = item.request.namespace_name;
   result.name = item.request.name;
   for (Diagnostic& what :
-       policy::faults_of_confirmations(item.request.object, options_.now.value()))
+       policy::find_invalid_confirmations(item.request.object, options_.now.value()))
     result.findings.push_back({{"scan", policy::Mode::audit, {}, std::move(what)}});
   if (result.findings.empty() || !stored_.references.emplace(item.file(), item.reference()).second)
     return;
@@ -276,52 +280,55 @@ void StoredObjects::add_confirmations(const Item& item) {
   stored_.report.results.push_back(std::move(result));
 }
 
-void StoredObjects::add_config_map(const Item& item) {
+void StoredObjects::add_config_map(const IncomingObject& item) {
   if (item.request.name == policy::confirmations_config_map) return add_confirmations(item);
-  if (!mounted_.contains(item.file()) && judged_keys(policy_, question_about(item)).empty() &&
-      !is_our_gateway(item.request.object))
-    return note_not_judged(item);
+  if (!mounted_objects_.contains(item.file()) &&
+      judged_keys(policy_, build_question(item)).empty() && !is_token_gateway(item.request.object))
+    return record_unjudged_config_map(item);
   const kube::Object& object = item.request.object;
-  Kept& kept = keep(item, item.request.namespace_name);
+  TrackedObject& kept = track(item, item.request.namespace_name);
   kept.updated = updates_of_keys(object);
   kept.has_team_limits = object.labels().find("app.kubernetes.io/component") == "tenant-limits";
   if (object.annotations().find(tempo::backend_annotation) == tempo::gateway_backend)
-    with_tokens_.emplace(item.request.namespace_name);
+    namespaces_with_tokens_.emplace(item.request.namespace_name);
 }
 
 // Whatever its labels, a Service in front of Tempo's pods says which ports must be served.
-void StoredObjects::add_service(const Item& item) {
+void StoredObjects::add_service(const IncomingObject& item) {
   const kube::AdmissionRequest& request = item.request;
-  auto decision = policy::decide(policy_, question_about(item));
+  auto decision = policy::decide(policy_, build_question(item));
   kube::LabelSelector pods;
   for (const auto& [key, value] : request.object.json()["spec"]["selector"])
     pods.requirements.push_back(
         {std::string(key), kube::SelectorOperator::in, {std::string(value.string_or_empty())}});
   const bool reaches_tempo =
-      !pods.requirements.empty() && selects_kept(pods, &Kept::pod_labels, request.namespace_name);
-  auto leftovers = check_leftovers(policy_, question_about(item));
+      !pods.requirements.empty() &&
+      selects_tracked_object(pods, &TrackedObject::pod_labels, request.namespace_name);
+  auto leftovers = check_leftover_annotations(policy_, build_question(item));
   if (decision.rules.empty() && !reaches_tempo && !leftovers &&
       !is_recognized(policy_, request.object))
     return;
-  Kept& kept = keep(item, request.namespace_name);
+  TrackedObject& kept = track(item, request.namespace_name);
   kept.leftovers = std::move(leftovers);
   if (reaches_tempo && passes_selectors(request))
-    kept.unlabelled = unlabelled_service(policy_, question_about(item), item.json);
-  kept.with_managers = item.json;
+    kept.unlabelled = check_unlabelled_service(policy_, build_question(item), item.json);
+  kept.json_with_managed_fields = item.json;
   kept.service_labels = labels_as_json(request.object);
-  kept.different_values = different_values_among(decision.findings);
-  kept.missing = missing_annotations(std::move(decision.findings), request, options_.tempo.kubectl);
+  kept.different_values = filter_different_value_findings(decision.findings);
+  kept.missing = merge_missing_annotation_findings(std::move(decision.findings), request,
+                                                   options_.tempo.kubectl);
 }
 
 // A monitor is judged with each namespace in which it may select Tempo's Services or pods.
-void StoredObjects::add_monitor(const Item& item) {
+void StoredObjects::add_monitor(const IncomingObject& item) {
   const kube::JsonValue spec = item.request.object.json()["spec"];
   const kube::LabelSelector selector = kube::read_label_selector(spec["selector"]);
-  const auto labels = item.kind.kind == "PodMonitor" ? &Kept::pod_labels : &Kept::service_labels;
+  const auto labels =
+      item.kind.kind == "PodMonitor" ? &TrackedObject::pod_labels : &TrackedObject::service_labels;
   const auto keep_if_selecting = [&](std::string_view name) {
-    if (selects_kept(selector, labels, name)) keep(item, name);
+    if (selects_tracked_object(selector, labels, name)) track(item, name);
   };
-  for (const NamespaceOrAll reached : namespaces_reached_by(item.request.object)) {
+  for (const NamespaceOrAll reached : selected_namespaces(item.request.object)) {
     if (reached)
       keep_if_selecting(*reached);
     else
@@ -330,10 +337,10 @@ void StoredObjects::add_monitor(const Item& item) {
 }
 
 // The webhook needs nothing else to judge such a resource, so it is asked as for a new one.
-void StoredObjects::add_operator_resource(const Item& item) {
+void StoredObjects::add_operator_resource(const IncomingObject& item) {
   const kube::AdmissionRequest& request = item.request;
   if (stored_.references.contains(item.file())) return;
-  policy::Decision decision = decide_on_resource_(policy_, question_about(item));
+  policy::Decision decision = decide_on_resource_(policy_, build_question(item));
   CheckResult result;
   result.kind = item.kind.kind;
   result.namespace_name = request.namespace_name;
@@ -355,21 +362,23 @@ void StoredObjects::add_operator_resource(const Item& item) {
   result.suppressed_count = decision.suppressed_count;
   place_in_object(result);
   judge_next_edit(request, result);
-  if (passes_selectors(request)) note_files_of_resource(result.namespace_name, item.manifest());
+  if (passes_selectors(request)) record_operator_files(result.namespace_name, item.manifest());
   stored_.references[result.file] = item.reference();
   stored_.report.results.push_back(std::move(result));
 }
 
-StoredObjects::Kept& StoredObjects::keep(const Item& item, std::string_view namespace_name) {
+StoredObjects::TrackedObject& StoredObjects::track(const IncomingObject& item,
+                                                   std::string_view namespace_name) {
   return namespaces_[std::string(namespace_name)][item.file()] = {
              item.manifest(), item.reference(), &item.kind, passes_selectors(item.request)};
 }
 
-bool StoredObjects::selects_kept(const kube::LabelSelector& selector, std::string Kept::* labels,
-                                 std::string_view namespace_name) const {
+bool StoredObjects::selects_tracked_object(const kube::LabelSelector& selector,
+                                           std::string TrackedObject::* labels,
+                                           std::string_view namespace_name) const {
   const auto objects = namespaces_.find(namespace_name);
   kube::JsonReader reader;
-  const auto is_selected = [&](const Namespace::value_type& entry) {
+  const auto is_selected = [&](const ObjectsByFile::value_type& entry) {
     const std::string& json = entry.second.*labels;
     return !json.empty() && kube::matches(selector, kube::StringMap(*reader.read({json})));
   };
@@ -377,18 +386,18 @@ bool StoredObjects::selects_kept(const kube::LabelSelector& selector, std::strin
 }
 
 // The object may be somebody else's and large, so it is checked alone and not kept.
-void StoredObjects::note_not_judged(const Item& item) {
-  const std::vector<policy::NotJudged> files = not_judged(policy_, question_about(item));
+void StoredObjects::record_unjudged_config_map(const IncomingObject& item) {
+  const std::vector<policy::NotJudged> files = not_judged(policy_, build_question(item));
   if (files.empty()) return;
   for (const policy::NotJudged& file : files)
     if (const auto text = item.request.object.data().find(file.key);
         text && !tempo::recognize(*text).is_evident)
-      bystanders_.insert(item.file() + '/' + file.key);
-  Namespace none;
-  take(check_all(policy_, options_, {{item.file(), item.manifest()}}), none);
+      possibly_foreign_files_.insert(item.file() + '/' + file.key);
+  ObjectsByFile none;
+  merge_check_run(check_all(policy_, options_, {{item.file(), item.manifest()}}), none);
 }
 
-void StoredObjects::take(CheckRun run, Namespace& objects) {
+void StoredObjects::merge_check_run(CheckRun run, ObjectsByFile& objects) {
   std::ranges::move(run.failures, std::back_inserter(stored_.failures));
   std::ranges::move(run.parts, std::back_inserter(stored_.parts));
   for (NotJudgedObject& object : run.report.not_judged) {
@@ -401,8 +410,8 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
   }
   for (CheckResult& result : run.report.results) {
     place_in_object(result);
-    const Kept& kept = objects[result.file];
-    reword_by_author(kept.different_values, result);
+    const TrackedObject& kept = objects[result.file];
+    copy_different_value_hints(kept.different_values, result);
     if (kept.missing) {
       std::erase_if(result.findings, [](const ReportedFinding& found) {
         return is_about_missing_annotation(found.finding);
@@ -411,7 +420,8 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
     }
     kube::JsonReader reader;
     if (const auto json =
-            reader.read({kept.with_managers.empty() ? kept.manifest : kept.with_managers});
+            reader.read({kept.json_with_managed_fields.empty() ? kept.manifest
+                                                               : kept.json_with_managed_fields});
         json && !options_.tempo.upgraded_from)
       judge_next_edit(stored_request(*kept.kind, kube::Object(*json)), result);
     auto& results = stored_.report.results;
@@ -427,19 +437,19 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
 }
 
 // It is an error of the workload, because there may be no ConfigMap to have it.
-void StoredObjects::note_missing(const Gap& gap, Namespace& objects) {
+void StoredObjects::report_missing_file(const Gap& gap, ObjectsByFile& objects) {
   const NotJudgedObject at = unseen_file(gap);
   const auto source = gap.source.substr(0, gap.source.rfind('/'));  // "ConfigMap/NAME"
   const bool exists = objects.contains(at.namespace_name + '/' + lower_case(source));
   const auto why = source + (exists ? " has no key " + in_quotes(at.key) : " does not exist");
-  note_for_object(gap.place,
-                  diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
-                             "create the file, or correct its path"),
-                  objects);
+  report_on_object(gap.place,
+                   diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
+                              "create the file, or correct its path"),
+                   objects);
 }
 
-void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespace& objects,
-                                    std::vector<std::string> keys_to_remove) {
+void StoredObjects::report_on_object(const Place& place, Diagnostic what, ObjectsByFile& objects,
+                                     std::vector<std::string> keys_to_remove) {
   const NotJudgedObject at = unseen_file({place, {}});
   auto& results = stored_.report.results;
   if (stored_.references.emplace(at.file, objects[at.file].reference).second) {
@@ -456,7 +466,8 @@ void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespa
 }
 
 // A scan reads no Secret. Tempo's charts label one as they label the workload that mounts it.
-bool StoredObjects::is_guarded_secret(const NotJudgedObject& file, const Kept& workload) const {
+bool StoredObjects::is_guarded_secret(const NotJudgedObject& file,
+                                      const TrackedObject& workload) const {
   kube::JsonReader reader;
   const kube::Object labelled(reader.read({workload.manifest}).value_or(kube::JsonValue()));
   kube::AdmissionRequest update = stored_request({"", "Secret", "secrets"}, labelled);
@@ -465,31 +476,33 @@ bool StoredObjects::is_guarded_secret(const NotJudgedObject& file, const Kept& w
   return passes_selectors(update) && guards_secret(policy_, update, file.key);
 }
 
-void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& objects) {
+void StoredObjects::report_gaps(const discovery::Installation& one, ObjectsByFile& objects) {
   for (const Gap& gap : one.gaps) {
     const NotJudgedObject unseen = unseen_file(gap);
-    if (stored_.failures.empty() && !options_.tempo.upgraded_from && is_missing(one, gap))
-      note_missing(gap, objects);
+    if (stored_.failures.empty() && !options_.tempo.upgraded_from &&
+        is_missing_config_map_file(one, gap))
+      report_missing_file(gap, objects);
     else
       not_judged_[unseen.file + '/' + unseen.key] = unseen;
-    if (unseen.kind == "Secret" && is_guarded_secret(unseen, objects[file_of_text(gap.place.file)]))
+    if (unseen.kind == "Secret" &&
+        is_guarded_secret(unseen, objects[display_file_name(gap.place.file)]))
       guarded_secrets_.insert(unseen.file + '/' + unseen.key);
   }
 }
 
-void StoredObjects::note_kept_findings(Namespace& objects) {
+void StoredObjects::report_deferred_findings(ObjectsByFile& objects) {
   for (const auto& [file, kept] : objects) {
     if (kept.leftovers)
-      note_for_object(place_of_stored(file), kept.leftovers->what, objects,
-                      kept.leftovers->keys_to_remove);
-    if (kept.unguarded) note_for_object(place_of_stored(file), *kept.unguarded, objects);
+      report_on_object(place_of_stored(file), kept.leftovers->what, objects,
+                       kept.leftovers->keys_to_remove);
+    if (kept.unguarded) report_on_object(place_of_stored(file), *kept.unguarded, objects);
     if (kept.unlabelled) stored_.report.unselected.emplace_back(*kept.unlabelled).file = file;
   }
 }
 
 void StoredObjects::list_installation(const discovery::Installation& tempo,
-                                      const Namespace& objects) {
-  const std::string file = file_of_text(tempo.place.file);
+                                      const ObjectsByFile& objects) {
+  const std::string file = display_file_name(tempo.place.file);
   const auto kept = objects.find(file);
   const std::string release = kept == objects.end() ? "" : kept->second.reference.release;
   stored_.report.installations.push_back({.place = {file, tempo.place.line},
@@ -500,35 +513,36 @@ void StoredObjects::list_installation(const discovery::Installation& tempo,
                                           .name = release.empty() ? tempo.name : release});
 }
 
-void StoredObjects::judge_namespace(Namespace& objects) {
+void StoredObjects::judge_namespace(ObjectsByFile& objects) {
   const std::size_t first_result = stored_.report.results.size();
   Manifests manifests;
   for (const auto& [file, kept] : objects) manifests.emplace(text_name(file), kept.manifest);
-  const auto survey = survey_of(manifests);
+  const auto survey = survey_manifests(manifests);
   add_stored_addresses(survey.external_references, external_references_);
   std::vector<const discovery::Installation*> installations;
   for (const discovery::Installation& one : survey.installations) {
     if (one.release) continue;
     installations.push_back(&one);
-    note_unread_retention(one, objects);
+    report_unread_retention(one, objects);
     exposed_services_.push_back(with_stored_files(one.exposed));
-    if (options_.wants_parts) stored_.parts.push_back({one});
+    if (options_.include_installation_parts) stored_.parts.push_back({one});
     list_installation(one, objects);
-    note_gaps(one, objects);
+    report_gaps(one, objects);
   }
-  std::vector<NamedText> texts = texts_of(std::move(manifests));
+  std::vector<NamedText> texts = to_named_texts(std::move(manifests));
   CheckOptions options = options_;
   options.installations = installations;
-  if (options.tempo.upgraded_from) return take(plan_upgrade(policy_, options, texts), objects);
-  options.wants_parts = true;
+  if (options.tempo.upgraded_from)
+    return merge_check_run(plan_upgrade(policy_, options, texts), objects);
+  options.include_installation_parts = true;
   CheckRun run = check_all(policy_, options, std::move(texts));
-  auto parts = options_.wants_parts ? run.parts : std::exchange(run.parts, {});
-  take(std::move(run), objects);
-  note_kept_findings(objects);
+  auto parts = options_.include_installation_parts ? run.parts : std::exchange(run.parts, {});
+  merge_check_run(std::move(run), objects);
+  report_deferred_findings(objects);
   for (const discovery::Installation* one : installations) {
-    note_frozen_overrides(*one, objects);
-    trust_ready_pods(*one, objects);
-    if (!cannot_restart(*one, first_result)) note_not_restarted(*one, objects);
+    report_sub_path_overrides(*one, objects);
+    discount_outages_if_pods_ready(*one, objects);
+    if (!cannot_restart(*one, first_result)) report_not_restarted(*one, objects);
     if (one->provisioning.is_used()) parts.push_back({*one});
   }
   ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));
@@ -536,17 +550,17 @@ void StoredObjects::judge_namespace(Namespace& objects) {
   std::ranges::move(all.tempos, std::back_inserter(stored_.tempos));
 }
 
-void StoredObjects::judge_provisioning(const ResolvedInstallations& all, Namespace& objects) {
+void StoredObjects::judge_provisioning(const ResolvedInstallations& all, ObjectsByFile& objects) {
   const bool knows_policies = !stored_.unlisted_kinds.contains("NetworkPolicy");
-  for (InstallationFinding& found : provisioning_findings(policy_, options_, all))
+  for (InstallationFinding& found : check_provisioning(policy_, options_, all))
     if (knows_policies || found.what.code != code::manifest_no_network_policy.code)
-      note_for_object(found.place, std::move(found.what), objects);
+      report_on_object(found.place, std::move(found.what), objects);
   const bool has_tempo =
       std::ranges::any_of(objects, [](const auto& one) { return !one.second.pod_labels.empty(); });
   for (const auto& [file, kept] : objects)
     if (kept.has_team_limits && !has_tempo)
-      note_for_object(place_of_stored(file), unread_limits(file.substr(file.rfind('/') + 1)),
-                      objects);
+      report_on_object(place_of_stored(file),
+                       unread_limits_diagnostic(file.substr(file.rfind('/') + 1)), objects);
 }
 
 // Rings meet across namespaces, so this comes after all of them. A finding belongs to the object
@@ -557,10 +571,10 @@ void StoredObjects::judge_neighbours() {
   const policy::FindingCollector collector(policy_.model(), options_.now);
   std::set<std::pair<std::string, std::string>> said;  // installations may share an object
   for (const discovery::Link& link :
-       discovery::links_between(exposed_services_, external_references_)) {
+       discovery::resolve_links(exposed_services_, external_references_)) {
     const auto result = results.find(link.reference.place.file);
     if (result == results.end()) continue;
-    for (Diagnostic& what : mismatches_of(link))
+    for (Diagnostic& what : find_link_mismatches(link))
       if (said.emplace(result->first, what.message).second)
         collector.add({.finding = {"scan", policy::Mode::audit, {}, std::move(what)}},
                       *result->second);
@@ -570,14 +584,14 @@ void StoredObjects::judge_neighbours() {
 StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
   stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
   for (auto& [name, objects] : namespaces_) judge_namespace(objects);
-  for (InstallationFinding& found : shared_storage_findings(policy_, options_, stored_.tempos))
-    note_for_object(found.place, std::move(found.what), namespaces_[found.place.namespace_name]);
+  for (InstallationFinding& found : check_shared_storage(policy_, options_, stored_.tempos))
+    report_on_object(found.place, std::move(found.what), namespaces_[found.place.namespace_name]);
   judge_neighbours();
   for (const auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(object);
-  sum_up_namespaces();
-  sum_up_policy();
+  summarize_namespaces();
+  summarize_policy_use();
   for (ResolvedInstallation& tempo : stored_.tempos)
-    tempo.installation.place.file = file_of_text(tempo.installation.place.file);
+    tempo.installation.place.file = display_file_name(tempo.installation.place.file);
   return std::move(stored_);
 }
 

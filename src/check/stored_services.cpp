@@ -26,9 +26,9 @@ bool is_about_missing_annotation(const policy::Finding& finding) {
 
 // An empty patch is a write that changes nothing else; with `kubectl annotate`, a value would stop
 // following its rule.
-std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> findings,
-                                                   const kube::AdmissionRequest& service,
-                                                   const ShellCommand& kubectl) {
+std::optional<policy::Finding> merge_missing_annotation_findings(
+    std::vector<policy::Finding> findings, const kube::AdmissionRequest& service,
+    const ShellCommand& kubectl) {
   std::erase_if(findings, std::not_fn(is_about_missing_annotation));
   if (findings.empty()) return std::nullopt;
   std::vector<std::string> annotations;
@@ -51,14 +51,16 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
   return all;
 }
 
-std::vector<policy::Finding> different_values_among(const std::vector<policy::Finding>& findings) {
+std::vector<policy::Finding> filter_different_value_findings(
+    const std::vector<policy::Finding>& findings) {
   std::vector<policy::Finding> different;
   for (const policy::Finding& finding : findings)
     if (finding.what.code == code::service_different_value.code) different.push_back(finding);
   return different;
 }
 
-void reword_by_author(const std::vector<policy::Finding>& different_values, CheckResult& result) {
+void copy_different_value_hints(const std::vector<policy::Finding>& different_values,
+                                CheckResult& result) {
   for (const policy::Finding& known : different_values)
     for (ReportedFinding& found : result.findings) {
       policy::Finding& finding = found.finding;
@@ -72,8 +74,8 @@ void reword_by_author(const std::vector<policy::Finding>& different_values, Chec
 }
 
 // The webhook writes its record again if it still needs one.
-std::optional<policy::Finding> check_leftovers(const policy::Policy& policy,
-                                               const policy::Question& service) {
+std::optional<policy::Finding> check_leftover_annotations(const policy::Policy& policy,
+                                                          const policy::Question& service) {
   const kube::AdmissionRequest& request = service.request;
   std::vector<std::string> keys = leftover_annotations(policy, service);
   if (keys.empty()) return std::nullopt;
@@ -90,7 +92,7 @@ std::optional<policy::Finding> check_leftovers(const policy::Policy& policy,
   }
   const ShellCommand kubectl = service.terms.kubectl.with({"-n", request.namespace_name});
   finding.what.hint = "remove them with:\n" +
-                      removal_of_annotations(kubectl, {std::string(request.name)}, keys).text();
+                      annotation_removal_command(kubectl, {std::string(request.name)}, keys).text();
   finding.keys_to_remove = keys;
   return finding;
 }

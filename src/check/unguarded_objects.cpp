@@ -85,24 +85,24 @@ bool gains_by_label(const policy::Policy& policy, const policy::Question& servic
   const auto missing_in = [&](const policy::Question& question) {
     return std::ranges::count_if(decide(policy, question).findings, is_about_missing_annotation);
   };
-  const auto why_unselected = why_no_rule_selects(policy, labelled);
+  const auto why_unselected = explain_why_no_rule_selects(policy, labelled);
   return missing_in(labelled) > missing_in(service) ||
          (why_unselected && !why_unselected->hint.empty());
 }
 
 }  // namespace
 
-policy::Finding unguarded_file(const policy::Policy& policy,
-                               const kube::AdmissionRequest& config_map,
-                               const policy::NotJudged& why, const CheckResult& result,
-                               const ShellCommand& kubectl) {
+policy::Finding unguarded_file_finding(const policy::Policy& policy,
+                                       const kube::AdmissionRequest& config_map,
+                                       const policy::NotJudged& why, const CheckResult& result,
+                                       const ShellCommand& kubectl) {
   policy::Finding finding{
       "scan", policy::Mode::audit, why.key,
       diagnostic(code::scan_unguarded, {}, why.key + " is unguarded: " + why.reason,
                  "add a policy rule for it")};
   const auto format = format_of_key(why.key, result);
   const auto rule =
-      format ? rule_for_file(policy.model(), config_map, why.key, *format) : std::nullopt;
+      format ? suggest_rule_for_file(policy.model(), config_map, why.key, *format) : std::nullopt;
   if (rule && (why.labels.empty() || would_overwrite(why.labels, config_map.object))) {
     finding.what.hint = rule->advice;
     finding.rule_to_add = rule->item;
@@ -114,15 +114,15 @@ policy::Finding unguarded_file(const policy::Policy& policy,
 }
 
 // To enforce is to raise the policy's strictest mode, which a lower `workloadMode` does not follow.
-std::optional<Diagnostic> unguarded_workload(const policy::Policy& policy,
-                                             const policy::Question& workload) {
+std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
+                                                   const policy::Question& workload) {
   const kube::AdmissionRequest& request = workload.request;
   const policy::Mode mode = workload_mode(policy, request.namespace_name);
   if (mode == policy::Mode::off ||
       mode < strictest_mode(in_namespace(policy, request.namespace_name)) ||
       exempts_namespace(policy, request.namespace_name) ||
       policy::rollout_kind_of(request) == nullptr || is_of_operator(request.object) ||
-      rollout_rule_for(policy, workload))
+      find_rollout_rule(policy, workload))
     return std::nullopt;
   return diagnostic(code::scan_unguarded, {},
                     "the workload is unguarded: without the label app.kubernetes.io/name: tempo, "
@@ -130,9 +130,9 @@ std::optional<Diagnostic> unguarded_workload(const policy::Policy& policy,
                     advice_to_label_as_tempo(workload));
 }
 
-std::optional<UnselectedService> unlabelled_service(const policy::Policy& policy,
-                                                    const policy::Question& service,
-                                                    std::string_view json) {
+std::optional<UnselectedService> check_unlabelled_service(const policy::Policy& policy,
+                                                          const policy::Question& service,
+                                                          std::string_view json) {
   const kube::AdmissionRequest& request = service.request;
   if (is_recognized(policy, request.object) || is_of_operator(request.object) ||
       !gains_by_label(policy, service, json))

@@ -17,20 +17,19 @@
 namespace tempo_admission::check {
 
 // Returns scan/unguarded for a file of the result's ConfigMap, with a label or a rule to add.
-[[nodiscard]] policy::Finding unguarded_file(const policy::Policy& policy,
-                                             const kube::AdmissionRequest& config_map,
-                                             const policy::NotJudged& why,
-                                             const CheckResult& result,
-                                             const ShellCommand& kubectl);
+[[nodiscard]] policy::Finding unguarded_file_finding(const policy::Policy& policy,
+                                                     const kube::AdmissionRequest& config_map,
+                                                     const policy::NotJudged& why,
+                                                     const CheckResult& result,
+                                                     const ShellCommand& kubectl);
 
 // Returns scan/unguarded if only Tempo's label keeps the policy from guarding the workload.
-[[nodiscard]] std::optional<Diagnostic> unguarded_workload(const policy::Policy& policy,
-                                                           const policy::Question& workload);
+[[nodiscard]] std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
+                                                                 const policy::Question& workload);
 
 // Returns nullopt unless Tempo's label would bring the Service annotations, or the way to them.
 // `json` is the text of the Service.
-[[nodiscard]] std::optional<UnselectedService> unlabelled_service(const policy::Policy& policy,
-                                                                  const policy::Question& service,
-                                                                  std::string_view json);
+[[nodiscard]] std::optional<UnselectedService> check_unlabelled_service(
+    const policy::Policy& policy, const policy::Question& service, std::string_view json);
 
 }  // namespace tempo_admission::check

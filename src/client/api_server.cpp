@@ -55,7 +55,7 @@ tl::unexpected<Failure> for_good(const Error& error) {
 
 }  // namespace
 
-std::string refusal_text(const Response& response) {
+std::string describe_error_response(const Response& response) {
   constexpr std::size_t limit_bytes = 500;
   // `kubectl proxy` reports its own failures as a 500 in plain text.
   if (response.status == 500 && response.header("Content-Type").starts_with("text/plain"))

@@ -81,8 +81,8 @@ Result<void> take_body(Parser& parser, const Request& request, std::string& body
   const std::string_view piece(static_cast<const char*>(parsed.data().data()), parsed.size());
   parsed.clear();  // this keeps the memory, so `piece` stays valid
   if (request.receive && parser.get().result_int() / 100 == 2) return request.receive(piece);
-  if (body.size() + piece.size() > request.answer_limit_bytes)
-    return failure("the answer is larger than " + std::to_string(request.answer_limit_bytes) +
+  if (body.size() + piece.size() > request.max_response_bytes)
+    return failure("the answer is larger than " + std::to_string(request.max_response_bytes) +
                    " bytes");
   body += piece;
   return {};

@@ -52,7 +52,7 @@ std::string salted_sha1(std::string_view password, std::string_view salt) {
   return text.take();
 }
 
-Result<void> check_password_hash() {
+Result<void> check_password_hash_support() {
   std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
   if (SHA1(bytes_of(""), 0, digest.data()) == nullptr)
     return failure("OpenSSL does not offer SHA-1, which the gateway's password file needs");

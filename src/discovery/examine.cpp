@@ -178,7 +178,7 @@ bool has_keys_of(std::string_view path, std::string_view text) {
 // A text that is beyond a limit has no tree, so its keys have to show that it is Tempo's.
 bool has_keys_of_values(const FileText& file) {
   const auto has_keys = [&](std::string_view path) { return has_keys_of(path, file.text); };
-  return std::ranges::any_of(paths_of_tempo_values, has_keys) ||
+  return std::ranges::any_of(tempo_only_value_paths, has_keys) ||
          has_any_word(file.text, {"# tempo-admission/chart:"}) ||
          (is_meant_as_values(file) && std::ranges::any_of(paths_of_single_binary, has_keys));
 }
@@ -225,16 +225,16 @@ void add_object(const Object& object, Documents& documents, FileFacts& facts) {
       helm::is_for_operator(tree))
     facts.content = Content::manifests;
   const auto containers = facts.declared.containers.size();
-  declare(object, documents, facts.declared);
-  for (const Deployment& one : deployments_in(object))
-    facts.deployed.emplace_back(one.path, one.is_flux);
+  add_declarations(object, documents, facts.declared);
+  for (const DeployedDirectory& one : find_deployed_directories(object))
+    facts.deployed_directories.emplace_back(one.path, one.is_flux);
   for (const Value& source : items_at(tree, "spec.postBuild.substituteFrom"))
-    facts.linking.push_back(text_at(source, "name"));
+    facts.linking_words.push_back(text_at(source, "name"));
   if (find_path(tree, "spec.postBuild") != nullptr) facts.has_post_build = true;
   if (object.kind == "Service") facts.service_names.push_back(object.name);
   if (!concerns_others) return;
   facts.objects.push_back({.kind = object.kind,
-                           .namespace_name = object.first_namespace,
+                           .namespace_name = object.original_namespace,
                            .name = object.name,
                            .release = label_at(tree, "app.kubernetes.io/instance"),
                            .reaches_further = object.kind.ends_with("Monitor") &&
@@ -347,13 +347,13 @@ bool may_concern_tempo(std::string_view path, std::string_view text,
          std::ranges::any_of(words, [&](const auto& word) { return has_any_word(text, {word}); });
 }
 
-FileFacts references_of(const std::string& file, Documents& documents) {
+FileFacts extract_references(const std::string& file, Documents& documents) {
   FileFacts facts{.file = file};
   add_corrections(documents.text(file).value_or(""), facts);
-  for (const Object& object : objects_of(file, documents)) {
+  for (const Object& object : read_objects(file, documents)) {
     add_object(object, documents, facts);
-    for (const Generated& made : generated_by(*object.tree, documents))
-      facts.declared.stores.push_back(store_of(made.object, documents));
+    for (const GeneratedObject& made : read_generators(*object.tree, documents))
+      facts.declared.config_objects.push_back(read_config_object(made.object, documents));
   }
   return facts;
 }
@@ -364,7 +364,7 @@ bool is_template_file(const std::string& file, Documents& documents) {
                                    : !documents.parsed(file) && has_template(text);
 }
 
-FileFacts examine(const FileText& file) {
+FileFacts examine_file(const FileText& file) {
   const std::string name(file.file);
   if (file.chosen == Chosen::by_search && may_have_commands(file.path)) {
     FileFacts script{.file = name, .is_named = false, .has_commands = true};
@@ -372,18 +372,18 @@ FileFacts examine(const FileText& file) {
     return script;
   }
   Documents documents;
-  const auto readable = without_surrogates(file.text);
+  const auto readable = replace_surrogate_escapes(file.text);
   documents.add(name, readable ? *readable : file.text);
-  FileFacts facts = references_of(name, documents);
+  FileFacts facts = extract_references(name, documents);
   facts.is_named = file.chosen == Chosen::by_name;
   if (const Documents::Parsed& parsed = documents.parsed(name))
     add_documents(*parsed, file, facts);
   else
     facts.content = content_of_unparsed(file, parsed.error());
-  facts.references = addresses_in(name, documents);
+  facts.references = find_addresses(name, documents);
   // What guards or bypasses declared tokens need not mention Tempo.
   if (has_any_word(file.text, {"tenantsByName", "access_policies", "tempo-admission.io/tenants"}))
-    append(facts.linking, {"kind: NetworkPolicy", "kind: Ingress"});
+    append(facts.linking_words, {"kind: NetworkPolicy", "kind: Ingress"});
   facts.has_variables = has_any_word(file.text, {"${"});
   if (!is_filled_in(file, facts)) return facts;
   const bool is_tempos =

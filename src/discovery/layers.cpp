@@ -59,7 +59,7 @@ std::string typed_as_set(std::string_view text) {
   const auto digits = text.substr(text.starts_with('-') ? 1 : 0);
   const bool is_number = text == "0" || (!digits.empty() && text.front() != '0' &&
                                          std::ranges::all_of(digits, is_digit));
-  return is_number || is_one_of(word, {"true", "false", "null"}) ? word : yaml_string(text);
+  return is_number || is_one_of(word, {"true", "false", "null"}) ? word : quote_for_yaml(text);
 }
 
 // "{'a': {'b.c': VALUE}}" of "a.b\.c".
@@ -74,16 +74,16 @@ std::string parameter_text(const Layer& layer, std::string_view value) {
     is_escaped = c == '\\' && !is_escaped;
   }
   std::string text;
-  for (const std::string& key : keys) text += '{' + yaml_string(key) + ": ";
+  for (const std::string& key : keys) text += '{' + quote_for_yaml(key) + ": ";
   return text + std::string(value) + std::string(keys.size(), '}');
 }
 
 std::string typed(std::string_view text, Layer::Typing typing) {
   const bool has_quotes =
       text.size() > 1 && text.find_first_of("'\"") == 0 && text.back() == text.front();
-  if (typing == Layer::Typing::quotes_count && has_quotes)
-    return yaml_string(text.substr(1, text.size() - 2));
-  return typing == Layer::Typing::string ? yaml_string(text) : typed_as_set(text);
+  if (typing == Layer::Typing::infer_unless_quoted && has_quotes)
+    return quote_for_yaml(text.substr(1, text.size() - 2));
+  return typing == Layer::Typing::string ? quote_for_yaml(text) : typed_as_set(text);
 }
 
 // `type` is what typed() makes of the text.
@@ -102,7 +102,7 @@ std::string path_of(const Address& address) {
   std::vector<std::string_view> keys;
   for (const Address::Step& step : address.steps)
     if (!step.patch) keys.push_back(step.key);
-  if (!keys.empty() && index_of(keys.back())) keys.pop_back();
+  if (!keys.empty() && parse_index(keys.back())) keys.pop_back();
   return joined(keys, ".");
 }
 
@@ -149,15 +149,15 @@ class LayerReader {
 
   // `parameter` is the name of the one value that is missing, if only one is.
   void add_gap(Place place, std::string reason, std::string_view parameter = {}) {
-    merged_.gaps.push_back(
-        {.place = std::move(place),
-         .reason = std::move(reason),
-         .only_value = within_subchart(value_set_by(parameter), release_.subchart)});
+    merged_.gaps.push_back({.place = std::move(place),
+                            .reason = std::move(reason),
+                            .only_value = relative_to_subchart(value_path_of_parameter(parameter),
+                                                               release_.subchart)});
   }
 
   void add_unread_text(Place place, std::string reason) {
     add_gap(std::move(place), std::move(reason));
-    merged_.gaps.back().is_unread_text = true;
+    merged_.gaps.back().has_unread_settings = true;
   }
 
   void add_layer(const Layer& layer) {
@@ -238,7 +238,7 @@ class LayerReader {
     const auto type = typed(value, layer.typing);
     // Other users of the machine can read a program's arguments.
     const bool is_flag =
-        layer.holder == Layer::Holder::plain && layer.typing != Layer::Typing::quotes_count;
+        layer.holder == Layer::Holder::plain && layer.typing != Layer::Typing::infer_unless_quoted;
     std::erase_if(flags_,
                   [&](auto& flag) { return has_any_word(flag, {'=' + layer.parameter + '='}); });
     if (is_flag) flags_.push_back(set_flag(layer.parameter, value, type));
@@ -249,7 +249,7 @@ class LayerReader {
     if (is_harmless(names_in_path(name))) return;
     add_gap(documents_.place(start),
             "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed", name);
-    if (is_flag && unknown_.empty()) merged_.gaps.back().closed_by = Renderer::helm;
+    if (is_flag && unknown_.empty()) merged_.gaps.back().resolvable_by = Renderer::helm;
   }
 
   void add_mapping(const Layer& layer, Value mapping, bool drops_quotes) {
@@ -296,8 +296,10 @@ class LayerReader {
   void note_unknown(const Value& value, std::string_view key) {
     if (unknown_.empty() || is_harmless(path_)) return;
     const auto* text = std::get_if<std::string>(&value.scalar);
-    const Variables any{
-        .has_braces = true, .has_parentheses = true, .has_bare = true, .marks = {"{{", "ref+"}};
+    const Variables any{.has_braces = true,
+                        .has_parentheses = true,
+                        .has_bare_names = true,
+                        .marks = {"{{", "ref+"}};
     for (const std::string& variable :
          expand(std::string(key) + ' ' + (text ? *text : ""), any).unknown) {
       if (!unknown_.contains(variable)) continue;
@@ -328,7 +330,7 @@ MergedValues merge_values(const Release& release, Documents& documents) {
   return LayerReader(release, documents).run();
 }
 
-std::vector<std::string> set_flags(const Release& release, Documents& documents) {
+std::vector<std::string> build_set_flags(const Release& release, Documents& documents) {
   LayerReader reader(release, documents);
   reader.run();
   return reader.flags();

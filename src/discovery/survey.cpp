@@ -45,7 +45,7 @@ namespace {
 std::map<std::string, const Entry*> generated_files(const Repository& repository) {
   std::map<std::string, const Entry*> files;
   for (const FileFacts& facts : repository.facts)
-    for (const ConfigObject& store : facts.declared.stores)
+    for (const ConfigObject& store : facts.declared.config_objects)
       for (const Entry& entry : store.entries) files[repository.source_of(entry)] = &entry;
   return files;
 }
@@ -74,7 +74,7 @@ Installation lone_installation(const FileFacts& facts, const Entry* generated) {
 bool is_for_other_chart(const FileFacts& facts, const Repository& repository) {
   const bool may_be_values = facts.content == Content::values || facts.may_be_values;
   return may_be_values && facts.corrections.empty() &&
-         chart_of_values(facts.file, repository).has_value();
+         find_chart_for_values(facts.file, repository).has_value();
 }
 
 Gap template_gap(const std::string& file) {
@@ -83,7 +83,7 @@ Gap template_gap(const std::string& file) {
 
 // Those that show by themselves that they are Tempo's are among the lone files.
 void add_templates_of_releases(const Repository& repository, std::vector<Gap>& unread) {
-  for (const std::string& file : templates_of_releases(repository))
+  for (const std::string& file : find_release_templates(repository))
     if (repository.facts_of(file).content != Content::unrendered)
       unread.push_back(template_gap(file));
 }
@@ -97,10 +97,10 @@ bool sets_only_keys_of(const yaml::Value& defaults, const yaml::Value& values, i
          });
 }
 
-bool fits_own_chart(const Gap& unread, const std::string& file, Repository& repository) {
+bool matches_local_chart(const Gap& unread, const std::string& file, Repository& repository) {
   if (!unread.is_of_unknown_chart) return false;
   const std::string of_chart =
-      repository.first_of(directory_of(unread.place.file), {"values.yaml"});
+      repository.find_first_file(directory_of(unread.place.file), {"values.yaml"});
   const yaml::Value* defaults =
       of_chart.empty() || of_chart == file ? nullptr : repository.documents.find({of_chart});
   const yaml::Value* values = repository.documents.find({file});
@@ -119,8 +119,8 @@ void doubt_lone_values(std::span<const Gap> unread, Repository& repository, Inst
       {.place = lone.place,
        .reason = "no Helm release refers to this file; it may be used with " + user->place.file,
        .kind = user->is_of_unknown_chart ? GapKind::patch : GapKind::values,
-       .fits_own_chart = std::ranges::any_of(unread, [&](const Gap& gap) {
-         return fits_own_chart(gap, lone.place.file, repository);
+       .matches_local_chart = std::ranges::any_of(unread, [&](const Gap& gap) {
+         return matches_local_chart(gap, lone.place.file, repository);
        })});
 }
 
@@ -245,16 +245,17 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   Repository repository(facts, std::move(files), documents);
   const Scopes scopes(repository);
   std::set<std::string> used;
-  std::vector<InstallationDraft> found = releases_in(scopes, repository, used);
+  std::vector<InstallationDraft> found = find_release_installations(scopes, repository, used);
   for (InstallationDraft& one : found) {
-    add_data_of_stores(one, scopes, repository);
-    if (one.is_tempos) note_stray_values(one.installation, repository);
+    add_config_object_fingerprints(one, scopes, repository);
+    if (one.is_tempos) record_stray_values(one.installation, repository);
   }
 
-  add_own_services(found, scopes);
-  append(found, containers_with_files(scopes, repository, used));
+  add_user_written_services(found, scopes);
+  append(found, find_container_installations(scopes, repository, used));
   scopes.for_each(&Declarations::resources, [&](auto& one, auto& scope) {
-    add_data_of_stores(found.emplace_back(InstallationDraft{one, &scope}), scopes, repository);
+    add_config_object_fingerprints(found.emplace_back(InstallationDraft{one, &scope}), scopes,
+                                   repository);
   });
   Survey result;
   add_lone_files(repository, used, found, result.unread);
@@ -264,17 +265,17 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
     if (one.scope == nullptr && one.installation.release &&
         repository.facts_of(one.installation.place.file).corrections.empty())
       doubt_lone_values(result.unread, repository, one.installation);
-  mark_only_values_files(found, repository);
+  mark_standalone_values_files(found, repository);
   append(result.unread, scopes.unfollowed());
   auto taken = files_taken_by(found, repository);
   if (rendering == Rendering::on)
-    conclude_with_renders(std::move(found), scopes, namespace_name, repository, result);
+    finish_survey_with_renders(std::move(found), scopes, namespace_name, repository, result);
   else
-    conclude(std::move(found), scopes, repository, result);
+    finish_survey(std::move(found), scopes, repository, result);
   add_mounted_limits(result.installations, documents);
   add_provisioning(result.installations, scopes, documents);
-  add_leftovers(result.installations, std::move(taken), repository, result.unread);
-  result.wanted = repository.names.missed_hidden();
+  add_gaps_for_leftover_files(result.installations, std::move(taken), repository, result.unread);
+  result.wanted = repository.names.missing_hidden_paths();
   return result;
 }
 
@@ -284,26 +285,26 @@ std::vector<std::string> linking_names(std::span<const FileFacts> facts) {
     for (const ChartSource& source : file.declared.sources)
       if (installs_tempo(source.chart.name)) names.insert(name_of(source.name));
   for (const FileFacts& file : facts) {
-    names.insert(file.linking.begin(), file.linking.end());
+    names.insert(file.linking_words.begin(), file.linking_words.end());
     for (const ReleaseReference& release : file.declared.releases)
       add_linking_names(release, names);
     for (const Installation& resource : file.declared.resources)
       names.insert(name_of(resource.storage_secret));
     for (const Container& container : file.declared.containers)
-      if (container.is_evident) add_names_of_stores(container, names);
+      if (container.is_clearly_tempo) add_names_of_stores(container, names);
   }
   std::erase_if(names, [](std::string_view name) { return name.empty() || says_tempo(name); });
   return {names.begin(), names.end()};
 }
 
-NamedValues survey_values(std::span<const std::string> files, Documents& documents) {
+ValuesSurvey survey_values(std::span<const std::string> files, Documents& documents) {
   std::vector<FileFacts> facts;
   for (const std::string& file : std::set(files.begin(), files.end()))
-    facts.push_back(references_of(file, documents));
+    facts.push_back(extract_references(file, documents));
   Repository repository(facts, {files.begin(), files.end()}, documents);
   const Scopes scopes(repository);
   std::set<std::string> used;
-  std::vector<InstallationDraft> found = releases_in(scopes, repository, used);
+  std::vector<InstallationDraft> found = find_release_installations(scopes, repository, used);
   // Values may have anything, also what looks like a release of another chart.
   std::erase_if(found, [&](const InstallationDraft& one) {
     const Value* last = documents.find({one.installation.place.file});
@@ -317,7 +318,7 @@ NamedValues survey_values(std::span<const std::string> files, Documents& documen
     for (const Layer& layer : one.installation.release->layers)
       if (documents.parsed(layer.address.file)) used.insert(layer.address.file);
   }
-  NamedValues named;
+  ValuesSurvey named;
   if (auto layers = other_layers(files, used, documents, named.failures); !layers.empty()) {
     InstallationDraft others{
         {.place = {layers.front().address.file}, .tool = Tool::values, .release = Release()}};
@@ -325,7 +326,7 @@ NamedValues survey_values(std::span<const std::string> files, Documents& documen
     found.insert(found.begin(), std::move(others));
   }
   std::vector<Gap> unread;
-  finish(found, repository, unread);
+  finalize_drafts(found, repository, unread);
   for (InstallationDraft& one : found) named.installations.push_back(std::move(one.installation));
   add_mounted_limits(named.installations, documents);
   return named;

@@ -114,17 +114,17 @@ class Carrier {
 
   void apply(const MovedKey& row) {
     const KeyPath from = keys_in(row.from);
-    if (row.moves != Moves::flag && is_unset(value_at_keys(own_, from))) return;
+    if (row.moves != MoveKind::flag && is_unset(value_at_keys(own_, from))) return;
     switch (row.moves) {
-      case Moves::value:
+      case MoveKind::value:
         return carry_value(from, keys_in(row.to));
-      case Moves::settings:
+      case MoveKind::settings:
         return carry_settings(from, keys_in(row.to));
-      case Moves::tenants:
+      case MoveKind::tenants:
         return carry_tenants(from, keys_in(row.to));
-      case Moves::flag:
+      case MoveKind::flag:
         return carry_flag(row);
-      case Moves::nothing:
+      case MoveKind::nothing:
         return leave_decision(row);
     }
   }
@@ -188,7 +188,7 @@ class Carrier {
   // Tempo takes a tenant as a whole, so two blocks of one tenant are not merged.
   void carry_tenants(const KeyPath& from, const KeyPath& to) {
     const Value& overrides = *value_at_keys(own_, from);
-    const auto tenants = tenants_among(overrides);
+    const auto tenants = tenant_names_in(overrides);
     const bool are_all_tenants = tenants.size() == overrides.members.size() && !tenants.empty();
     if (are_all_tenants && is_unset(value_at_keys(merged_, to))) return carry_whole(from, to);
     for (const std::string& name : tenants) carry_whole(with_key(from, name), with_key(to, name));
@@ -198,10 +198,10 @@ class Carrier {
     const KeyPath list = keys_in(row.from);
     const KeyPath to = keys_in(row.to);
     const Value* arguments = value_at_keys(merged_, list);
-    const std::string value = arguments == nullptr ? "" : value_of_flag(*arguments, row.words);
+    const std::string value = arguments == nullptr ? "" : find_flag_value(*arguments, row.words);
     if (value.empty()) return;
     // The key that the flag wins over must not take its place, even if the flag cannot move.
-    forget(keys_in(old_retention));
+    forget(keys_in(old_retention_key));
     if (!may_take(list)) return;
     const Value* there = value_at_keys(merged_, to);
     if (!is_unset(there) && string_of(there) != value) return refuse_as_taken(to);
@@ -270,13 +270,13 @@ std::optional<KeyPath> path_of_values(const yaml::Node& root, const Member& memb
 
 }  // namespace
 
-std::string value_of_flag(const Value& arguments, std::string_view flag) {
+std::string find_flag_value(const Value& arguments, std::string_view flag) {
   TempoContainer process;
   for (const Value& item : arguments.items) process.arguments.emplace_back(string_of(&item));
   return std::string(process.value_of(flag));
 }
 
-std::vector<std::string> tenants_among(const Value& overrides) {
+std::vector<std::string> tenant_names_in(const Value& overrides) {
   std::vector<std::string> names;
   for (const Member& member : overrides.members)
     if (is_tenant_entry(member)) names.push_back(member.key);

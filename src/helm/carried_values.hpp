@@ -13,10 +13,10 @@
 namespace tempo_admission::helm {
 
 // The value that a list of arguments gives the flag; empty if it has none.
-[[nodiscard]] std::string value_of_flag(const yaml::Value& arguments, std::string_view flag);
+[[nodiscard]] std::string find_flag_value(const yaml::Value& arguments, std::string_view flag);
 
 // The entries of `overrides` that are tenants, and not Tempo's own settings.
-[[nodiscard]] std::vector<std::string> tenants_among(const yaml::Value& overrides);
+[[nodiscard]] std::vector<std::string> tenant_names_in(const yaml::Value& overrides);
 
 // `finding` is about the key at `path` of the values. If moved_keys has a row for it, the finding
 // gets an edit of the document with that key, or the reason why it has none.

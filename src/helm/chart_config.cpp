@@ -27,7 +27,7 @@ void read_printed(Value& value) {
   if (document.outcome() != yaml::GoOutcome::accepted || !document.document().root()) return;
   auto read = yaml::to_value(document.document().root(), {}, value.text);
   if (!read) return;
-  forget_sources(*read);
+  clear_source_positions(*read);
   read->source = value.source;
   value = *std::move(read);
 }
@@ -69,10 +69,10 @@ std::string_view source_of(const Value& field) {
 }
 
 // Later fields are merged over earlier ones.
-ValuesKey key_for(std::string_view path, const ChartValues& values,
-                  std::span<const ChartField> fields) {
+ValuesKey find_values_key(std::string_view path, const ChartValues& values,
+                          std::span<const ChartField> fields) {
   if (is_blocked(path, values, fields)) return {};
-  const std::string structured = std::string(structured_config) + '.' + std::string(path);
+  const std::string structured = std::string(structured_config_key) + '.' + std::string(path);
   ValuesKey otherwise{values.release->reads(structured) ? structured : ""};
   if (member_at(*values.users, otherwise.path) != nullptr) return otherwise;
   for (const ChartField& field : std::views::reverse(fields)) {

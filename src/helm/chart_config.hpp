@@ -21,14 +21,15 @@ struct ChartValues {
   [[nodiscard]] bool hold(const Conditions& conditions) const;
 };
 
-inline constexpr std::string_view structured_config = "tempo.structuredConfig";
+inline constexpr std::string_view structured_config_key = "tempo.structuredConfig";
 inline constexpr std::string_view ballast_key = "tempo.memBallastSizeMbs";
 inline constexpr int default_ballast_mebibytes = 1024;
 
 // The key that decides the field at `path`, from the top of the values and without a position. It
-// is below `structured_config` if the user has set the field there, or none of `fields` copies it.
-[[nodiscard]] ValuesKey key_for(std::string_view path, const ChartValues& values,
-                                std::span<const ChartField> fields);
+// is below `structured_config_key` if the user has set the field there, or none of `fields` copies
+// it.
+[[nodiscard]] ValuesKey find_values_key(std::string_view path, const ChartValues& values,
+                                        std::span<const ChartField> fields);
 
 // Returns those of `fields` whose conditions hold. Only what the user wrote has a source; a block
 // that the user switched on counts as written at the switch. `passage` notes what Helm changes.

@@ -34,7 +34,7 @@ namespace {
 
 Value read_records(const std::string& file) {
   Value data = yaml::to_value(yaml::read(embedded_text(file)).value().root()).value();
-  forget_sources(data);
+  clear_source_positions(data);
   return data;
 }
 
@@ -269,11 +269,11 @@ const ChartRelease& listed_release_for(std::string_view name, std::string_view m
   return match == newest_first.end() ? newest_first.front() : *match;
 }
 
-SharedRelease release_for(std::string_view name, std::string_view minor) {
+SharedRelease find_release_for_tempo(std::string_view name, std::string_view minor) {
   return with_data(listed_release_for(name, minor));
 }
 
-SharedRelease release_with_template(std::string_view name, std::string_view config) {
+SharedRelease find_release_with_template(std::string_view name, std::string_view config) {
   const yaml::Scalar digest = digest_of(config);
   for (const Member& range : std::views::reverse(recorded_chart(name).ranges()))
     for (const Member& own : members_at(range.value, "templates"))
@@ -282,8 +282,9 @@ SharedRelease release_with_template(std::string_view name, std::string_view conf
   return nullptr;
 }
 
-std::optional<std::string> versions_that_read(const ChartRelease& release, std::string_view parent,
-                                              std::string_view key) {
+std::optional<std::string> describe_versions_reading_key(const ChartRelease& release,
+                                                         std::string_view parent,
+                                                         std::string_view key) {
   for (const Member& range : std::views::reverse(recorded_chart(release.name).ranges()))
     for (const Member& mapping : members_at(range.value, "keys")) {
       if (mapping.key != parent || !is_one_of(key, strings_at(mapping.value, ""))) continue;

@@ -51,7 +51,7 @@ struct ChartContainer {
   // Whether it gets what the block `defaults` adds to pods: its flags show that.
   [[nodiscard]] bool takes_defaults() const { return is_one_of("defaults.extraArgs", arguments); }
   // The key of the values for this container alone: "backendWorker".
-  [[nodiscard]] std::string_view own_block() const {
+  [[nodiscard]] std::string_view values_key() const {
     return tags.front().substr(0, tags.front().find('.'));
   }
 };
@@ -60,7 +60,8 @@ struct ChartShape {
   std::string_view path;
   bool is_list = false;
   bool may_be_empty = false;
-  std::string_view only_with = {};  // switches that are off by default, with blanks between them
+  std::string_view required_switches =
+      {};  // switches that are off by default, with blanks between them
 };
 
 // Of a release of a chart. Each includes those before it.
@@ -125,19 +126,20 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
 
 // The newest of the best known releases of the chart for the Tempo `minor` ("3.0"), or else its
 // newest of all.
-[[nodiscard]] SharedRelease release_for(std::string_view name, std::string_view minor);
+[[nodiscard]] SharedRelease find_release_for_tempo(std::string_view name, std::string_view minor);
 
 // Returns the same release with only its name and versions, which is much cheaper.
 [[nodiscard]] const ChartRelease& listed_release_for(std::string_view name, std::string_view minor);
 
 // The newest release of this chart whose own `config` is this template, apart from blanks; null if
 // there is none.
-[[nodiscard]] SharedRelease release_with_template(std::string_view name, std::string_view config);
+[[nodiscard]] SharedRelease find_release_with_template(std::string_view name,
+                                                       std::string_view config);
 
 // For a key that `release` ignores: "since 1.33.0" or "before 3.0.0". nullopt if no version of the
 // chart reads the key.
-[[nodiscard]] std::optional<std::string> versions_that_read(const ChartRelease& release,
-                                                            std::string_view parent,
-                                                            std::string_view key);
+[[nodiscard]] std::optional<std::string> describe_versions_reading_key(const ChartRelease& release,
+                                                                       std::string_view parent,
+                                                                       std::string_view key);
 
 }  // namespace tempo_admission::helm

@@ -42,7 +42,7 @@ std::vector<Value> items_for(const ChartContainer& container, const Installation
     if (container.takes_defaults() || !installation.label)
       add(find_member(*installation.values, "defaults"));
   }
-  add(find_member(*installation.values, container.own_block()));
+  add(find_member(*installation.values, container.values_key()));
   return items;
 }
 
@@ -50,7 +50,7 @@ std::vector<Value> items_for(const ChartContainer& container, const Installation
 std::string path_in_force(std::string_view key, const ChartContainer& container,
                           const Value& values, const ChartRelease& release) {
   for (const std::string_view block :
-       {container.own_block(), std::string_view("tempo"), std::string_view("defaults")})
+       {container.values_key(), std::string_view("tempo"), std::string_view("defaults")})
     if (auto path = path_below(block, key); release.reads(path) && is_true(find_path(values, path)))
       return path;
   return {};
@@ -76,7 +76,7 @@ struct ChartPod {
   bool has_tmp = false;             // an emptyDir at /tmp
   std::string storage_class = {};   // of the claim
   std::optional<std::int64_t> claims = {};
-  bool deletes_spare_claims = false;
+  bool deletes_claims_on_scale_down = false;
 };
 
 ChartPod single_pod(const Installation& installation) {
@@ -96,7 +96,7 @@ ChartPod single_pod(const Installation& installation) {
     pod.claim = claim_of_template(pod.own_volume, full_name_of(installation));
     pod.data_mount = "/var/tempo";
     pod.storage_class = text_at(values, "persistence.storageClassName");
-    pod.deletes_spare_claims =
+    pod.deletes_claims_on_scale_down =
         is_true(find_path(values, "persistence.enableStatefulSetAutoDeletePVC"));
   }
   pod.has_tmp = is_true(find_path(values, "tempo.metricsGenerator.enabled"));
@@ -106,7 +106,7 @@ ChartPod single_pod(const Installation& installation) {
 ChartPod component_pod(const ChartContainer& container, const Installation& installation,
                        const ChartRelease& release) {
   const Value& values = *installation.values;
-  const std::string_view block = container.own_block();
+  const std::string_view block = container.values_key();
   const auto setting = [&](std::string_view context, std::string_view field,
                            std::string_view of_chart) {
     const auto own = path_below(block, context);
@@ -130,7 +130,7 @@ ChartPod component_pod(const ChartContainer& container, const Installation& inst
       !is_true(find_path(values, "ingester.persistence.inMemory")))
     pod.claim = claim_of_template(pod.own_volume, full_name_of(installation) + "-ingester");
   pod.storage_class = text_at(values, "ingester.persistence.storageClass");
-  pod.deletes_spare_claims =
+  pod.deletes_claims_on_scale_down =
       is_true(find_path(values, "ingester.persistentVolumeClaimRetentionPolicy.enabled")) &&
       text_at(values, "ingester.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
   return pod;
@@ -146,13 +146,13 @@ FileSystem mount_of(const std::string& name, std::string path, const ChartPod& p
   if (!mount.volume.empty()) {
     mount.storage_class = pod.storage_class;
     mount.claims = pod.claims;
-    mount.deletes_spare_claims = pod.deletes_spare_claims;
+    mount.deletes_claims_on_scale_down = pod.deletes_claims_on_scale_down;
   }
   for (const Value& volume : pod.volumes)
     if (mount.volume.empty() && text_at(volume, "name") == name)
-      mount.volume = lasting_volume(volume);
+      mount.volume = describe_persistent_volume(volume);
   if (mount.volume.starts_with("claim "))
-    mount.owner = owner_of_claim(name, pod.fs_group, pod.init_containers);
+    mount.owner = initial_claim_owner(name, pod.fs_group, pod.init_containers);
   return mount;
 }
 
@@ -163,7 +163,7 @@ void add_mounts(const ChartPod& pod, std::span<const Value> extra, std::vector<F
   for (const Value& written : extra) {
     const std::string path(string_of(find_member(written, "mountPath")));
     FileSystem& mount = all.emplace_back(mount_of(text_at(written, "name"), path, pod));
-    mount.volume = mounted_part(mount.volume, written);
+    mount.volume = describe_mounted_part(mount.volume, written);
   }
 }
 
@@ -203,9 +203,9 @@ void describe_pod(const ChartContainer& container, const Installation& installat
   if (is_known) tempo.user = pod.user;
   if (is_memory_limit_known(installation))
     tempo.memory_limit_bytes = memory_limit_in_bytes(
-        text_at(values, path_below(container.own_block(), "resources.limits.memory")));
+        text_at(values, path_below(container.values_key(), "resources.limits.memory")));
   if (is_known && pod.has_read_only_root)
-    tempo.file_systems.push_back({.path = "/", .is = FileSystem::Is::read_only});
+    tempo.file_systems.push_back({.path = "/", .access = FileSystem::Access::read_only});
   add_mounts(pod, items_for(container, installation, "extraVolumeMounts"), tempo.file_systems);
   if (is_known && !is_after_records(*installation.label) && !asks_for_injection(values))
     tempo.mount_paths = all_mount_paths(tempo);
@@ -239,10 +239,10 @@ std::vector<ProbedPort> probed_ports_of(const ChartContainer& container,
     if (keeps_default)
       ports.push_back({.number = default_port,
                        .probe = std::string(key),
-                       .scheme = scheme_at(values, path + ".httpGet"),
+                       .scheme = http_scheme_at(values, path + ".httpGet"),
                        .path = text_over("/ready", values, path + ".httpGet.path"),
                        .is_declared = true});
-    else if (auto port = port_of_probe(values, path, {{"http-metrics", default_port}}))
+    else if (auto port = find_probed_port(values, path, {{"http-metrics", default_port}}))
       ports.push_back(*std::move(port));
   }
   return ports;

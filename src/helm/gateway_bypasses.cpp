@@ -139,8 +139,8 @@ class Layout {
 
 }  // namespace
 
-std::vector<Bypass> gateway_bypasses(std::string_view nginx_config) {
-  const std::vector<Directive> all = nginx_directives(nginx_config);
+std::vector<Bypass> find_gateway_bypasses(std::string_view nginx_config) {
+  const std::vector<Directive> all = parse_nginx_directives(nginx_config);
   const Layout layout(all);
   std::vector<Bypass> found;
   for (std::size_t i = 0; i < all.size(); ++i) {

@@ -15,6 +15,6 @@ struct Bypass {
 
 // For a configuration that has the rules of any release. What they do to nginx is tested in
 // tests/e2e/test_provision_gateway.py.
-[[nodiscard]] std::vector<Bypass> gateway_bypasses(std::string_view nginx_config);
+[[nodiscard]] std::vector<Bypass> find_gateway_bypasses(std::string_view nginx_config);
 
 }  // namespace tempo_admission::helm

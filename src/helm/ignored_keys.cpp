@@ -109,9 +109,9 @@ std::optional<std::string> same_key_elsewhere(const IgnoredKey& key, const Chart
 }
 
 // The key that sets a field of tempo.yaml; empty if this Tempo or this chart has none.
-std::string key_of_field(std::string_view field, const KeyReader& reader) {
+std::string key_of_field(std::string_view field, const ChartContext& reader) {
   if (!reader.has_field(field, reader.values.release->tempo)) return {};
-  ValuesKey key = key_for(field, reader.values, reader.values.release->fields);
+  ValuesKey key = find_values_key(field, reader.values, reader.values.release->fields);
   return key.is_switch ? "" : std::move(key.path);
 }
 
@@ -127,7 +127,7 @@ std::string as_field_of_config(const IgnoredKey& key) {
 }
 
 // For a key that is written as a field of tempo.yaml; else empty.
-std::string key_for_field_like(const IgnoredKey& key, const KeyReader& reader) {
+std::string key_for_field_like(const IgnoredKey& key, const ChartContext& reader) {
   const std::string field = as_field_of_config(key);
   std::string meant = key_of_field(field, reader);
   for (const auto& [written, other] : other_names)
@@ -136,13 +136,13 @@ std::string key_for_field_like(const IgnoredKey& key, const KeyReader& reader) {
   return meant;
 }
 
-MoveOutcome if_moved(const Value& value, const std::string& new_key, const KeyReader& reader) {
-  return outcome_of_move(value, new_key, *reader.values.release, reader.has_field,
-                         reader.field_takes);
+MoveOutcome if_moved(const Value& value, const std::string& new_key, const ChartContext& reader) {
+  return predict_move_outcome(value, new_key, *reader.values.release, reader.has_field,
+                              reader.field_takes);
 }
 
 // For the first key at or below `key` that is written as a field of tempo.yaml.
-std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
+std::string advice_for_field(const IgnoredKey& key, const ChartContext& reader) {
   const std::string path = key.path();
   // Only these values also give the distributor's Service a port for spans.
   if (as_field_of_config(key) == "distributor.receivers" && reader.values.release->name != "tempo")
@@ -168,7 +168,7 @@ std::optional<std::string> key_of_tenants_like(const IgnoredKey& key, const Char
 }
 
 // Without a pinned version, Helm may install a chart that passes a new field on.
-std::string advice_on_removing(const IgnoredKey& key, const KeyReader& reader) {
+std::string advice_on_removing(const IgnoredKey& key, const ChartContext& reader) {
   const ChartRelease& release = *reader.values.release;
   const std::string field = as_field_of_config(key);
   const bool is_newer = !reader.has_field(field, release.tempo) &&
@@ -189,7 +189,8 @@ bool would_move_a_port(const IgnoredKey& key, const ChartRelease& release) {
 
 // A memory limit is harmless while it is ignored. In its right place, the default ballast may fill
 // it.
-std::string advice_on_ballast(const Value& value, std::string_view meant, const KeyReader& reader) {
+std::string advice_on_ballast(const Value& value, std::string_view meant,
+                              const ChartContext& reader) {
   const auto limit = memory_limit_in_bytes(text_at(value, "limits.memory"));
   const bool has_default = reader.values.release->reads(ballast_key) &&
                            find_path(*reader.values.users, ballast_key) == nullptr;
@@ -203,7 +204,7 @@ std::string advice_on_ballast(const Value& value, std::string_view meant, const 
 // Returns the hint for writing the value at the key `meant`, or nullopt if that would not work.
 std::optional<std::string> advice_on_move(const Value& value,
                                           const std::optional<std::string>& meant,
-                                          const KeyReader& reader) {
+                                          const ChartContext& reader) {
   if (!meant) return std::nullopt;
   MoveOutcome outcome = if_moved(value, *meant, reader);
   if (outcome.is_refused) return std::nullopt;
@@ -226,11 +227,11 @@ std::optional<std::string> similar_key_beside(const IgnoredKey& key, const Chart
   return std::nullopt;
 }
 
-std::string advice_on_meant_key(const IgnoredKey& key, const KeyReader& reader) {
+std::string advice_on_meant_key(const IgnoredKey& key, const ChartContext& reader) {
   const ChartRelease& release = *reader.values.release;
   const Value& value = key.member->value;
   if (auto advice = advice_on_move(value, same_key_elsewhere(key, release), reader)) return *advice;
-  if (const auto versions = versions_that_read(release, key.parent, key.member->key))
+  if (const auto versions = describe_versions_reading_key(release, key.parent, key.member->key))
     return "only chart versions " + *versions + " read it";
   if (auto advice = advice_for_field(key, reader); !advice.empty()) return advice;
   if (auto advice = advice_on_move(value, similar_key_beside(key, release), reader)) return *advice;
@@ -243,7 +244,7 @@ std::string advice_on_meant_key(const IgnoredKey& key, const KeyReader& reader) 
 }
 
 // Of a block, only what remains without the harmful ports is worth moving.
-std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
+std::string advice_for(const IgnoredKey& key, const ChartContext& reader) {
   const ChartRelease& release = *reader.values.release;
   const std::string reason = ", because the chart's Services keep their own ports";
   if (would_move_a_port(key, release)) return "remove it" + reason;
@@ -276,7 +277,7 @@ struct MisplacedValue {
 };
 
 // `meant` is the key that the chart reads in place of this one, if that is known.
-void add_misplaced(const IgnoredKey& key, std::string meant, const KeyReader& reader,
+void add_misplaced(const IgnoredKey& key, std::string meant, const ChartContext& reader,
                    std::vector<MisplacedValue>& all) {
   const ChartRelease& release = *reader.values.release;
   const Value& value = key.member->value;
@@ -297,7 +298,7 @@ void add_misplaced(const IgnoredKey& key, std::string meant, const KeyReader& re
     all.push_back({text_at(value, ""), applied.empty() ? "false" : applied, meant, key.path()});
 }
 
-std::vector<MisplacedValue> misplaced_values(const IgnoredKey& key, const KeyReader& reader) {
+std::vector<MisplacedValue> misplaced_values(const IgnoredKey& key, const ChartContext& reader) {
   const auto beside = nearest_name(key.member->key, reader.values.release->keys.at(key.parent));
   std::vector<MisplacedValue> all;
   add_misplaced(key, beside ? path_below(key.parent, *beside) : "", reader, all);
@@ -311,7 +312,7 @@ bool needs_hours(const MisplacedValue& value) {
 }
 
 // Moving a value onto a key that is set would change nothing, or replace what runs.
-void say_what_applies(const IgnoredKey& key, const KeyReader& reader, Diagnostic& found) {
+void say_what_applies(const IgnoredKey& key, const ChartContext& reader, Diagnostic& found) {
   const std::vector<MisplacedValue> all = misplaced_values(key, reader);
   const auto differing = std::ranges::find_if(
       all, [](const MisplacedValue& one) { return one.written != one.applied; });
@@ -336,7 +337,7 @@ bool may_hold_credential(const Member& member) {
 }
 
 // The key that the chart reads in place of this one; empty if there is none.
-std::string meant_key(const IgnoredKey& key, const KeyReader& reader) {
+std::string meant_key(const IgnoredKey& key, const ChartContext& reader) {
   const ChartRelease& release = *reader.values.release;
   if (key.member->key == "replicaCount") return path_below(key.parent, "replicas");
   if (auto same = same_key_elsewhere(key, release)) return *same;
@@ -345,7 +346,7 @@ std::string meant_key(const IgnoredKey& key, const KeyReader& reader) {
 }
 
 // For a block such as `traces.otlp.grpc` of tempo-distributed, in values of the chart `tempo`.
-bool names_open_receiver(const IgnoredKey& key, const KeyReader& reader) {
+bool names_open_receiver(const IgnoredKey& key, const ChartContext& reader) {
   const auto levels = names_in_path(key.parent);
   if (levels.size() != 2 || levels.front() != "traces") return false;
   const Value protocols =
@@ -356,15 +357,16 @@ bool names_open_receiver(const IgnoredKey& key, const KeyReader& reader) {
 }
 
 // A default counts only if the release is known, and the default is among its records.
-bool applies_at(const std::string& path, const Value& written, const KeyReader& reader) {
-  const bool is_known = reader.is_installed || find_path(*reader.values.users, path) != nullptr;
+bool applies_at(const std::string& path, const Value& written, const ChartContext& reader) {
+  const bool is_known =
+      reader.is_installed_release || find_path(*reader.values.users, path) != nullptr;
   const Value applied = reader.values.at(path);
   return is_known && !is_null(applied) && canonical_text(applied) == canonical_text(written);
 }
 
 // Returns whether all that an unread key asks for is known to hold without it. `meant` is the key
 // that is read in its place, if that of its block tells.
-bool holds_anyway(const IgnoredKey& key, std::string meant, const KeyReader& reader) {
+bool holds_anyway(const IgnoredKey& key, std::string meant, const ChartContext& reader) {
   const Value& value = key.member->value;
   if (key.path() == "tempo.enabled") return is_true(&value);
   if (meant.empty()) meant = meant_key(key, reader);
@@ -381,13 +383,13 @@ bool holds_anyway(const IgnoredKey& key, std::string meant, const KeyReader& rea
 
 // `more` continues the message.
 Diagnostic about_member(const Member& member, std::string_view path, const std::string& more,
-                        std::string hint, const KeyReader& reader) {
+                        std::string hint, const ChartContext& reader) {
   const std::string whole = reader.root + std::string(path);
   auto found = diagnostic(code::values_ignored_key, reader.texts.place(member),
                           "the chart " + reader.chart + " does not read '" + whole + "'" + more,
                           std::move(hint), whole);
   found.offending_value = canonical_text(member.value);
-  if (reader.is_installed) add_carrying_edit(path, reader.values, reader.texts, found);
+  if (reader.is_installed_release) add_carrying_edit(path, reader.values, reader.texts, found);
   return found;
 }
 
@@ -403,14 +405,14 @@ std::vector<IgnoredKey> ignored_keys(const ChartValues& values) {
 }
 
 bool is_never_read(const IgnoredKey& key, const ChartRelease& release) {
-  return !versions_that_read(release, key.parent, key.member->key) &&
+  return !describe_versions_reading_key(release, key.parent, key.member->key) &&
          std::ranges::none_of(newest_releases(), [&](const SharedRelease& other) {
            return other->name == release.name && other->reads(key.path());
          });
 }
 
-bool is_unlikely_to_come(const IgnoredKey& key, const ChartRelease& release) {
-  if (const auto versions = versions_that_read(release, key.parent, key.member->key))
+bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& release) {
+  if (const auto versions = describe_versions_reading_key(release, key.parent, key.member->key))
     return versions->starts_with("before");
   // Components take over each other's keys, but a single setting at the top is misplaced.
   if (key.parent.empty() && key.member->value.kind == NodeKind::scalar &&
@@ -421,14 +423,15 @@ bool is_unlikely_to_come(const IgnoredKey& key, const ChartRelease& release) {
   });
 }
 
-Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
+Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& reader) {
   const auto tenants = key_of_tenants_like(key, *reader.values.release);
   if (!tenants) {
     Diagnostic found = about_member(*key.member, key.path(), "", advice_for(key, reader), reader);
-    // lost_retention() reports what only older releases read.
-    if (!versions_that_read(*reader.values.release, key.parent, key.member->key))
+    // check_lost_retention() reports what only older releases read.
+    if (!describe_versions_reading_key(*reader.values.release, key.parent, key.member->key))
       say_what_applies(key, reader, found);
-    if (auto advice = advice_on_opt_out(key.parent, *key.member, reader.values, reader.root)) {
+    if (auto advice =
+            hint_for_ignored_opt_out(key.parent, *key.member, reader.values, reader.root)) {
       found.detail = Detail::ignored_opt_out;
       if (found.edits.empty()) found.hint = *std::move(advice);
     } else if (!may_hold_credential(*key.member) && holds_anyway(key, "", reader)) {
@@ -442,43 +445,45 @@ Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
   return error;
 }
 
-std::vector<std::string> defaults_that_apply(const IgnoredKey& key, const KeyReader& reader) {
+std::vector<std::string> describe_effective_defaults(const IgnoredKey& key,
+                                                     const ChartContext& reader) {
   std::vector<std::string> defaults;
   for (const MisplacedValue& value : misplaced_values(key, reader))
     if (value.written != value.applied) defaults.push_back(value.contrast(""));
   return defaults;
 }
 
-std::optional<Diagnostic> lost_retention(const KeyReader& reader) {
+std::optional<Diagnostic> check_lost_retention(const ChartContext& reader) {
   const ChartValues& values = reader.values;
-  const Value instead = values.at(new_retention);
+  const Value instead = values.at(new_retention_key);
   const auto is_written = [&](std::string_view path) {
     return find_path(*values.users, path) != nullptr;
   };
-  if (values.release->reads(old_retention) || instead.source || !is_text(&instead) ||
+  if (values.release->reads(old_retention_key) || instead.source || !is_text(&instead) ||
       std::ranges::any_of(other_retentions, is_written))
     return std::nullopt;
   const auto row = std::ranges::find_if(moved_keys, [&](const MovedKey& one) {
-    const Value* written = one.to == new_retention ? find_path(*values.users, one.from) : nullptr;
+    const Value* written =
+        one.to == new_retention_key ? find_path(*values.users, one.from) : nullptr;
     return written != nullptr &&
-           (one.moves != Moves::flag || !value_of_flag(*written, one.words).empty());
+           (one.moves != MoveKind::flag || !find_flag_value(*written, one.words).empty());
   });
   if (row == moved_keys.end() || is_read_by_template(*values.users, row->from)) return std::nullopt;
   const std::string what =
-      row->moves == Moves::flag ? "the value of -" + std::string(row->words) : "it";
+      row->moves == MoveKind::flag ? "the value of -" + std::string(row->words) : "it";
   return about_member(
       *member_at(*values.users, row->from), row->from,
       ": the retention is lost, and traces are deleted after " + std::string(string_of(&instead)),
-      "move " + what + " to " + in_quotes(reader.root + std::string(new_retention)), reader);
+      "move " + what + " to " + in_quotes(reader.root + std::string(new_retention_key)), reader);
 }
 
-std::optional<Diagnostic> misplaced_tenants(const KeyReader& reader) {
+std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& reader) {
   const ChartValues& values = reader.values;
   for (const MovedKey& row : moved_keys) {
     const Value* written =
-        row.moves == Moves::tenants ? find_path(*values.users, row.from) : nullptr;
+        row.moves == MoveKind::tenants ? find_path(*values.users, row.from) : nullptr;
     if (written == nullptr || !is_in_range(values.release->label(), row.charts) ||
-        tenants_among(*written).empty() || is_read_by_template(*values.users, row.from))
+        tenant_names_in(*written).empty() || is_read_by_template(*values.users, row.from))
       continue;
     auto found =
         about_member(*member_at(*values.users, row.from), row.from, "",

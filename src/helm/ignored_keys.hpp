@@ -31,30 +31,31 @@ struct IgnoredKey {
 
 // Whether later releases are unlikely to read the key either: it was removed, or is a slip of one
 // beside it.
-[[nodiscard]] bool is_unlikely_to_come(const IgnoredKey& key, const ChartRelease& release);
+[[nodiscard]] bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& release);
 
 // The release that ignores keys, and what a finding about them needs.
-struct KeyReader {
+struct ChartContext {
   const ChartValues& values;
   const std::string& chart;  // as a message names it
   const std::string& root;   // the path of the values in their file
   const Texts& texts;
   HasField has_field;
   FieldTakes field_takes;
-  bool is_installed = false;  // the values are known to be for this release, so they may be edited
+  bool is_installed_release =
+      false;  // the values are known to be for this release, so they may be edited
 };
 
-[[nodiscard]] Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader);
+[[nodiscard]] Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& reader);
 
 // Says which retention and storage apply in place of those that the key sets, in words such as
 // "in 'retention', 168h is written, and 24h applies".
-[[nodiscard]] std::vector<std::string> defaults_that_apply(const IgnoredKey& key,
-                                                           const KeyReader& reader);
+[[nodiscard]] std::vector<std::string> describe_effective_defaults(const IgnoredKey& key,
+                                                                   const ChartContext& reader);
 
 // The finding for a retention that is only where older releases read it, even below an anchor.
-[[nodiscard]] std::optional<Diagnostic> lost_retention(const KeyReader& reader);
+[[nodiscard]] std::optional<Diagnostic> check_lost_retention(const ChartContext& reader);
 
 // The finding for tenants below the key that older releases read them from.
-[[nodiscard]] std::optional<Diagnostic> misplaced_tenants(const KeyReader& reader);
+[[nodiscard]] std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& reader);
 
 }  // namespace tempo_admission::helm

@@ -129,8 +129,8 @@ class ConfigWriter {
     Passage passage(texts_);
     Value config = chart_config(values, fields, passage);
     if (is_after_records(file.chart)) add_new_fields(values, fields, config);
-    if (Value part = values.at(structured_config);
-        values.release->reads(structured_config) && !is_null(part) && passage.pass(part, ""))
+    if (Value part = values.at(structured_config_key);
+        values.release->reads(structured_config_key) && !is_null(part) && passage.pass(part, ""))
       overlay(config, std::move(part), Nulls::replace);
     file.changes = passage.take_changes();
     file.key_of = keys_of(values, std::move(fields));
@@ -146,7 +146,7 @@ class ConfigWriter {
     file.text = string_of(&config.value);
     file.origin = texts_.origin_of(config.value);
     file.is_written = true;
-    if (!is_true(find_path(users_, structured_config))) file.kind = TenantFile::Kind::config;
+    if (!is_true(find_path(users_, structured_config_key))) file.kind = TenantFile::Kind::config;
     return file;
   }
 
@@ -181,7 +181,7 @@ class ConfigWriter {
       const ChartValues& values, std::vector<ChartField> fields) const {
     return [values, fields = std::move(fields), root = installation_.root,
             &texts = texts_](std::string_view field) {
-      ValuesKey key = key_for(field, values, fields);
+      ValuesKey key = find_values_key(field, values, fields);
       if (const Member* written = nearest_member(*values.users, key.path))
         key.position = texts.place(*written);
       if (!key.path.empty()) key.path.insert(0, root);
@@ -207,7 +207,7 @@ void add_files(const ConfigWriter& writer, const std::vector<ChartValues>& relea
   }
   const Member* config = member_at(*newest.users, "config");
   auto text = config == nullptr ? std::string_view() : string_of(&config->value);
-  const auto copied = release_with_template(newest.release->name, text);
+  const auto copied = find_release_with_template(newest.release->name, text);
   if (copied)
     text = {};
   else if (text.find("{{") != std::string_view::npos)
@@ -237,7 +237,7 @@ std::optional<Diagnostic> refusal_of(const ChartValues& values, Position positio
 
 // A `config` that was copied from an older chart replaces that of the new one. In a template that
 // is not one of the charts' own, a condition may leave the block out.
-std::optional<Diagnostic> outdated_template(const KeyReader& reader, const std::string& tempo) {
+std::optional<Diagnostic> outdated_template(const ChartContext& reader, const std::string& tempo) {
   const Member* config = member_at(*reader.values.users, "config");
   const std::string text = '\n' + std::string(config ? string_of(&config->value) : "");
   std::vector<std::string> blocks;
@@ -250,18 +250,19 @@ std::optional<Diagnostic> outdated_template(const KeyReader& reader, const std::
       "Tempo " + tempo + " has no " + joined(blocks, " and no ") + ", which this template writes",
       "remove " + in_quotes(reader.root + "config") + ", or copy it anew from the chart " +
           reader.chart);
-  if (release_with_template(reader.values.release->name, text)) return found;
+  if (find_release_with_template(reader.values.release->name, text)) return found;
   lower_to_warning(found);
   return found;
 }
 
 // The version that reads the chart's tempo.yaml; empty if nothing says it.
-std::string tempo_that_reads(const TenantFile& file, const KeyReader& reader,
+std::string tempo_that_reads(const TenantFile& file, const ChartContext& reader,
                              const Settings& settings) {
   if (!settings.upgrade_to.empty()) return settings.upgrade_to;
   const std::string& tag = file.tempo.image_tag;
   if (reader.has_field("target", tag)) return tag;
-  return reader.is_installed && tag.empty() ? std::string(reader.values.release->tempo) : "";
+  return reader.is_installed_release && tag.empty() ? std::string(reader.values.release->tempo)
+                                                    : "";
 }
 
 // Only a search knows that no other file has what the chart needs.
@@ -283,11 +284,11 @@ bool is_later(const Installation& installation) {
 // that it reads, those that no release of an unpinned chart reads, and those that a later release
 // is unlikely to read.
 void add_ignored_keys(const Installation& installation, const ChartValues& today,
-                      const KeyReader& reader, Diagnostics& found) {
+                      const ChartContext& reader, Diagnostics& found) {
   const bool is_known = installation.label && is_recorded(*installation.label);
   const auto is_unread = [&](const IgnoredKey& key) {
     return (is_unpinned(installation) && is_never_read(key, *today.release)) ||
-           (is_later(installation) && is_unlikely_to_come(key, *reader.values.release));
+           (is_later(installation) && is_unlikely_to_be_read_later(key, *reader.values.release));
   };
   std::vector<IgnoredKey> keys = ignored_keys(reader.values);
   std::erase_if(keys, [&](const IgnoredKey& key) {
@@ -295,22 +296,22 @@ void add_ignored_keys(const Installation& installation, const ChartValues& today
                              std::ranges::count(installation.keys, key.member, &Found::member) > 0;
     return is_left_out && today.release->ignores(key.parent, key.member->key);
   });
-  if (auto other_chart = take_keys_of_other_chart(keys, reader))
+  if (auto other_chart = extract_keys_of_other_chart(keys, reader))
     found.push_back(*std::move(other_chart));
   for (const IgnoredKey& key : keys) {
-    found.push_back(describe_ignored(key, reader));
+    found.push_back(diagnose_ignored_key(key, reader));
     if (is_unread(key)) found.back().severity = Severity::warning;
   }
 }
 
 // Reports the settings that are where only older releases read them.
 void add_moved_settings(const Installation& installation, const ChartValues& today,
-                        const KeyReader& reader, Diagnostics& found) {
+                        const ChartContext& reader, Diagnostics& found) {
   const bool is_known = installation.label && is_recorded(*installation.label);
-  if (is_known || is_later(installation) || today.release->reads(old_retention))
-    if (auto lost = lost_retention(reader)) found.push_back(*std::move(lost));
-  if (!reader.is_installed) return;
-  if (auto tenants = misplaced_tenants(reader)) found.push_back(*std::move(tenants));
+  if (is_known || is_later(installation) || today.release->reads(old_retention_key))
+    if (auto lost = check_lost_retention(reader)) found.push_back(*std::move(lost));
+  if (!reader.is_installed_release) return;
+  if (auto tenants = check_misplaced_tenants(reader)) found.push_back(*std::move(tenants));
 }
 
 std::string name_in_messages(const Installation& installation, const ChartRelease& read,
@@ -343,7 +344,8 @@ std::vector<ChartValues> possible_releases(const Installation& installation) {
 
 ChartValues values_to_read(const ChartValues& today, const Settings& settings) {
   if (settings.upgrade_to.empty()) return today;
-  return {.release = release_for(today.release->name, settings.upgrade_to), .users = today.users};
+  return {.release = find_release_for_tempo(today.release->name, settings.upgrade_to),
+          .users = today.users};
 }
 
 void add_config(const Installation& installation, const std::vector<ChartValues>& releases,
@@ -367,19 +369,19 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
     if (is_all_known(installation, settings)) file.changes.push_back(*std::move(refusal));
   }
   const std::string chart = name_in_messages(installation, *read.release, settings);
-  const KeyReader reader{.values = read,
-                         .chart = chart,
-                         .root = installation.root,
-                         .texts = texts,
-                         .has_field = settings.has_field,
-                         .field_takes = settings.field_takes,
-                         .is_installed = installation.label && !is_upgrade};
+  const ChartContext reader{.values = read,
+                            .chart = chart,
+                            .root = installation.root,
+                            .texts = texts,
+                            .has_field = settings.has_field,
+                            .field_takes = settings.field_takes,
+                            .is_installed_release = installation.label && !is_upgrade};
   if (const auto tempo = tempo_that_reads(file, reader, settings); !tempo.empty())
     if (auto outdated = outdated_template(reader, tempo))
       file.changes.push_back(*std::move(outdated));
   add_ignored_keys(installation, today, reader, file.changes);
   add_moved_settings(installation, today, reader, file.changes);
-  if (!is_upgrade) add_unusable_values(installation, releases, texts, file.changes);
+  if (!is_upgrade) report_unusable_values(installation, releases, texts, file.changes);
 }
 
 }  // namespace tempo_admission::helm

@@ -13,7 +13,7 @@ namespace {
 
 // Returns the place in tempo.yaml to which the chart copies this key, or "" if there is none.
 std::string field_copied_from(const std::string& key, const ChartRelease& release) {
-  if (const std::string prefix = std::string(structured_config) + '.'; key.starts_with(prefix))
+  if (const std::string prefix = std::string(structured_config_key) + '.'; key.starts_with(prefix))
     return key.substr(prefix.size());
   for (const ChartField& field : release.fields) {
     const std::string source(source_of(*field.value));
@@ -34,9 +34,9 @@ void add_part(const std::string& key, const MoveOutcome& part, MoveOutcome& whol
 
 }  // namespace
 
-MoveOutcome outcome_of_move(const Value& value, const std::string& new_key,
-                            const ChartRelease& release, HasField has_field,
-                            FieldTakes field_takes) {
+MoveOutcome predict_move_outcome(const Value& value, const std::string& new_key,
+                                 const ChartRelease& release, HasField has_field,
+                                 FieldTakes field_takes) {
   if (!release.reads(new_key)) return {};
   const auto works_if = [](bool fits) {
     return MoveOutcome{.takes_effect = fits, .is_refused = !fits};
@@ -53,8 +53,8 @@ MoveOutcome outcome_of_move(const Value& value, const std::string& new_key,
   MoveOutcome outcome;
   for (const Member& member : value.members)
     add_part(member.key,
-             outcome_of_move(member.value, path_below(new_key, member.key), release, has_field,
-                             field_takes),
+             predict_move_outcome(member.value, path_below(new_key, member.key), release, has_field,
+                                  field_takes),
              outcome);
   outcome.is_refused = !outcome.takes_effect && !outcome.unknown_fields.empty();
   return outcome;

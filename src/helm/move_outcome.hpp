@@ -18,8 +18,8 @@ struct MoveOutcome {
   std::vector<std::string> unknown_fields = {};
 };
 
-[[nodiscard]] MoveOutcome outcome_of_move(const yaml::Value& value, const std::string& new_key,
-                                          const ChartRelease& release, HasField has_field,
-                                          FieldTakes field_takes);
+[[nodiscard]] MoveOutcome predict_move_outcome(const yaml::Value& value, const std::string& new_key,
+                                               const ChartRelease& release, HasField has_field,
+                                               FieldTakes field_takes);
 
 }  // namespace tempo_admission::helm

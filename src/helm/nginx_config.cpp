@@ -30,7 +30,7 @@ std::string_view take_word(std::string_view& text) {
 
 }  // namespace
 
-std::vector<Directive> nginx_directives(std::string_view text) {
+std::vector<Directive> parse_nginx_directives(std::string_view text) {
   std::vector<Directive> all;
   Directive next;
   while (!text.empty()) {

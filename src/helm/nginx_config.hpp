@@ -19,6 +19,6 @@ struct Directive {
 
 // In the order of the text. What nginx would refuse, such as an open quote, gives some directives
 // all the same, because such a gateway does not start and so opens nothing.
-[[nodiscard]] std::vector<Directive> nginx_directives(std::string_view text);
+[[nodiscard]] std::vector<Directive> parse_nginx_directives(std::string_view text);
 
 }  // namespace tempo_admission::helm

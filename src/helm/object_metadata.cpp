@@ -38,7 +38,7 @@ const char* key_of_file(TenantFile::Kind kind) {
 
 kube::PlannedObject object_of_release(const Release& release, const TenantFile& file) {
   kube::PlannedObject object{.labels = {{"app.kubernetes.io/managed-by", "Helm"}},
-                             .has_more_labels = !release.is_complete};
+                             .may_have_more_labels = !release.is_complete};
   object.key = key_of_file(file.kind);
   set_label("app.kubernetes.io/instance", release.name, object);
   set_label("helm.sh/chart", file.chart, object);
@@ -119,7 +119,7 @@ kube::PlannedObject object_in_tempo_chart(const Installation& installation,
   return object;
 }
 
-kube::PlannedObject object_in_tenants_chart(const Release& release, const TenantFile& file) {
+kube::PlannedObject plan_tenants_chart_object(const Release& release, const TenantFile& file) {
   kube::PlannedObject object = object_of_release(release, file);
   if (file.kind == TenantFile::Kind::overrides) {
     if (is_literal(file.config_map)) object.name = file.config_map;

@@ -24,7 +24,7 @@ namespace tempo_admission::helm {
                                                         const TenantFile& file);
 
 // For the declaration or the limits of the chart tempo-tenants.
-[[nodiscard]] kube::PlannedObject object_in_tenants_chart(const Release& release,
-                                                          const TenantFile& file);
+[[nodiscard]] kube::PlannedObject plan_tenants_chart_object(const Release& release,
+                                                            const TenantFile& file);
 
 }  // namespace tempo_admission::helm

@@ -69,8 +69,9 @@ std::optional<std::string> advice_on_usage_reports(const ChartValues& values,
 
 }  // namespace
 
-std::optional<std::string> advice_on_opt_out(const std::string& parent, const Member& key,
-                                             const ChartValues& values, const std::string& root) {
+std::optional<std::string> hint_for_ignored_opt_out(const std::string& parent, const Member& key,
+                                                    const ChartValues& values,
+                                                    const std::string& root) {
   const Value* enabled = find_member(key.value, "enabled");
   if (enabled != nullptr && canonical_text(*enabled) == "false") {
     const std::string folded_key = folded(key.key);
@@ -79,7 +80,7 @@ std::optional<std::string> advice_on_opt_out(const std::string& parent, const Me
                               root);
   }
   for (const Member& member : key.value.members)
-    if (auto advice = advice_on_opt_out(path_below(parent, key.key), member, values, root))
+    if (auto advice = hint_for_ignored_opt_out(path_below(parent, key.key), member, values, root))
       return advice;
   return std::nullopt;
 }

@@ -22,12 +22,12 @@ namespace {
 constexpr std::size_t min_keys_of_other_chart = 3;
 
 Diagnostic describe_other_chart(std::span<const IgnoredKey> keys, const std::string& other,
-                                const KeyReader& reader) {
+                                const ChartContext& reader) {
   std::vector<std::string> names;
   std::vector<std::string> defaults;
   for (const IgnoredKey& key : keys) {
     names.push_back(in_quotes(key.path()));
-    std::ranges::move(defaults_that_apply(key, reader), std::back_inserter(defaults));
+    std::ranges::move(describe_effective_defaults(key, reader), std::back_inserter(defaults));
   }
   Diagnostic found = diagnostic(
       code::values_ignored_key, reader.texts.place(*keys.front().member),
@@ -43,8 +43,8 @@ Diagnostic describe_other_chart(std::span<const IgnoredKey> keys, const std::str
 
 }  // namespace
 
-std::optional<Diagnostic> take_keys_of_other_chart(std::vector<IgnoredKey>& ignored,
-                                                   const KeyReader& reader) {
+std::optional<Diagnostic> extract_keys_of_other_chart(std::vector<IgnoredKey>& ignored,
+                                                      const ChartContext& reader) {
   if (ignored.size() < min_keys_of_other_chart) return std::nullopt;
   const ChartRelease& release = *reader.values.release;
   const std::string other = release.name == "tempo" ? "tempo-distributed" : "tempo";

@@ -11,7 +11,7 @@ namespace tempo_admission::helm {
 
 // If several keys, and most of them, are those of the other chart, this removes them from
 // `ignored` and returns one finding for them all.
-[[nodiscard]] std::optional<Diagnostic> take_keys_of_other_chart(std::vector<IgnoredKey>& ignored,
-                                                                 const KeyReader& reader);
+[[nodiscard]] std::optional<Diagnostic> extract_keys_of_other_chart(
+    std::vector<IgnoredKey>& ignored, const ChartContext& reader);
 
 }  // namespace tempo_admission::helm

@@ -52,7 +52,7 @@ std::string flat_text_of(const Value& value) {
 }
 
 // The field of a reference is "configMapRef" or "secretRef", or the same with "Key".
-void read_reference(const Value& source, const FillText& fill, DeclaredVariable& variable) {
+void read_reference(const Value& source, const TextSubstitution& fill, DeclaredVariable& variable) {
   for (const Member& member : source.members) {
     const bool is_secret = member.key.starts_with("secret");
     if (!is_secret && !member.key.starts_with("configMap")) continue;
@@ -81,7 +81,7 @@ bool is_plain_word(std::string_view value) {
   return value.size() <= max_bytes && std::ranges::all_of(value, is_plain);
 }
 
-DeclaredVariable variable_of_item(const Value& item, const FillText& fill) {
+DeclaredVariable variable_of_item(const Value& item, const TextSubstitution& fill) {
   DeclaredVariable variable{.name = fill(filled_text_at(item, "name"))};
   if (const Value* source = find_member(item, "valueFrom"); is_true(source)) {
     read_reference(*source, fill, variable);
@@ -132,26 +132,27 @@ std::string fingerprint_of(std::string_view text) {
 }
 
 std::vector<DeclaredVariable> declared_variables(std::span<const Value> env_from,
-                                                 std::span<const Value> env, const FillText& fill) {
+                                                 std::span<const Value> env,
+                                                 const TextSubstitution& fill) {
   std::vector<DeclaredVariable> declared;
   for (const Value& item : env_from) {
-    declared.push_back({.is_whole_object = true, .name = fill(filled_text_at(item, "prefix"))});
+    declared.push_back({.is_env_from = true, .name = fill(filled_text_at(item, "prefix"))});
     read_reference(item, fill, declared.back());
   }
   for (const Value& item : env) declared.push_back(variable_of_item(item, fill));
   return declared;
 }
 
-void add_variables(std::span<const DeclaredVariable> declared, const DataOfObject& data_of,
+void add_variables(std::span<const DeclaredVariable> declared, const ObjectDataLookup& data_of,
                    TempoContainer& container) {
   for (const DeclaredVariable& one : declared) {
     const Environment data = one.object.empty() ? Environment() : data_of(one.object);
-    if (one.is_whole_object)
+    if (one.is_env_from)
       add_whole_object(one, data, container.environment);
     else
       add_one_variable(one, data, container.environment);
-    container.literals.erase(one.name);
-    if (!one.literal.empty()) container.literals[one.name] = one.literal;
+    container.literal_variables.erase(one.name);
+    if (!one.literal.empty()) container.literal_variables[one.name] = one.literal;
   }
 }
 
@@ -162,14 +163,14 @@ void add_probe(const Value& parent, const std::string& path, std::vector<Probe>&
   if (!probe.words.empty()) probes.push_back(std::move(probe));
 }
 
-ProbedPort::Scheme scheme_at(const Value& parent, const std::string& path) {
+ProbedPort::Scheme http_scheme_at(const Value& parent, const std::string& path) {
   const std::string scheme = text_at(parent, path + ".scheme");
   if (scheme == "HTTPS") return ProbedPort::Scheme::https;
   return scheme.empty() || scheme == "HTTP" ? ProbedPort::Scheme::http : ProbedPort::Scheme::none;
 }
 
-std::optional<ProbedPort> port_of_probe(const Value& parent, std::string_view path,
-                                        const std::multimap<std::string, std::int64_t>& names) {
+std::optional<ProbedPort> find_probed_port(const Value& parent, std::string_view path,
+                                           const std::multimap<std::string, std::int64_t>& names) {
   if (!path.ends_with("Probe")) return std::nullopt;
   for (const Member& action : members_at(parent, path)) {
     const Value* port = find_member(action.value, "port");
@@ -182,7 +183,7 @@ std::optional<ProbedPort> port_of_probe(const Value& parent, std::string_view pa
     return ProbedPort{.number = *number,
                       .probe = std::string(path.substr(path.rfind('.') + 1)),
                       .scheme = action.key == "httpGet"
-                                    ? scheme_at(parent, std::string(path) + ".httpGet")
+                                    ? http_scheme_at(parent, std::string(path) + ".httpGet")
                                     : ProbedPort::Scheme::none,
                       .path = text_at(action.value, "path"),
                       .is_declared = std::ranges::count(names | std::views::values, *number) > 0};
@@ -197,8 +198,8 @@ bool is_released_image(std::string_view repository, std::string_view tag) {
          (is_release || tag.empty() || tag == "latest");
 }
 
-FileSystem::Owner owner_of_claim(std::string_view name, std::string_view fs_group,
-                                 std::span<const Value> init_containers) {
+FileSystem::Owner initial_claim_owner(std::string_view name, std::string_view fs_group,
+                                      std::span<const Value> init_containers) {
   for (const Value& container : init_containers)
     for (const Value& mount : items_at(container, "volumeMounts"))
       if (text_at(mount, "name") == name && text_at(mount, "readOnly") != "true")
@@ -206,7 +207,7 @@ FileSystem::Owner owner_of_claim(std::string_view name, std::string_view fs_grou
   return fs_group.empty() ? FileSystem::Owner::root : FileSystem::Owner::unknown;
 }
 
-std::string lasting_volume(const Value& volume) {
+std::string describe_persistent_volume(const Value& volume) {
   for (const Member& source : volume.members) {
     if (is_one_of(source.key, passing_volumes) || is_null(source.value)) continue;
     if (source.key == "persistentVolumeClaim")
@@ -225,7 +226,7 @@ std::string claim_of_template(std::string_view name, std::string_view stateful_s
   return "claim " + in_quotes(std::string(name) + '-' + std::string(stateful_set) + "-0");
 }
 
-std::string mounted_part(std::string volume, const Value& mount) {
+std::string describe_mounted_part(std::string volume, const Value& mount) {
   const auto part = filled_text_at(mount, "subPath") + filled_text_at(mount, "subPathExpr");
   if (volume.empty() || part.empty()) return volume;
   return "directory " + in_quotes(part) + " of " + volume;

@@ -273,7 +273,7 @@ void add_limits(const Value& values, const Settings& settings, const Release& re
         {path, texts.place(*common), "is too large to repeat for every tenant; shorten it"});
   TenantFile file = std::move(renderer).render();
   file.path = path;
-  file.object = object_in_tenants_chart(release, file);
+  file.object = plan_tenants_chart_object(release, file);
   for (const Member& annotation : members_at(values, "limits.annotations"))
     file.object.annotations[annotation.key] = text_at(annotation.value, "");
   if (file.config_map.empty() && file.is_empty && file.changes.empty()) return;
@@ -302,7 +302,7 @@ void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& set
   if ((may_lack_lists || settings.is_search) && !declares_something(*own)) return;
   TenantFile file = rendered_declaration(*own, texts);
   file.path = values.root + (holder.empty() ? "tenants" : holder);
-  file.object = object_in_tenants_chart(values.release, file);
+  file.object = plan_tenants_chart_object(values.release, file);
   if (may_lack_lists && items_at(*own, "tenants").empty() && !has_short_form(*own))
     result.unread.push_back(
         {file.path, file.position, "has no tenants; name all its values files with --values"});
@@ -312,12 +312,12 @@ void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& set
              result);
 }
 
-const Value* values_of_tenants_chart(const ReleaseValues& values) {
+const Value* find_tenants_chart_values(const ReleaseValues& values) {
   return values_for_chart(values, "").first;
 }
 
-std::string config_map_of_limits(const ReleaseValues& values) {
-  const Value* own = values_of_tenants_chart(values);
+std::string limits_config_map_name(const ReleaseValues& values) {
+  const Value* own = find_tenants_chart_values(values);
   return std::string(own == nullptr ? "" : string_of(find_path(*own, "limits.configMap")));
 }
 

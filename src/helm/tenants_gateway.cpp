@@ -45,7 +45,7 @@ constexpr std::array<GatewayRule, 3> gateway_rules = {{
 // Without comments, quotes and blanks.
 std::string directives_in(std::string_view config) {
   std::string text;
-  for (const Directive& directive : nginx_directives(config))
+  for (const Directive& directive : parse_nginx_directives(config))
     text += joined(directive.words, "") + ';';
   return text;
 }
@@ -156,8 +156,8 @@ Diagnostic at_its_cause(Diagnostic missing, const NginxConfig& config,
 
 }  // namespace
 
-bool is_our_gateway(std::string_view nginx_config, Passwords passwords) {
-  return passwords == Passwords::of_tokens ||
+bool is_token_gateway(std::string_view nginx_config, Passwords passwords) {
+  return passwords == Passwords::declared_tokens ||
          has_any_word(directives_in(nginx_config), {"$token_tenants", "$request_tenants"});
 }
 
@@ -172,25 +172,26 @@ Diagnostics check_gateway(std::string_view nginx_config) {
   }
   const LineIndex lines(nginx_config);
   Diagnostics found;
-  for (Bypass& bypass : gateway_bypasses(nginx_config))
+  for (Bypass& bypass : find_gateway_bypasses(nginx_config))
     found.emplace_back(std::move(bypass.what)).position = lines.position(bypass.offset);
   return found;
 }
 
 // Source: templates/gateway of tempo-distributed.
-std::string our_gateway_in(const yaml::Value& values) {
+std::string token_gateway_config(const yaml::Value& values) {
   if (!is_true(find_path(values, "gateway.enabled"))) return {};
   const std::string config = NginxConfig(values).text() + '\n';
   const bool has_tokens =
       is_true(find_path(values, "gateway.basicAuth.enabled")) && names_tokens_passwords(values);
-  return is_our_gateway(config, has_tokens ? Passwords::of_tokens : Passwords::unknown) ? config
-                                                                                        : "";
+  return is_token_gateway(config, has_tokens ? Passwords::declared_tokens : Passwords::unknown)
+             ? config
+             : "";
 }
 
 std::optional<TenantFile> check_gateway_values(const Installation& installation,
                                                const Texts& texts) {
   const yaml::Value& values = *installation.values;
-  if (our_gateway_in(values).empty()) return std::nullopt;
+  if (token_gateway_config(values).empty()) return std::nullopt;
   const NginxConfig config(values);
   TenantFile gateway;
   gateway.kind = TenantFile::Kind::gateway;
@@ -203,7 +204,7 @@ std::optional<TenantFile> check_gateway_values(const Installation& installation,
     gateway.changes.push_back(at_its_cause(*std::move(missing), config, installation, texts));
     return gateway;
   }
-  for (Bypass& bypass : gateway_bypasses(config.text())) {
+  for (Bypass& bypass : find_gateway_bypasses(config.text())) {
     bypass.what.position = config.place(bypass.offset, texts);
     gateway.changes.push_back(std::move(bypass.what));
   }

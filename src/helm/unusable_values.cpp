@@ -21,7 +21,7 @@ namespace {
 
 // A template reads the values of a block only if that block and all above it are enabled.
 bool are_blocks_enabled(const Value& users, const ChartShape& shape) {
-  const auto off_by_default = split(shape.only_with, ' ');
+  const auto off_by_default = split(shape.required_switches, ' ');
   const std::string_view path = shape.path;
   for (auto dot = path.find('.'); dot != std::string_view::npos; dot = path.find('.', dot + 1)) {
     const std::string key = path_below(path.substr(0, dot), "enabled");
@@ -108,10 +108,11 @@ void add_skipped_defaults(const Installation& installation, const ChartValues& v
     if (container.takes_defaults() || !values.hold(container.conditions)) continue;
     for (const std::string_view key :
          {"extraEnv", "extraEnvFrom", "extraVolumes", "extraVolumeMounts"}) {
-      if (!values.hold({path_below("defaults", key), '!' + path_below(container.own_block(), key)}))
+      if (!values.hold(
+              {path_below("defaults", key), '!' + path_below(container.values_key(), key)}))
         continue;
       if (!is_one_of(key, keys)) keys.push_back(key);
-      if (!is_one_of(container.own_block(), blocks)) blocks.push_back(container.own_block());
+      if (!is_one_of(container.values_key(), blocks)) blocks.push_back(container.values_key());
     }
   }
   if (keys.empty()) return;
@@ -124,8 +125,8 @@ void add_skipped_defaults(const Installation& installation, const ChartValues& v
 
 }  // namespace
 
-void add_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
-                         const Texts& texts, Diagnostics& found) {
+void report_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
+                            const Texts& texts, Diagnostics& found) {
   if (!installation.label && !installation.is_named) return;
   add_wrong_shapes(installation, releases, texts, found);
   if (releases.back().release->name == "tempo") add_listed_flags(installation, texts, found);

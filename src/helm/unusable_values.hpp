@@ -11,7 +11,7 @@
 namespace tempo_admission::helm {
 
 // `releases` are the possible ones, oldest first.
-void add_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
-                         const Texts& texts, Diagnostics& found);
+void report_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
+                            const Texts& texts, Diagnostics& found);
 
 }  // namespace tempo_admission::helm

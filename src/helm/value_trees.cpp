@@ -74,12 +74,12 @@ std::string canonical_text(const Value& value) {
   return '[' + joined(parts) + ']';
 }
 
-void forget_sources(Value& value) {
+void clear_source_positions(Value& value) {
   value.source = {};
-  for (Value& item : value.items) forget_sources(item);
+  for (Value& item : value.items) clear_source_positions(item);
   for (Member& member : value.members) {
     member.written = {};
-    forget_sources(member.value);
+    clear_source_positions(member.value);
   }
 }
 

@@ -45,7 +45,7 @@ yaml::Member& make_member(yaml::Value& value, std::string_view path,
 [[nodiscard]] std::string canonical_text(const yaml::Value& value);
 
 // Clears all source positions.
-void forget_sources(yaml::Value& value);
+void clear_source_positions(yaml::Value& value);
 
 // What a null does to a member that the lower mapping has. Helm removes those of a chart's own
 // values, and mergeOverwrite replaces them.

@@ -14,7 +14,7 @@
 
 namespace tempo_admission::kube {
 
-std::vector<FieldManager> managers_of(const Object& object, FieldPath path) {
+std::vector<FieldManager> find_field_managers(const Object& object, FieldPath path) {
   constexpr std::size_t max_managers = 32;  // the API server merges those of updates beyond ten
   std::vector<FieldManager> managers;
   for (const auto& [index, entry] : object.metadata()["managedFields"]) {
@@ -28,9 +28,10 @@ std::vector<FieldManager> managers_of(const Object& object, FieldPath path) {
   return managers;
 }
 
-std::optional<std::chrono::sys_seconds> last_write_of(const Object& object, FieldPath path) {
+std::optional<std::chrono::sys_seconds> last_write_time_of(const Object& object, FieldPath path) {
   std::optional<std::chrono::sys_seconds> last;
-  for (const FieldManager& manager : managers_of(object, path)) last = std::max(last, manager.time);
+  for (const FieldManager& manager : find_field_managers(object, path))
+    last = std::max(last, manager.time);
   return last;
 }
 

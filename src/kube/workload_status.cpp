@@ -26,7 +26,7 @@ bool has_unavailable_pods(const Object& workload) {
          count("readyReplicas") < count("replicas");
 }
 
-bool runs_its_template(const Object& workload) {
+bool is_rollout_complete(const Object& workload) {
   const JsonValue status = workload.json()["status"];
   const auto observed = status["observedGeneration"].integer();
   const bool awaits_rollout =

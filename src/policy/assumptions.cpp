@@ -29,17 +29,17 @@ namespace tempo_admission::policy {
 // from the command line (`terms`), from the policy, or from Tempo's image (`setup`). `config_map`
 // has the name and labels that a chart will give to the file's ConfigMap, and only selects the
 // rules.
-std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
-                                           const Terms& terms,
-                                           const kube::PlannedObject& config_map,
-                                           std::string_view namespace_name) {
+std::vector<ChosenVersion> choose_config_versions(const Policy& policy, const Setup& setup,
+                                                  const Terms& terms,
+                                                  const kube::PlannedObject& config_map,
+                                                  std::string_view namespace_name) {
   const Model& model = policy.model();
   const VersionFacts facts{.settings = model.tempo, .setup = setup, .terms = terms};
   // choose_version() can also read the version label of an existing ConfigMap, but there is none.
   const kube::Object no_object = kube::Object();
   std::vector<ChosenVersion> choices;
   for (const std::size_t rule :
-       rules_selecting(model, TextFormat::config, config_map, namespace_name))
+       find_rules_for_planned_object(model, TextFormat::config, config_map, namespace_name))
     choices.push_back(choose_version(facts, model.texts[rule], no_object));
   // If no rule applies, an empty rule leaves the choice to the other sources.
   if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), no_object));
@@ -58,7 +58,7 @@ bool requires_wildcard_tenant(const Policy& policy) {
   });
 }
 
-std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format) {
+std::vector<std::string> list_primary_data_keys(const Policy& policy, TextFormat format) {
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts)
     if (rule.format == format && rule.mode != Mode::off && !rule.keys.empty())
@@ -66,8 +66,8 @@ std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format) 
   return keys;
 }
 
-std::vector<std::string> held_keys_for(const Policy& policy, TextFormat format,
-                                       const kube::Object& config_map) {
+std::vector<std::string> list_present_data_keys(const Policy& policy, TextFormat format,
+                                                const kube::Object& config_map) {
   const auto is_held = [&](const std::string& key) { return config_map.data().contains(key); };
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts) {

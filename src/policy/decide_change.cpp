@@ -43,7 +43,7 @@ void leave_claims_behind(RetentionAndStorage& state) {
 void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
                     std::vector<LossCause>& causes) {
   const auto had_overrides = [&](std::string_view tenant) {
-    return old_state.block_of(tenant) != nullptr;
+    return old_state.find_tenant_block(tenant) != nullptr;
   };
   for (LossCause& cause : causes)
     cause.is_of_new_tenant = change.onboarded.contains(cause.tenant) &&
@@ -57,7 +57,7 @@ std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& before
   // A newly unreadable file is an error of this change, and running pods keep their old settings. A
   // file that stays unreadable must not hide what the other file loses.
   if (after.is_less_readable_than(before)) return {};
-  std::vector<LossCause> causes = loss_causes_between(old_state, new_state, change.namespace_name);
+  std::vector<LossCause> causes = find_loss_causes(old_state, new_state, change.namespace_name);
   mark_onboarded(change, old_state, causes);
   return causes;
 }
@@ -82,8 +82,8 @@ bool breaks_files_unnoticed(const Change& change, const ParsedSetup& before,
 // Returns an uncertain cause that asks the user to check the tenants' retentions by hand. The kind
 // `unseen_overrides` selects that advice, and is used whichever file is broken.
 LossCause cause_for_broken_files() {
-  static const Setting unread{.missing = std::string(new_file_is_refused)};
-  return unknown_cause(LossCause::Kind::unseen_overrides, unread);
+  static const Setting unread{.missing = std::string(unloadable_file_reason)};
+  return cause_for_unknown_setting(LossCause::Kind::unseen_overrides, unread);
 }
 
 // A pull request should show every finding that the user must confirm to get the change past the
@@ -96,13 +96,13 @@ class ComparisonWithoutEnv {
   ComparisonWithoutEnv(const Change& change, const ParsedSetup& before, const ParsedSetup& after)
       : old_setup_(without_variables(change.before)),
         new_setup_(without_variables(change.after)),
-        old_state_(before.state_in(old_setup_)),
-        new_state_(after.state_in(new_setup_)) {}
+        old_state_(before.state_with_containers_of(old_setup_)),
+        new_state_(after.state_with_containers_of(new_setup_)) {}
 
   // Adds the causes that involve a variable, in place of any uncertain cause about the same
   // setting. The added causes point into this object.
   void add_to(std::vector<LossCause>& causes) const {
-    std::vector<LossCause> variable_causes = loss_causes_between(old_state_, new_state_);
+    std::vector<LossCause> variable_causes = find_loss_causes(old_state_, new_state_);
     std::erase_if(variable_causes, [](const LossCause& cause) {
       return !cause.before->has_variable && !cause.after->has_variable;
     });
@@ -118,7 +118,7 @@ class ComparisonWithoutEnv {
   static Setup without_variables(Setup setup) {
     for (TempoContainer& container : setup.containers) {
       container.environment.clear();
-      container.literals.clear();
+      container.literal_variables.clear();
     }
     return setup;
   }
@@ -133,7 +133,7 @@ class ComparisonWithoutEnv {
 // setups know no more values than the webhook, and ComparisonWithoutEnv is not needed.
 bool has_literal_env_values(const Change& change) {
   const auto has_literal_values = [](const TempoContainer& container) {
-    return !container.literals.empty();
+    return !container.literal_variables.empty();
   };
   return std::ranges::any_of(change.before.containers, has_literal_values) ||
          std::ranges::any_of(change.after.containers, has_literal_values);
@@ -179,7 +179,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
                               .has_secret = change.has_secret(),
                               .release = change.release};
   if (before.is_too_large() || after.is_too_large())
-    return losses_of(model, context, {too_large_to_compare()});
+    return build_loss_findings(model, context, {cause_for_oversized_files()});
 
   const RetentionAndStorage old_state = before.state();
   RetentionAndStorage new_state = after.state();
@@ -192,7 +192,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (causes.empty() && breaks_files_unnoticed(change, before, after))
     causes.push_back(cause_for_broken_files());
 
-  std::vector<Loss> losses = losses_of(model, context, std::move(causes));
+  std::vector<Loss> losses = build_loss_findings(model, context, std::move(causes));
   only_warn_if_exempt(policy, change.namespace_name, losses);
   for (Loss& loss : losses) {
     // `text` is the source text in which the finding's position lies.
@@ -204,18 +204,18 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
 
 // Returns the finding change/not-known with the caller's message and hint. It is for a change that
 // cannot be compared at all, such as an upgrade to an unknown chart.
-std::optional<Loss> unknown_change(const Policy& policy, std::string_view namespace_name,
-                                   std::optional<std::chrono::sys_seconds> now, std::string message,
-                                   std::string hint) {
+std::optional<Loss> make_uncertain_loss(const Policy& policy, std::string_view namespace_name,
+                                        std::optional<std::chrono::sys_seconds> now,
+                                        std::string message, std::string hint) {
   const Model& model = in_namespace(policy, namespace_name).model();
   if (model.loss_mode == Mode::off) return std::nullopt;
-  // A made-up cause goes through losses_of(), so that the user can confirm this finding like any
-  // other loss. The kind `storage` fits, because it needs no tenant and no retention.
+  // A made-up cause goes through build_loss_findings(), so that the user can confirm this finding
+  // like any other loss. The kind `storage` fits, because it needs no tenant and no retention.
   const Setting unknown{.missing = "nothing is known"};
-  const LossCause cause = unknown_cause(LossCause::Kind::storage, unknown);
-  Loss loss =
-      losses_of(model, {.namespace_name = namespace_name, .writer = {}, .now = now}, {cause})
-          .front();
+  const LossCause cause = cause_for_unknown_setting(LossCause::Kind::storage, unknown);
+  Loss loss = build_loss_findings(
+                  model, {.namespace_name = namespace_name, .writer = {}, .now = now}, {cause})
+                  .front();
   Finding& finding = loss.finding;
   finding.rule = "check";  // The finding is from the command `check`, not from a policy rule.
   finding.what.message = std::move(message);
@@ -245,7 +245,7 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
     if (before.is_refused()) return false;
     return !likely_keeps_retention(cause);
   };
-  return std::ranges::any_of(loss_causes_between(old_state, new_state), is_possible_loss);
+  return std::ranges::any_of(find_loss_causes(old_state, new_state), is_possible_loss);
 }
 
 }  // namespace tempo_admission::policy

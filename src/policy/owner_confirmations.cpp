@@ -144,7 +144,7 @@ bool owners_may_confirm(const Policy& policy, const Question& question) {
 }
 
 // Returns a copy of the namespace's policy in which the valid entries are suppressions.
-Policy with_owner_confirmations(const Policy& policy, const Question& question) {
+Policy apply_owner_confirmations(const Policy& policy, const Question& question) {
   const FetchedObject stored(question.fetched, confirmations_config_map);
   if (!owners_may_confirm(policy, question) || !question.now || !stored.object().present())
     return policy;
@@ -162,7 +162,8 @@ Policy with_owner_confirmations(const Policy& policy, const Question& question) 
   return Policy(std::move(model));
 }
 
-Diagnostics faults_of_confirmations(const kube::Object& config_map, std::chrono::sys_seconds now) {
+Diagnostics find_invalid_confirmations(const kube::Object& config_map,
+                                       std::chrono::sys_seconds now) {
   Diagnostics faults;
   for (const auto& [key, entry] : entries_in(config_map, now))
     if (!entry)
@@ -175,8 +176,8 @@ Diagnostics faults_of_confirmations(const kube::Object& config_map, std::chrono:
 
 // Server-side apply creates the ConfigMap if needed, and keeps the keys of other field managers.
 // Each command has a field manager of its own, so the earlier entries stay.
-std::string command_to_confirm(std::string_view namespace_name,
-                               const std::vector<std::string>& entries) {
+std::string build_confirmation_command(std::string_view namespace_name,
+                                       const std::vector<std::string>& entries) {
   ShellCommand create{"kubectl", "-n", namespace_name};
   create.add({"create", "configmap", confirmations_config_map});
   for (const std::string& entry : entries)

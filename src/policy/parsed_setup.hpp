@@ -98,18 +98,18 @@ class ParsedSetup {
   // Returns the parsed overrides file, or null if the setup has none.
   [[nodiscard]] const tempo::OverridesJudgement* tenants() const { return overrides_.get(); }
 
-  [[nodiscard]] RetentionAndStorage state() const { return state_in(setup_); }
+  [[nodiscard]] RetentionAndStorage state() const { return state_with_containers_of(setup_); }
 
   // Returns the retention and storage that these files give with the containers of `setup`, whose
   // flags and variables may differ. The result borrows from this object and from `setup`.
-  [[nodiscard]] RetentionAndStorage state_in(const Setup& setup) const {
+  [[nodiscard]] RetentionAndStorage state_with_containers_of(const Setup& setup) const {
     tempo::ConfigSources files{.version = parsed_as_version_, .layers = config_layers_};
     if (overrides_ && is_readable(*overrides_)) files.overrides = &*overrides_;
     // This text tells the user why a setting is unknown.
     if (has_unreadable_config_)
-      files.why_no_layers = stage_ == Is::running ? "the earlier tempo.yaml cannot be read"
-                                                  : "tempo.yaml cannot be read";
-    return retention_and_storage(std::move(files), setup);
+      files.missing_config_reason = stage_ == Is::running ? "the earlier tempo.yaml cannot be read"
+                                                          : "tempo.yaml cannot be read";
+    return collect_retention_and_storage(std::move(files), setup);
   }
 
  private:
@@ -160,7 +160,8 @@ class ParsedSetup {
     const auto suitable = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
       // A chart for Tempo 3 renders no settings for Tempo 2's compactor. Its file therefore does
       // not suit Tempo 2, even though 2.8 to 2.10 would load the file.
-      if (assumed_version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0)
+      if (assumed_version_ < tempo::Version::v3_0 &&
+          text->chart_tempo_version >= tempo::Version::v3_0)
         return false;
       return !fails_to_decode(*text);
     });
@@ -174,7 +175,7 @@ class ParsedSetup {
     const auto instructions_for_suppressions =
         overrides_ ? overrides_->tenants.size() * cost_of(model.suppressions) : 0;
     const auto instructions =
-        instructions_for_retentions(overrides_.get(), setup_) + instructions_for_suppressions;
+        estimate_retention_instructions(overrides_.get(), setup_) + instructions_for_suppressions;
     const bool is_within_budget = effort.spend(steps_of(instructions), "looking for lost traces");
     const auto is_beyond_limits = [](const auto& entry) { return entry.second.is_beyond_limits; };
     is_too_large_ = !is_within_budget || (overrides_ && !overrides_->is_complete) ||
@@ -200,7 +201,7 @@ class ParsedSetup {
   void add_config_layer(const Text& text) {
     const tempo::ConfigContents& contents = contents_of(text);
     parsed_as_version_ = contents.version;
-    config_layers_.push_back(layer_of(contents, &text));
+    config_layers_.push_back(make_config_layer(contents, &text));
   }
 
   void read_config(const Text& text) {

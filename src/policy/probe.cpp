@@ -173,8 +173,8 @@ std::vector<ProbeAnswer> probe_answers_in(std::string_view text) {
   return answers;
 }
 
-std::optional<Probe> probe_for(const Policy& policy, const RegisteredWebhooks& registered,
-                               const kube::StringMap& namespace_labels) {
+std::optional<Probe> build_probe(const Policy& policy, const RegisteredWebhooks& registered,
+                                 const kube::StringMap& namespace_labels) {
   if (exempts_namespace(policy, namespace_labels.find(namespace_name_label).value_or("")))
     return std::nullopt;
   const std::vector<RuleNeeds> all_needs = needs_of(policy.model());

@@ -41,7 +41,7 @@ std::string_view valid_name_or_empty(std::string_view name) {
 
 // Returns the name of the object's installation, which Helm calls a release. The object may also be
 // a ConfigMap, which is in the core API group.
-std::string_view release_of(const kube::AdmissionRequest& request) {
+std::string_view release_name_of(const kube::AdmissionRequest& request) {
   const auto label = request.object.labels().find(instance_label);
   const bool is_in_core_group = request.kind.group.empty();
   if (is_in_core_group) return valid_name_or_empty(label.value_or(""));
@@ -68,7 +68,7 @@ const RolloutKind* rollout_kind_of(const kube::AdmissionRequest& request) {
 }
 
 // Returns the number and mode of the first rule that selects the request.
-std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& question) {
+std::optional<RuleHit> find_rollout_rule(const Policy& policy, const Question& question) {
   const Model& model = policy.model();
   const kube::AdmissionRequest& request = question.request;
   if (question.phase != kube::Phase::validate || !request.sub_resource.empty() ||
@@ -86,7 +86,7 @@ std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& qu
 
 // Returns whether the finding's rule has a ratchet: the rule then tolerates an error that the
 // stored object has too. Only a rule for files can turn its ratchet off.
-bool has_ratchet_for(const Policy& policy, const Finding& finding) {
+bool rule_has_ratchet(const Policy& policy, const Finding& finding) {
   const auto& rules = policy.model().texts;
   const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
   return rule == rules.end() || has_ratchet_in(finding.mode, *rule);
@@ -124,7 +124,7 @@ Budget budget_of(const Policy& policy) {
   return {.limits = max_yaml_sizes, .steps = policy.model().text_steps};
 }
 
-Policy with_steps(const Policy& policy, std::uint64_t steps) {
+Policy with_step_budget(const Policy& policy, std::uint64_t steps) {
   auto model = std::make_shared<Model>(policy.model());
   model->text_steps = steps;
   return Policy(std::move(model));

@@ -62,13 +62,13 @@ bool has_pod_that_deletes(const Model& model, Setup setup) {
 // Returns all retentions as one text, so that callers can skip two Tempos whose texts are equal.
 // The default retention comes first. Each tenant with a block of overrides then adds a line.
 std::string retentions_as_text(const RetentionAndStorage& state) {
-  const Setting& default_retention = state.retention_with(nullptr);
+  const Setting& default_retention = state.retention_for_block(nullptr);
   std::string text = std::to_string(default_retention.number);
   for (const TenantBlock& block : state.blocks)
     text.append("\n")
         .append(block.tenant)
         .append(" ")
-        .append(std::to_string(state.retention_with(&block).number));
+        .append(std::to_string(state.retention_for_block(&block).number));
   return text;
 }
 
@@ -81,21 +81,22 @@ std::vector<Loss> losses_to_other(const Model& model, const Change& pair,
   const ParsedSetup checked = parse_as_running(model, pair.after);
   const RetentionAndStorage other_state = other.state();
   const RetentionAndStorage checked_state = checked.state();
-  std::vector<LossCause> causes = loss_causes_between(other_state, checked_state);
+  std::vector<LossCause> causes = find_loss_causes(other_state, checked_state);
   std::erase_if(causes, [](const LossCause& cause) {
     if (cause.kind != LossCause::Kind::retention || !cause.is_certain()) return true;
     // If the other Tempo never deletes, it leaves that job to the checked Tempo, as in a migration.
-    return cause.before->number == for_ever;
+    return cause.before->number == infinite_retention;
   });
   const ChangeContext context{.namespace_name = pair.namespace_name,
                               .writer = pair.writer,
                               .now = pair.now,
                               .has_secret = pair.has_secret()};
-  std::vector<Loss> losses = losses_of(model, context, std::move(causes));
+  std::vector<Loss> losses = build_loss_findings(model, context, std::move(causes));
   for (Loss& loss : losses) {
     Diagnostic& description = loss.finding.what;
-    // `loss.text` is the source text to which the finding's line number refers. losses_of() sets it
-    // only for a value that is written in tempo.yaml, and otherwise names just the kind of file.
+    // `loss.text` is the source text to which the finding's line number refers.
+    // build_loss_findings() sets it only for a value that is written in tempo.yaml, and otherwise
+    // names just the kind of file.
     if (loss.text == nullptr) loss.text = pair.after.text(loss.file);
     description.message.insert(
         0, "this Tempo keeps less than " + std::string(other_name) + " on the same storage, so ");
@@ -111,8 +112,8 @@ std::vector<Loss> losses_to_other(const Model& model, const Change& pair,
 
 // Returns where a Tempo keeps its traces, so that callers can pair the Tempos with equal addresses.
 // Returns nullopt if too little is known for a comparison.
-std::optional<Store> store_of(const Policy& policy, const Setup& setup,
-                              std::string_view namespace_name) {
+std::optional<Store> find_trace_store(const Policy& policy, const Setup& setup,
+                                      std::string_view namespace_name) {
   const ParsedSetup files = parse_as_running(policy.model(), setup);
   if (files.is_unreadable()) return std::nullopt;
   const RetentionAndStorage state = files.state();
@@ -125,14 +126,14 @@ std::optional<Store> store_of(const Policy& policy, const Setup& setup,
   for (const Setting& part : state.address) address += '\n' + part.text;
   return Store{.address = std::move(address),
                .is_global = scope == EndpointScope::global,
-               .is_deleted_from = has_pod_that_deletes(policy.model(), setup),
+               .deletes_old_traces = has_pod_that_deletes(policy.model(), setup),
                .retentions = retentions_as_text(state)};
 }
 
 // Checks a change after which a Tempo starts to delete from a shared bucket. The policy's
 // `loss_mode` says whether changes are checked for losses, and can differ between namespaces.
-std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
-                                    std::string_view other_name) {
+std::vector<Loss> find_shared_storage_losses(const Policy& policy, const Change& pair,
+                                             std::string_view other_name) {
   const Model& model = in_namespace(policy, pair.namespace_name).model();
   return model.loss_mode == Mode::off ? std::vector<Loss>()
                                       : losses_to_other(model, pair, other_name);
@@ -140,8 +141,8 @@ std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
 
 // Checks two Tempos as they are, and reports the first loss as an ordinary finding about their
 // manifests. No change is involved, so `loss_mode` does not apply.
-std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,
-                                        std::string_view other_name) {
+std::optional<Diagnostic> check_shared_storage(const Policy& policy, const Change& pair,
+                                               std::string_view other_name) {
   const std::vector<Loss> losses = losses_to_other(policy.model(), pair, other_name);
   if (losses.empty()) return std::nullopt;
   const Diagnostic& first = losses.front().finding.what;

@@ -93,7 +93,7 @@ StoredDeclaration read_checked_declaration(const Policy& policy, const Decision&
   return {.findings = decision.findings,
           .text = std::move(whole_text),
           .objects = failure(std::move(reason)),
-          .written = tempo::read_written_objects(parts, policy.model().text_limits),
+          .raw_objects = tempo::read_written_objects(parts, policy.model().text_limits),
           .is_only_forbidden = is_valid && is_forbidden};
 }
 

@@ -35,7 +35,7 @@ std::vector<Limit> limits_on_holder(const Policy& policy, const kube::PlannedObj
   std::vector<Limit> limits = limits_at(known_namespace, now, model.retention);
   for (Limit& limit : limits) limit.path = retention_field;
   for (const std::size_t rule :
-       rules_selecting(model, TextFormat::overrides, holder, namespace_name))
+       find_rules_for_planned_object(model, TextFormat::overrides, holder, namespace_name))
     std::ranges::move(limits_at(known_namespace, now, model.texts[rule].limits),
                       std::back_inserter(limits));
   std::erase_if(limits, [](const Limit& limit) {
@@ -53,11 +53,11 @@ void tighten(std::optional<NumericBound>& bound, const std::optional<tempo::Fiel
 
 }  // namespace
 
-std::map<std::string, BoundsByField> bounds_of_tenants(const Policy& policy,
-                                                       const std::vector<std::string>& tenants,
-                                                       const kube::PlannedObject& holder,
-                                                       std::string_view namespace_name,
-                                                       std::chrono::sys_seconds now) {
+std::map<std::string, BoundsByField> compute_tenant_bounds(const Policy& policy,
+                                                           const std::vector<std::string>& tenants,
+                                                           const kube::PlannedObject& holder,
+                                                           std::string_view namespace_name,
+                                                           std::chrono::sys_seconds now) {
   const std::vector<Limit> limits = limits_on_holder(policy, holder, namespace_name, now);
   std::map<std::string, BoundsByField> by_tenant;
   for (const std::string& tenant : tenants) {

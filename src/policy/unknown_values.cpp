@@ -78,7 +78,7 @@ bool gap_may_set(const Gap& gap, std::string_view field) {
 
 // Finds the first gap that may set the field, and returns why that part of the input could not be
 // read. Returns "" if there is no such gap.
-std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field) {
+std::string_view explain_why_field_is_uncertain(std::span<const Gap> gaps, std::string_view field) {
   for (const Gap& gap : gaps)
     if (gap_may_set(gap, field)) return gap.reason;
   return {};
@@ -97,7 +97,7 @@ UnknownValue::UnknownValue(std::string_view path) : keys_(names_in_path(path)) {
 
 // Returns whether the value sets a limit such as ingestion.rate_limit_bytes, judging by the last
 // keys of the two paths.
-bool UnknownValue::sets(std::string_view limit) const {
+bool UnknownValue::sets_limit(std::string_view limit) const {
   // The chart's value `retention` sets Tempo's block_retention.
   const std::string_view name = keys_.back() == "retention" ? "block_retention" : keys_.back();
   return limit.substr(limit.rfind('.') + 1) == name;
@@ -105,13 +105,13 @@ bool UnknownValue::sets(std::string_view limit) const {
 
 // Returns whether the path shows which limit the value sets, or that it sets none. If not, the
 // caller must treat every limit as unknown.
-bool UnknownValue::is_understood() const {
+bool UnknownValue::has_known_effect() const {
   if (keys_.empty()) return false;
   const auto has_key_among = [this](const auto& names) {
     return std::ranges::any_of(keys_, [&](std::string_view key) { return is_one_of(key, names); });
   };
   const bool sets_a_limit = std::ranges::any_of(
-      tempo::known_fields(), [this](std::string_view limit) { return sets(limit); });
+      tempo::known_fields(), [this](std::string_view limit) { return sets_limit(limit); });
   if (sets_a_limit) return true;
   const bool sets_no_limit = has_key_among(keys_without_limits) && !has_key_among(keys_of_limits);
   return sets_no_limit;

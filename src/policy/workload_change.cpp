@@ -49,12 +49,12 @@ namespace tempo_admission::policy {
 namespace {
 
 // Either the compactor or the backend worker deletes old traces, and each reads its own retention.
-// tempo.yaml may set only the retention of the module that does not run (`of_idle_module`), which
-// leaves the running module's (`of_process`) at Tempo's built-in default. Returns the state as the
-// author meant it, with the written retention in force.
+// tempo.yaml may set only the retention of the module that does not run (`idle_module_retention`),
+// which leaves the running module's (`of_process`) at Tempo's built-in default. Returns the state
+// as the author meant it, with the written retention in force.
 RetentionAndStorage as_meant(RetentionAndStorage state) {
-  if (state.of_idle_module && state.of_process.origin == Setting::Origin::builtin)
-    state.of_process = *state.of_idle_module;
+  if (state.idle_module_retention && state.of_process.origin == Setting::Origin::builtin)
+    state.of_process = *state.idle_module_retention;
   return state;
 }
 
@@ -73,7 +73,7 @@ class UnreadRetention {
     if (meant_.of_process.is_same(applied_.of_process)) return std::nullopt;
     // A Tempo that cannot load its files does not start, and so deletes nothing.
     if (files_.is_broken()) return std::nullopt;
-    const std::vector<LossCause> causes = loss_causes_between(meant_, applied_);
+    const std::vector<LossCause> causes = find_loss_causes(meant_, applied_);
     if (causes.empty()) return std::nullopt;
     const std::string_view why_uncertain = causes.front().missing;  // Empty for a certain loss.
     // The meant retention is hidden from the user, who may have no right to read tempo.yaml.
@@ -138,7 +138,7 @@ std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& co
     cause.evidence.add(Evidence::workload);
     if (!cause.is_certain()) cause.evidence.add(Evidence::incomplete);
   }
-  return losses_of(model, context, std::move(causes));
+  return build_loss_findings(model, context, std::move(causes));
 }
 
 // Returns the losses from changed settings, or none if a new file cannot be parsed. The retentions
@@ -148,7 +148,7 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   if (after.is_unreadable()) return {};
   const RetentionAndStorage old_state = as_meant(before.state());
   const RetentionAndStorage new_state = as_meant(after.state());
-  std::vector<LossCause> causes = loss_causes_between(old_state, new_state, context.namespace_name);
+  std::vector<LossCause> causes = find_loss_causes(old_state, new_state, context.namespace_name);
   drop_causes_without_effect(after, causes);
   for (LossCause& cause : causes) {
     hide_contents_of_stored_files(cause);
@@ -282,15 +282,15 @@ ChangeContext context_of_write(const Question& question) {
           .writer = {},
           .now = question.now,
           .write = question.write(),
-          .release = release_of(question.request)};
+          .release = release_name_of(question.request)};
 }
 
 }  // namespace
 
 // Returns a finding for each loss that the write of a workload causes. `question` has the admission
 // request, and `work` has the request's budget of work.
-std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
-                                     const WorkloadChange& change, SharedWork work) {
+std::vector<Loss> find_workload_losses(const Policy& policy, const Question& question,
+                                       const WorkloadChange& change, SharedWork work) {
   const Model& model = policy.model();
   if (model.loss_mode == Mode::off) return {};
   ChangeContext context = context_of_write(question);
@@ -304,18 +304,18 @@ std::vector<Loss> losses_of_workload(const Policy& policy, const Question& quest
   // The files are too large to compare. That is reported only for an update that changes a setting.
   const bool is_new_workload = change.before == nullptr;
   if (is_new_workload || have_same_settings(*change.before, change.after)) return {};
-  return losses_if_too_large(policy, question);
+  return make_too_large_losses(policy, question);
 }
 
 // Returns one finding, which says that the files are too large to compare. A user can confirm the
 // change by the digest of the workload's whole spec.
-std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question) {
+std::vector<Loss> make_too_large_losses(const Policy& policy, const Question& question) {
   if (policy.model().loss_mode == Mode::off) return {};
   ChangeContext context = context_of_write(question);
   std::string spec;
   append_values(question.request.object.json()["spec"], spec);
   context.digest_of_write = crypto::sha256_hex(spec);
-  return losses_in_workload(policy.model(), context, {too_large_to_compare()});
+  return losses_in_workload(policy.model(), context, {cause_for_oversized_files()});
 }
 
 // Checks a single setup for a retention that is not read. The finding gets the code of `info`.

@@ -52,7 +52,7 @@ Result<client::Response, Problem> AdminApi::call(const Resource& subject,
 Result<AdminObjects, Problem> AdminApi::list(AdminKind kind) const {
   const Resource subject{"list of", kind.path};
   const auto answer = call(subject, {.target = target_of(kind) + "?include-non-active=true",
-                                     .answer_limit_bytes = max_list_bytes});
+                                     .max_response_bytes = max_list_bytes});
   if (!answer) return tl::unexpected(answer.error());
   Json list = json_in(*answer);
   if (!list.is_object() || !(list["items"].is_array() || list["items"].is_null()))

@@ -97,7 +97,7 @@ bool meet(const std::set<std::string>& some, const std::set<std::string>& others
 }
 
 bool shares_a_tenant(const std::string& user, const Grant& grant) {
-  return meet(grant_in(user).tenants, grant.tenants);
+  return meet(grant_from_user_name(user).tenants, grant.tenants);
 }
 
 // Empties a password, and notes it in case an older password file comes back.
@@ -165,7 +165,7 @@ class GatewayPlanner {
   }
 
   static bool serves(const std::string& user, const Grant& grant) {
-    return shares_a_tenant(user, grant) && meet(grant_in(user).scopes, grant.scopes);
+    return shares_a_tenant(user, grant) && meet(grant_from_user_name(user).scopes, grant.scopes);
   }
 
   void revoke(const std::string& token, const std::string& why) {
@@ -311,11 +311,11 @@ class GatewayPlanner {
 
   // A Secret that grew too large could not be written, and nothing could be revoked.
   Secret fitting_file() {
-    Secret file = with_passwords(file_, wanted_, grants_);
+    Secret file = render_password_files(file_, wanted_, grants_);
     for (std::size_t most = max_user_names; bytes_in(file) > max_secret_bytes && most > 0; --most) {
       for (auto& [value, login] : wanted_.logins)
         while (login.users.size() > most) login.users.erase(login.users.begin());
-      file = with_passwords(file_, wanted_, grants_);
+      file = render_password_files(file_, wanted_, grants_);
       if (most == max_user_names)
         changes_.push_back({"update", file.subject(),
                             "old user names are dropped, because the password file is full"});
@@ -336,7 +336,7 @@ class GatewayPlanner {
   void plan_file() {
     for (const auto& [token, version] : stored_.pending)
       if (awaits_login(token)) wanted_.pending[token] = version;
-    const Secret same = with_passwords(file_, wanted_, grants_);
+    const Secret same = render_password_files(file_, wanted_, grants_);
     if (same.password_file == file_.password_file && same.narrowing_files == file_.narrowing_files)
       return;
     for (const auto& [token, grant] : grants_)

@@ -47,16 +47,16 @@ Grants grants_of(const DeclaredObjects& declared, const std::string& own_namespa
   return grants;
 }
 
-std::vector<DueToken> tokens_with(tempo::Expiry expiry, const DeclaredObjects& declared,
-                                  std::chrono::sys_seconds now) {
-  std::vector<DueToken> due;
+std::vector<ExpiringToken> tokens_with(tempo::Expiry expiry, const DeclaredObjects& declared,
+                                       std::chrono::sys_seconds now) {
+  std::vector<ExpiringToken> due;
   for (const auto& [name, token] : declared.tokens) {
     if (!token.is_active || tempo::expiry_at(now, token.expiration) != expiry) continue;
     auto tenants = tempo::active_tenants(declared, token.access_policy);
     if (!tenants.empty())
       due.push_back({.name = name, .tenants = std::move(tenants), .expiration = token.expiration});
   }
-  std::ranges::stable_sort(due, {}, [now](const DueToken& token) {
+  std::ranges::stable_sort(due, {}, [now](const ExpiringToken& token) {
     return std::chrono::abs(parse_rfc3339(token.expiration).value_or(now) - now);
   });
   return due;

@@ -43,8 +43,8 @@ template <class Object>
                                const std::string& own_namespace, std::chrono::sys_seconds now);
 
 // Leaves out the tokens that are revoked anyway. The expiration nearest to `now` comes first.
-[[nodiscard]] std::vector<DueToken> tokens_with(tempo::Expiry expiry,
-                                                const tempo::DeclaredObjects& declared,
-                                                std::chrono::sys_seconds now);
+[[nodiscard]] std::vector<ExpiringToken> tokens_with(tempo::Expiry expiry,
+                                                     const tempo::DeclaredObjects& declared,
+                                                     std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::provision

@@ -19,7 +19,7 @@ namespace {
 Grants grants_in(const Logins& logins) {
   Grants held;
   for (const auto& [value, login] : logins) {
-    held[value.token] = grant_in(login.users.back());
+    held[value.token] = grant_from_user_name(login.users.back());
     held[value.token].generation = value.generation;
   }
   return held;

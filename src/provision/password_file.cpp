@@ -98,7 +98,7 @@ Passwords read_passwords(const Secret& file) {
 }
 
 // The comment keeps the file from being empty, so that its key is always in the Secret.
-Secret with_passwords(Secret file, const Passwords& passwords, const Grants& grants) {
+Secret render_password_files(Secret file, const Passwords& passwords, const Grants& grants) {
   file.password_file = "# Written by tempo-admission provision; other lines are removed.\n";
   file.narrowing_files.clear();
   for (const auto& [token, version] : passwords.pending)
@@ -110,7 +110,7 @@ Secret with_passwords(Secret file, const Passwords& passwords, const Grants& gra
         file.password_file.append(mark).append(name_in_user(value) + ' ' + login.*field) += '\n';
     std::set<std::string> within;
     for (const std::string& user : login.users)
-      if (is_within(user, grant)) within.insert(user);
+      if (is_within_grant(user, grant)) within.insert(user);
     for (const std::string& user : within) file.password_file += user + ':' + login.hash + '\n';
     if (within.size() == login.users.size()) continue;
     for (const std::string& user : login.users)
@@ -132,7 +132,7 @@ std::string user_name(const TokenValue& value, const Grant& grant) {
   return joined(grant.tenants, "|") + '.' + scope_word(grant) + '.' + name_in_user(value);
 }
 
-Grant grant_in(std::string_view user) {
+Grant grant_from_user_name(std::string_view user) {
   Grant grant;
   const auto parts = names_in_path(user);
   if (parts.size() != 3) return grant;
@@ -145,8 +145,8 @@ Grant grant_in(std::string_view user) {
   return grant;
 }
 
-bool is_within(std::string_view user, const Grant& grant) {
-  const Grant named = grant_in(user);
+bool is_within_grant(std::string_view user, const Grant& grant) {
+  const Grant named = grant_from_user_name(user);
   return named.is_usable() && std::ranges::includes(grant.tenants, named.tenants) &&
          std::ranges::includes(grant.scopes, named.scopes);
 }

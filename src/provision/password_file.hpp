@@ -44,7 +44,8 @@ struct Passwords {
 
 [[nodiscard]] Passwords read_passwords(const Secret& file);
 // Each login needs a grant. A user name that exceeds its grant is kept out of .htpasswd.
-[[nodiscard]] Secret with_passwords(Secret file, const Passwords& passwords, const Grants& grants);
+[[nodiscard]] Secret render_password_files(Secret file, const Passwords& passwords,
+                                           const Grants& grants);
 
 // True for narrowed.htpasswd and for TOKEN.SCOPE.TENANT.
 [[nodiscard]] bool is_narrowing_file(std::string_view key);
@@ -53,9 +54,9 @@ struct Passwords {
 [[nodiscard]] std::string user_name(const TokenValue& value, const Grant& grant);
 
 // Returns the tenants and scopes that a user name stands for; none if it is not one of ours.
-[[nodiscard]] Grant grant_in(std::string_view user);
+[[nodiscard]] Grant grant_from_user_name(std::string_view user);
 
 // True if the gateway lets `user` do nothing that the grant does not allow.
-[[nodiscard]] bool is_within(std::string_view user, const Grant& grant);
+[[nodiscard]] bool is_within_grant(std::string_view user, const Grant& grant);
 
 }  // namespace tempo_admission::provision

@@ -101,7 +101,7 @@ class Run {
     unread_ = plan ? std::nullopt : std::optional(plan.error());
     if (!plan) {
       const bool goes_on = may_retry(plan.error().message, plan.error());
-      if (goes_on) dependencies_.waiting(plan.error());
+      if (goes_on) dependencies_.on_read_retry(plan.error());
       return goes_on;
     }
     outcome_.undeclared = std::move(plan->undeclared);
@@ -179,11 +179,11 @@ class Run {
     auto stored = policy::read_stored_declaration(policy_, object, dependencies_.now());
     version_ = config_map.version;
     refusal_ = stored.objects ? "" : stored.objects.error().message;
-    if (settings_.only_revokes) refusal_ = "the policy could not be loaded";
-    is_only_forbidden_ = stored.is_only_forbidden && !settings_.only_revokes;
+    if (settings_.is_revoke_only) refusal_ = "the policy could not be loaded";
+    is_only_forbidden_ = stored.is_only_forbidden && !settings_.is_revoke_only;
     valueless_ = config_map.valueless;
     if (proposal() == nullptr) limits_ = config_map.limits;
-    declared_ = std::move(stored.objects ? *stored.objects : stored.written);
+    declared_ = std::move(stored.objects ? *stored.objects : stored.raw_objects);
     outcome_.hash = crypto::sha256_hex(stored.text);
     outcome_.findings = std::move(stored.findings);
     outcome_.problems.clear();
@@ -222,7 +222,7 @@ class Run {
   void announce_revocations(const Step& step) {
     for (const Action& action : step.actions)
       if (action.verb == "revoke" || action.verb == "deactivate")
-        dependencies_.announce(action, outcome_.hash);
+        dependencies_.announce_revocation(action, outcome_.hash);
   }
 
   bool may_retry(const std::string& key, const Problem& problem) {

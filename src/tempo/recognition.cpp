@@ -211,7 +211,7 @@ class KeyOutline {
     const char first = line.front();
     if (std::string_view(" \r:,{}[]").find(first) == line.npos) {
       const auto word = take_word(line);
-      if (braces_ > 0 && line.starts_with(':')) enter({2 * recognized_bytes + braces_, word});
+      if (braces_ > 0 && line.starts_with(':')) enter({2 * max_recognition_bytes + braces_, word});
       return;
     }
     if (first == '{') ++braces_;
@@ -235,7 +235,7 @@ class KeyOutline {
 Recognition recognize(std::string_view text, Recognition::Kind expected) {
   if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
   KeyOutline outline;
-  std::size_t left = recognized_bytes;
+  std::size_t left = max_recognition_bytes;
   while (!text.empty() && left > 0 && !(text.starts_with("---") && outline.has_keys())) {
     auto line = std::string_view(
         text.begin(), std::ranges::find_if(text, [](char c) { return c == '\n' || c == '\r'; }));

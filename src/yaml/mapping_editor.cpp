@@ -147,11 +147,11 @@ NewText with_room_at(const std::string& text, const KeyPath& path) {
   const auto found = draft.find(path);
   if (!found) return text;
   if (!holds_nothing(found->value)) return std::nullopt;
-  return draft.written.without(*found, OwnComments::stay);
+  return draft.written.without(*found, AttachedComments::stay);
 }
 
 // In a mapping that is also on the path `near`, the entry follows the one that leads there.
-NewText with_entry_at(const std::string& text, const KeyPath& path, const LooseEntry& entry,
+NewText with_entry_at(const std::string& text, const KeyPath& path, const DetachedEntry& entry,
                       const KeyPath& near) {
   const Draft draft(text);
   const auto way = draft.way_to(path);
@@ -159,16 +159,17 @@ NewText with_entry_at(const std::string& text, const KeyPath& path, const LooseE
   if (!holder || holder.is_alias() || way.size() == path.size()) return std::nullopt;
   const auto parents = std::span(path).subspan(way.size(), path.size() - way.size() - 1);
   if (!way.empty() && way.back().key && holds_nothing(holder))
-    return draft.written.added_below(way.back(), parents, entry);
+    return draft.written.with_entry_below(way.back(), parents, entry);
   if (holder.kind() != NodeKind::mapping || holder.size() == 0) return std::nullopt;
   const auto other_way = draft.way_to(near);
   const auto shared = std::ranges::find(other_way, holder, &Child::parent);
   const Child sibling = shared == other_way.end() ? child_at(holder, holder.size() - 1) : *shared;
-  return draft.written.added_beside(sibling, parents, entry);
+  return draft.written.with_entry_next_to(sibling, parents, entry);
 }
 
 // The collections that are left empty go as well, except the first `kept` ones of the path.
-NewText without_child_at(std::string text, KeyPath path, std::size_t kept, OwnComments comments) {
+NewText without_child_at(std::string text, KeyPath path, std::size_t kept,
+                         AttachedComments comments) {
   for (bool is_only_child = true; is_only_child && path.size() > kept; path.pop_back()) {
     NewText shorter;
     {
@@ -176,7 +177,7 @@ NewText without_child_at(std::string text, KeyPath path, std::size_t kept, OwnCo
       const auto found = draft.find(path);
       if (!found) return std::nullopt;
       is_only_child = found->parent.size() == 1;
-      shorter = draft.written.without(*found, std::exchange(comments, OwnComments::stay));
+      shorter = draft.written.without(*found, std::exchange(comments, AttachedComments::stay));
     }
     if (!shorter) return std::nullopt;
     text = *std::move(shorter);
@@ -195,9 +196,9 @@ NewText with_child_moved(const std::string& text, const KeyPath& from, const Key
   if (has_same_parent) return draft.written.renamed(*found, to.back());
   auto entry = draft.written.copy_of(*found);
   if (!entry) return std::nullopt;
-  if (from.back() != to.back()) entry->key = quoted_like(entry->key, to.back());
+  if (from.back() != to.back()) entry->key = with_same_quotes(entry->key, to.back());
   const NewText with_both = with_entry_at(*with_room, to, *entry, from);
-  return with_both ? without_child_at(*with_both, from, kept, OwnComments::go) : std::nullopt;
+  return with_both ? without_child_at(*with_both, from, kept, AttachedComments::go) : std::nullopt;
 }
 
 std::vector<std::string_view> all_lines_of(const LineIndex& lines) {
@@ -260,8 +261,8 @@ bool MappingEditor::move(const KeyPath& from, const KeyPath& to) {
 bool MappingEditor::add(const KeyPath& to, const std::string& value, const KeyPath& near) {
   const bool is_json = without_blanks_around(text_).starts_with('{');
   const std::string_view quote = is_json ? "\"" : "";
-  const LooseEntry entry{.key = quoted_like(quote, to.back()),
-                         .value = ' ' + quoted_like(quote, value)};
+  const DetachedEntry entry{.key = with_same_quotes(quote, to.back()),
+                            .value = ' ' + with_same_quotes(quote, value)};
   NewText result = with_room_at(text_, from_root(to));
   if (result) result = with_entry_at(*result, from_root(to), entry, from_root(near));
   return take_if_meant(text_, std::move(result),
@@ -269,7 +270,7 @@ bool MappingEditor::add(const KeyPath& to, const std::string& value, const KeyPa
 }
 
 bool MappingEditor::remove(const KeyPath& path) {
-  auto result = without_child_at(text_, from_root(path), mapping_.size(), OwnComments::stay);
+  auto result = without_child_at(text_, from_root(path), mapping_.size(), AttachedComments::stay);
   return take_if_meant(text_, std::move(result),
                        [&](Value& all) { made_at(all, from_root(path)) = {}; });
 }

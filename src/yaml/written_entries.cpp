@@ -67,7 +67,7 @@ std::string at_column(std::size_t indent, std::string_view line) {
   return line.empty() ? "\n" : std::string(indent, ' ').append(line) + '\n';
 }
 
-std::string in_block_style(std::span<const std::string> parents, const LooseEntry& entry,
+std::string in_block_style(std::span<const std::string> parents, const DetachedEntry& entry,
                            std::size_t indent) {
   std::string text;
   for (const std::string& name : parents) {
@@ -81,9 +81,9 @@ std::string in_block_style(std::span<const std::string> parents, const LooseEntr
 }
 
 // Without the entry's comments.
-std::string in_flow_style(std::span<const std::string> parents, const LooseEntry& entry) {
+std::string in_flow_style(std::span<const std::string> parents, const DetachedEntry& entry) {
   std::string text;
-  for (const std::string& name : parents) text += quoted_like(entry.key, name) + ": {";
+  for (const std::string& name : parents) text += with_same_quotes(entry.key, name) + ": {";
   const std::string_view line = entry.value;
   const auto value = without_blanks_around(line.substr(0, next_unquoted(line, 0, "#")));
   return text + entry.key + ": " + std::string(value) + std::string(parents.size(), '}');
@@ -91,7 +91,7 @@ std::string in_flow_style(std::span<const std::string> parents, const LooseEntry
 
 }  // namespace
 
-std::string quoted_like(std::string_view other_key, std::string_view name) {
+std::string with_same_quotes(std::string_view other_key, std::string_view name) {
   return other_key.starts_with('"') ? in_quotes(name, '"') : std::string(name);
 }
 
@@ -116,10 +116,10 @@ std::string WrittenEntries::replaced(std::size_t begin, std::size_t end,
   return std::string(text_).replace(begin, end - begin, replacement);
 }
 
-std::optional<LooseEntry> WrittenEntries::copy_of(const Child& entry) const {
+std::optional<DetachedEntry> WrittenEntries::copy_of(const Child& entry) const {
   const auto key = start_of(entry.key);
   const auto value = start_of_value(entry.key);
-  LooseEntry copy{.key = std::string(text_.substr(key, end_of_key(entry.key) - key))};
+  DetachedEntry copy{.key = std::string(text_.substr(key, end_of_key(entry.key) - key))};
   if (is_in_flow_style(entry.parent)) {
     const auto end = end_in_flow(text_, value);
     if (!end) return std::nullopt;
@@ -140,11 +140,11 @@ std::optional<LooseEntry> WrittenEntries::copy_of(const Child& entry) const {
 
 std::string WrittenEntries::renamed(const Child& entry, std::string_view name) const {
   const auto start = start_of(entry.key);
-  return replaced(start, end_of_key(entry.key), quoted_like(text_.substr(start), name));
+  return replaced(start, end_of_key(entry.key), with_same_quotes(text_.substr(start), name));
 }
 
 // The comma after the child goes with it, or else the comma before it.
-std::optional<std::string> WrittenEntries::without_in_flow(const Child& child) const {
+std::optional<std::string> WrittenEntries::without_flow_child(const Child& child) const {
   const auto start = start_of(child.key ? child.key : child.value);
   const auto end = end_in_flow(text_, start);
   if (!end) return std::nullopt;
@@ -154,14 +154,15 @@ std::optional<std::string> WrittenEntries::without_in_flow(const Child& child) c
                   without_blanks_behind(text_.substr(0, *end)).size(), "");
 }
 
-std::optional<std::string> WrittenEntries::without(const Child& child, OwnComments comments) const {
-  if (is_in_flow_style(child.parent)) return without_in_flow(child);
+std::optional<std::string> WrittenEntries::without(const Child& child,
+                                                   AttachedComments comments) const {
+  if (is_in_flow_style(child.parent)) return without_flow_child(child);
   const auto line = child.value.written_at().line;
   const auto block = child.key ? blocks_.entry_at(child.key.written_at())
                                : BlockEntry{.first = line, .last = line, .first_comment = line};
   if (!block) return std::nullopt;
   const auto end = lines_.offset_of_line(block->last + 1);
-  if (comments == OwnComments::go)
+  if (comments == AttachedComments::go)
     return replaced(lines_.offset_of_line(block->first_comment), end, "");
   std::string kept;
   for (auto number = block->first; number <= block->last; ++number)
@@ -186,9 +187,8 @@ std::optional<std::string> WrittenEntries::commented_out(const Child& entry,
 }
 
 // The entry becomes the first one, and its comments get lines above that of the brace.
-std::optional<std::string> WrittenEntries::added_in_flow(const Node& mapping,
-                                                         std::span<const std::string> parents,
-                                                         const LooseEntry& entry) const {
+std::optional<std::string> WrittenEntries::with_entry_in_flow_mapping(
+    const Node& mapping, std::span<const std::string> parents, const DetachedEntry& entry) const {
   if (!entry.more.empty()) return std::nullopt;
   const auto inside = start_of(mapping) + 1;
   const auto blanks = text_.substr(inside, text_.find_first_not_of(all_blanks, inside) - inside);
@@ -203,22 +203,24 @@ std::optional<std::string> WrittenEntries::added_in_flow(const Node& mapping,
   return replaced(inside, inside, written).insert(lines_.offset_of_line(line), comments);
 }
 
-std::optional<std::string> WrittenEntries::added_beside(const Child& sibling,
-                                                        std::span<const std::string> parents,
-                                                        const LooseEntry& entry) const {
-  if (is_in_flow_style(sibling.parent)) return added_in_flow(sibling.parent, parents, entry);
+std::optional<std::string> WrittenEntries::with_entry_next_to(const Child& sibling,
+                                                              std::span<const std::string> parents,
+                                                              const DetachedEntry& entry) const {
+  if (is_in_flow_style(sibling.parent))
+    return with_entry_in_flow_mapping(sibling.parent, parents, entry);
   const auto block = blocks_.entry_at(sibling.key.written_at());
   if (!block) return std::nullopt;
   const auto end = lines_.offset_of_line(block->last + 1);
   return replaced(end, end, in_block_style(parents, entry, block->indent));
 }
 
-std::optional<std::string> WrittenEntries::added_below(const Child& empty,
-                                                       std::span<const std::string> parents,
-                                                       const LooseEntry& entry) const {
+std::optional<std::string> WrittenEntries::with_entry_below(const Child& empty,
+                                                            std::span<const std::string> parents,
+                                                            const DetachedEntry& entry) const {
   if (is_in_flow_style(empty.parent))
-    return empty.value.kind() == NodeKind::mapping ? added_in_flow(empty.value, parents, entry)
-                                                   : std::nullopt;
+    return empty.value.kind() == NodeKind::mapping
+               ? with_entry_in_flow_mapping(empty.value, parents, entry)
+               : std::nullopt;
   const auto [line, column] = empty.key.written_at();
   const auto comment = comment_in_line(lines_.line(line));
   return replaced(

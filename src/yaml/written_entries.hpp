@@ -23,14 +23,14 @@ struct Child {
 };
 
 // An entry without its place. Its lines are indented as if the key were in the first column.
-struct LooseEntry {
+struct DetachedEntry {
   std::vector<std::string> comments = {};  // the lines above it
   std::string key = {};                    // as written
   std::string value = {};                  // the rest of the key's line, after the colon
   std::vector<std::string> more = {};      // the lines below it
 };
 
-enum class OwnComments : bool { stay, go };
+enum class AttachedComments : bool { stay, go };
 
 // `text` must outlive it, and the nodes must be of that text. Each function returns the whole new
 // text, or nullopt if the place is written in a way that it does not edit.
@@ -40,20 +40,21 @@ class WrittenEntries {
   WrittenEntries(const WrittenEntries&) = delete;
   WrittenEntries& operator=(const WrittenEntries&) = delete;
 
-  [[nodiscard]] std::optional<LooseEntry> copy_of(const Child& entry) const;
+  [[nodiscard]] std::optional<DetachedEntry> copy_of(const Child& entry) const;
   [[nodiscard]] std::string renamed(const Child& entry, std::string_view name) const;
-  [[nodiscard]] std::optional<std::string> without(const Child& child, OwnComments comments) const;
+  [[nodiscard]] std::optional<std::string> without(const Child& child,
+                                                   AttachedComments comments) const;
   [[nodiscard]] std::optional<std::string> commented_out(const Child& entry,
                                                          const std::string& why) const;
 
   // These write the entry below new mappings with the names `parents`. The first puts it next to
   // another entry, and the second makes it the value of an entry that has null or {}.
-  [[nodiscard]] std::optional<std::string> added_beside(const Child& sibling,
-                                                        std::span<const std::string> parents,
-                                                        const LooseEntry& entry) const;
-  [[nodiscard]] std::optional<std::string> added_below(const Child& empty,
-                                                       std::span<const std::string> parents,
-                                                       const LooseEntry& entry) const;
+  [[nodiscard]] std::optional<std::string> with_entry_next_to(const Child& sibling,
+                                                              std::span<const std::string> parents,
+                                                              const DetachedEntry& entry) const;
+  [[nodiscard]] std::optional<std::string> with_entry_below(const Child& empty,
+                                                            std::span<const std::string> parents,
+                                                            const DetachedEntry& entry) const;
 
  private:
   [[nodiscard]] std::size_t start_of(const Node& node) const {
@@ -64,10 +65,9 @@ class WrittenEntries {
   [[nodiscard]] std::size_t start_of_value(const Node& key) const;
   [[nodiscard]] std::string replaced(std::size_t begin, std::size_t end,
                                      std::string_view replacement) const;
-  [[nodiscard]] std::optional<std::string> without_in_flow(const Child& child) const;
-  [[nodiscard]] std::optional<std::string> added_in_flow(const Node& mapping,
-                                                         std::span<const std::string> parents,
-                                                         const LooseEntry& entry) const;
+  [[nodiscard]] std::optional<std::string> without_flow_child(const Child& child) const;
+  [[nodiscard]] std::optional<std::string> with_entry_in_flow_mapping(
+      const Node& mapping, std::span<const std::string> parents, const DetachedEntry& entry) const;
 
   std::string_view text_;
   LineIndex lines_{text_};
@@ -75,6 +75,6 @@ class WrittenEntries {
 };
 
 // The name in the quotes that `other_key` is written in, so that JSON stays JSON.
-[[nodiscard]] std::string quoted_like(std::string_view other_key, std::string_view name);
+[[nodiscard]] std::string with_same_quotes(std::string_view other_key, std::string_view name);
 
 }  // namespace tempo_admission::yaml

@@ -36,7 +36,7 @@ Installation installation_in(const Files& files) {
   for (const auto& [name, text] : files) {
     names.push_back(name);
     if (!name.ends_with(".env"))
-      facts.push_back(examine({.file = name, .path = name, .text = text}));
+      facts.push_back(examine_file({.file = name, .path = name, .text = text}));
   }
   return survey(facts, names, reader_of(files)).installations.at(0);
 }

@@ -19,7 +19,7 @@ using fuzz::expect;
 
 auto summary_of(const std::string& script) {
   std::vector<std::tuple<std::string, std::string, std::size_t, std::size_t>> all;
-  for (const ReleaseReference& release : releases_in_script("up.sh", script))
+  for (const ReleaseReference& release : find_releases_in_script("up.sh", script))
     all.emplace_back(release.chart.name, release.chart.version, release.layers.size(),
                      release.origin.gaps.size());
   return all;
@@ -33,7 +33,7 @@ std::string in_single_quotes(const std::string& text) {
 
 void check(const std::string& text) {
   const std::string word = in_single_quotes(text);
-  const auto commands = shell_commands("echo " + word);
+  const auto commands = parse_shell_commands("echo " + word);
   expect(commands.size() == 1 && commands[0].words.size() == 2, "a quoted text is one word");
   const auto own = summary_of(text);
   expect(summary_of("echo " + word + '\n' + text) == own, "a text that is printed is not run");
@@ -42,7 +42,7 @@ void check(const std::string& text) {
 
   const auto lines = std::ranges::count_if(text, [](char c) { return c == '\n' || c == '\r'; }) + 1;
   for (const char* file : {"up.sh", "Makefile"})
-    for (const ReleaseReference& release : releases_in_script(file, text))
+    for (const ReleaseReference& release : find_releases_in_script(file, text))
       expect(release.origin.place.line <= lines, "a release is in a line of the file");
   // Deep enough: a third release that has values, which no seed has.
   fuzz::reached(own.size());

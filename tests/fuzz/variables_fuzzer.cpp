@@ -31,9 +31,9 @@ void check(const std::string& text) {
   for (const Unset unset : {Unset::unknown, Unset::default_or_unknown, Unset::default_or_empty}) {
     check_tool(text, {.has_braces = true, .unset = unset});
     check_tool(text, {.has_parentheses = true, .unset = unset});
-    check_tool(text, {.has_braces = true, .has_bare = true, .unset = unset});
+    check_tool(text, {.has_braces = true, .has_bare_names = true, .unset = unset});
   }
-  const Variables shell{.has_braces = true, .has_parentheses = true, .has_bare = true};
+  const Variables shell{.has_braces = true, .has_parentheses = true, .has_bare_names = true};
   std::string escaped;
   for (const char c : text) escaped.append(c == '$' ? 2 : 1, c);
   const Expanded literal = expand(escaped, shell);

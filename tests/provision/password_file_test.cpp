@@ -15,10 +15,10 @@ TEST(PasswordFile, ReadsWhatItWrites) {
                                 {{"one-v12"}, {"{SSHA}d", {"a.read.one-v12"}}},
                                 {{"two"}, {"{SSHA}b", {"a|b.read-write.two", "b.write.two"}}}},
                                {{"three", "17"}}};
-  const Secret file = with_passwords({}, passwords,
-                                     {{"one", grant_in("a|b.read.one")},
-                                      {"one-v12", grant_in("a.read.one-v12")},
-                                      {"two", grant_in("b.write.two")}});
+  const Secret file = render_password_files({}, passwords,
+                                            {{"one", grant_from_user_name("a|b.read.one")},
+                                             {"one-v12", grant_from_user_name("a.read.one-v12")},
+                                             {"two", grant_from_user_name("b.write.two")}});
   EXPECT_EQ(read_passwords(file).logins, passwords.logins);
   EXPECT_EQ(read_passwords(file).pending, passwords.pending);
   EXPECT_EQ(file.password_file.find("a|b.read-write.two"), std::string::npos);
@@ -32,12 +32,13 @@ TEST(PasswordFile, AUserNameIsWithinAGrantThatAllowsAllOfIt) {
   Grant grant;
   grant.tenants = {"a", "b"};
   grant.scopes = {"traces:read"};
-  for (const char* user : {"a.read.t", "a|b.read.t"}) EXPECT_TRUE(is_within(user, grant)) << user;
+  for (const char* user : {"a.read.t", "a|b.read.t"})
+    EXPECT_TRUE(is_within_grant(user, grant)) << user;
   for (const char* user :
        {"c.read.t", "a|c.read.t", "a.write.t", "a.read-write.t", "t", "a.read.x.t"})
-    EXPECT_FALSE(is_within(user, grant)) << user;
+    EXPECT_FALSE(is_within_grant(user, grant)) << user;
   grant.scopes.insert("traces:write");
-  EXPECT_TRUE(is_within("a.write.t", grant));
+  EXPECT_TRUE(is_within_grant("a.write.t", grant));
 }
 
 }  // namespace

@@ -295,7 +295,7 @@ TEST(Gateway, ARevocationIsAnnouncedAndRecordedBeforeAnyTokensSecretIsRead) {
   servers.declare(renamed.replace(renamed.find("name: one"), 9, "name: two"));
   Dependencies dependencies = servers.dependencies();
   std::vector<std::string> announced;
-  dependencies.announce = [&](const Action& action, const std::string&) {
+  dependencies.announce_revocation = [&](const Action& action, const std::string&) {
     announced.push_back(action.subject.name + (works(servers) ? " works" : " is dead"));
   };
   dependencies.kubernetes = [&](const client::Request& request) {

@@ -105,7 +105,7 @@ struct Servers {
                 [this](const Action& action, const std::string&, const Problem*) {
                   log += action.verb + ' ' + action.subject.text() + ' ' + action.detail + '\n';
                 },
-            .waiting = [](const Problem&) {}};
+            .on_read_retry = [](const Problem&) {}};
   }
 
  private:

@@ -44,7 +44,7 @@ TEST(Recognize, OverridesAreEvidentInBothFormats) {
 
 TEST(Recognize, OverridesAreEvidentHoweverTheyAreWritten) {
   const std::string behind_comment =
-      std::string(recognized_bytes, '#') + "\noverrides:\n  a:\n    read: {}\n";
+      std::string(max_recognition_bytes, '#') + "\noverrides:\n  a:\n    read: {}\n";
   expect_all(
       {overrides, true},
       {behind_comment, "overrides:\r  a:\r    read: {}\r",

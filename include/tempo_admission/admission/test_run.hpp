@@ -29,7 +29,7 @@ struct TestOutcome {
   // These are the names of the policy's rules that apply to the object.
   std::set<std::string> rules = {};
   // If no rule applies, this text says why. Otherwise it is empty.
-  std::string why_unselected = {};
+  std::string not_selected_reason = {};
   std::vector<Finding> findings = {};
   // The object would be stored with these annotations, whose values may be secret.
   std::map<std::string, std::string> annotations = {};

@@ -5,7 +5,7 @@
 
 namespace tempo_admission {
 
-inline constexpr std::array overrides_paths_of_charts = {"/runtime-config/overrides.yaml",
-                                                         "/conf/overrides.yaml"};
+inline constexpr std::array chart_overrides_paths = {"/runtime-config/overrides.yaml",
+                                                     "/conf/overrides.yaml"};
 
 }  // namespace tempo_admission

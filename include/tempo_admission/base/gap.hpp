@@ -37,14 +37,14 @@ struct Gap {
   // Of a file that is not there: its path in the container, and "ConfigMap/NAME/KEY" or a path.
   std::string path = {};
   std::string source = {};
-  std::optional<Renderer> closed_by = {};  // the real program knows what is missing here
-  bool is_of_unknown_chart = false;        // the file is for a chart whose templates are not known
-  std::string only_value = {};     // the path in the values, if only that one value is not known
-  bool is_unread_text = false;     // the file at `place` has settings that were not read at all
-  bool is_of_later_chart = false;  // only this release of a known chart is not known
-  bool is_spare_file =
+  std::optional<Renderer> resolvable_by = {};  // the real program knows what is missing here
+  bool is_of_unknown_chart = false;  // the file is for a chart whose templates are not known
+  std::string only_value = {};       // the path in the values, if only that one value is not known
+  bool has_unread_settings = false;  // the file at `place` has settings that were not read at all
+  bool is_from_newer_chart = false;  // only this release of a known chart is not known
+  bool is_unused_values_file =
       false;  // a release reads other values in its directory, and none reads these
-  bool fits_own_chart = false;  // the file sets only keys of a chart of the repository's own
+  bool matches_local_chart = false;  // the file sets only keys of a chart of the repository's own
 
   friend bool operator==(const Gap&, const Gap&) = default;
 };

@@ -45,11 +45,11 @@ struct ProbedPort {
 
 // The root of a container, or what is mounted in it.
 struct FileSystem {
-  // `read_only` may hold any directories; `of_keys` is read-only too, and holds only the keys of a
-  // ConfigMap or the like.
-  enum class Is : std::uint8_t { writable, read_only, of_keys };
+  // `read_only` may hold any directories; `projected_keys` is read-only too, and holds only the
+  // keys of a ConfigMap or the like.
+  enum class Access : std::uint8_t { writable, read_only, projected_keys };
   std::string path;
-  Is is = Is::writable;
+  Access access = Access::writable;
   // What outlives the container, in words that stay the same while it is the same storage:
   // "claim 'data'". Empty if the files go with the container or its pod.
   std::string volume = {};
@@ -62,7 +62,7 @@ struct FileSystem {
   std::optional<std::string> storage_class = {};
   // Of a claim template: how many pods have a claim, and whether the others' claims are deleted.
   std::optional<std::int64_t> claims = {};
-  bool deletes_spare_claims = false;
+  bool deletes_claims_on_scale_down = false;
 
   friend bool operator==(const FileSystem&, const FileSystem&) = default;
 };
@@ -87,7 +87,7 @@ struct TempoContainer {
   // set any variable. These texts may be credentials: compare them, and never show them.
   std::map<std::string, std::string> environment = {};
   // The values of those variables that the pod itself sets to a plain word.
-  std::map<std::string, std::string, std::less<>> literals = {};
+  std::map<std::string, std::string, std::less<>> literal_variables = {};
   // The image is Grafana's own of the version that is judged, so it is known what files it has.
   bool has_released_image = false;
   std::optional<std::string> user = {};  // a number or a name; empty: the image's; nullopt: unknown
@@ -110,7 +110,7 @@ struct TempoContainer {
     std::optional<PassedFlag> last;
     if (flag_name.empty() || std::ranges::count(arguments, flag_name, go_flag_name) == 0)
       return last;
-    for (const PassedFlag& flag : flags_in(arguments))
+    for (const PassedFlag& flag : parse_tempo_flags(arguments))
       if (flag.name == flag_name && flag.takes_effect()) last = flag;
     return last;
   }

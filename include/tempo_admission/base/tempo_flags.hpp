@@ -52,6 +52,6 @@ struct PassedFlag {
 };
 
 // Returns every argument that looks like a flag, in order. The first word may be the program.
-[[nodiscard]] std::vector<PassedFlag> flags_in(std::span<const std::string> words);
+[[nodiscard]] std::vector<PassedFlag> parse_tempo_flags(std::span<const std::string> words);
 
 }  // namespace tempo_admission

@@ -9,9 +9,9 @@
 namespace tempo_admission::check {
 
 // `kubectl` names the namespace already.
-[[nodiscard]] inline ShellCommand removal_of_annotations(ShellCommand kubectl,
-                                                         const std::vector<std::string>& services,
-                                                         const std::vector<std::string>& keys) {
+[[nodiscard]] inline ShellCommand annotation_removal_command(
+    ShellCommand kubectl, const std::vector<std::string>& services,
+    const std::vector<std::string>& keys) {
   kubectl.add({"annotate", "service"});
   for (const std::string& name : services) kubectl.add({name});
   for (const std::string& key : keys) kubectl.add({key + '-'});

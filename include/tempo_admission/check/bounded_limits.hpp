@@ -17,16 +17,16 @@
 namespace tempo_admission::check {
 
 struct BoundedLimit {
-  enum class Standing : std::uint8_t { within, above_max, below_min };
+  enum class RangeStatus : std::uint8_t { within, above_max, below_min };
 
   std::string text;              // such as "30 MB/s", "unlimited" or "unknown"
   std::optional<double> number;  // in the unit of the bounds; infinite if there is no limit
   policy::NumericBounds bounds = {};
 
-  [[nodiscard]] Standing standing() const {
-    if (number && bounds.max && *number > bounds.max->number) return Standing::above_max;
-    if (number && bounds.min && *number < bounds.min->number) return Standing::below_min;
-    return Standing::within;
+  [[nodiscard]] RangeStatus range_status() const {
+    if (number && bounds.max && *number > bounds.max->number) return RangeStatus::above_max;
+    if (number && bounds.min && *number < bounds.min->number) return RangeStatus::below_min;
+    return RangeStatus::within;
   }
 };
 

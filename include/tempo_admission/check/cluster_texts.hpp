@@ -16,20 +16,22 @@ namespace tempo_admission::check {
 using Manifests = std::map<std::string, std::string>;
 
 // Returns the object of a text as reports name it: "tracing/service/a" of "tracing/service:a".
-[[nodiscard]] inline std::string file_of_text(std::string name) {
+[[nodiscard]] inline std::string display_file_name(std::string name) {
   if (const auto colon = name.rfind(':'); colon != name.npos) name[colon] = '/';
   return name;
 }
 
-[[nodiscard]] discovery::Survey survey_of(const Manifests& manifests);
+[[nodiscard]] discovery::Survey survey_manifests(const Manifests& manifests);
 
-[[nodiscard]] std::vector<NamedText> texts_of(Manifests manifests);
+[[nodiscard]] std::vector<NamedText> to_named_texts(Manifests manifests);
 
 // Whether the gap is a file that only one ConfigMap could have.
-[[nodiscard]] bool is_missing(const discovery::Installation& installation, const Gap& gap);
+[[nodiscard]] bool is_missing_config_map_file(const discovery::Installation& installation,
+                                              const Gap& gap);
 
 // The overrides file, if a container mounts it with subPath; otherwise null. The kubelet never
 // updates such a file (kubernetes.io/docs/concepts/storage/volumes/#configmap).
-[[nodiscard]] const discovery::TempoFile* frozen_overrides(const discovery::Installation& tempo);
+[[nodiscard]] const discovery::TempoFile* find_sub_path_overrides(
+    const discovery::Installation& tempo);
 
 }  // namespace tempo_admission::check

@@ -17,7 +17,7 @@
 
 namespace tempo_admission::check {
 
-struct MountedRun {
+struct MountedCheckResult {
   std::vector<discovery::Installation> installations = {};  // each has a container
   std::vector<CheckResult> results = {};   // for each ConfigMap and each way to read it
   std::vector<policy::Setup> setups = {};  // one for each Tempo, with its version
@@ -25,10 +25,11 @@ struct MountedRun {
 
 using ConfigMapsByName = std::map<std::string, kube::Object>;
 
-// All objects are in the namespace of the options. `for_unpacking` must have an effort.
-[[nodiscard]] MountedRun check_mounted(const policy::Policy& policy, const CheckOptions& options,
-                                       const discovery::FileFacts& workload,
-                                       const ConfigMapsByName& config_maps,
-                                       const yaml::Limits& for_unpacking);
+// All objects are in the namespace of the options. `unpack_limits` must have an effort.
+[[nodiscard]] MountedCheckResult check_mounted_config_maps(const policy::Policy& policy,
+                                                           const CheckOptions& options,
+                                                           const discovery::FileFacts& workload,
+                                                           const ConfigMapsByName& config_maps,
+                                                           const yaml::Limits& unpack_limits);
 
 }  // namespace tempo_admission::check

@@ -48,14 +48,14 @@ struct CheckOptions {
   // The file that each secret annotation value came from. Results have its name in the value's
   // place, and no edit writes such a value.
   std::map<std::string, std::string> file_of_value = {};
-  bool wants_parts = false;             // the run also has the parts of its installations
-  Effort* effort_for_losses = nullptr;  // shared by all comparisons; nullptr: no limit
-  std::string release = {};             // that the confirmations of a review name
+  bool include_installation_parts = false;  // the run also has the parts of its installations
+  Effort* effort_for_losses = nullptr;      // shared by all comparisons; nullptr: no limit
+  std::string release = {};                 // that the confirmations of a review name
 
   // The webhook asks, so no file gets more findings or more steps than the policy's limits allow.
   [[nodiscard]] bool is_review() const { return tempo.asker == policy::Asker::rollout; }
   // Whether the user has said where objects without a namespace go.
-  [[nodiscard]] bool names_namespace() const { return namespace_name != "default"; }
+  [[nodiscard]] bool has_explicit_namespace() const { return namespace_name != "default"; }
 };
 
 // Where corrected texts go.

@@ -47,9 +47,9 @@ struct Group {
 };
 
 // The options borrow from the group.
-[[nodiscard]] CheckOptions options_for(const Group& group, CheckOptions given);
+[[nodiscard]] CheckOptions options_for_group(const Group& group, CheckOptions given);
 
-struct Plan : Rendered {
+struct Plan : RenderedFiles {
   Plan() = default;
   Plan(Plan&&) = default;
   Plan& operator=(Plan&&) = default;

@@ -31,20 +31,21 @@ struct RenderedText {
   std::string text;
 };
 
-struct Rendered {
+struct RenderedFiles {
   std::map<std::string, RenderedText> rendered;  // by the name that stands for a file's
   std::set<std::string> covered;                 // the files that are judged through these
 };
 
 // As discovery::survey(); `read` must also return the texts that this adds to `made`. An
 // installation whose render fails stays as it is, with one more gap.
-[[nodiscard]] discovery::Survey rendered_survey(std::span<const discovery::FileFacts> facts,
-                                                std::vector<std::string_view> files,
-                                                const discovery::ReadFile& read,
-                                                const std::string& namespace_name,
-                                                const RunRenders& run, Rendered& made);
+[[nodiscard]] discovery::Survey survey_with_rendering(std::span<const discovery::FileFacts> facts,
+                                                      std::vector<std::string_view> files,
+                                                      const discovery::ReadFile& read,
+                                                      const std::string& namespace_name,
+                                                      const RunRenders& run, RenderedFiles& made);
 
 // Moves all that `run` says about rendered texts to the user's files, and removes its edits.
-void trace(const Rendered& texts, const discovery::ReadFile& read, CheckRun& run);
+void map_findings_to_sources(const RenderedFiles& texts, const discovery::ReadFile& read,
+                             CheckRun& run);
 
 }  // namespace tempo_admission::check

@@ -46,14 +46,14 @@ struct ResolvedInstallation {
   void add(policy::Text text, TextSource source);
   // As TextSource::place_of(), for one of the setup's texts.
   [[nodiscard]] Place place_of(const policy::Text& text, Position position) const {
-    return sources[setup.number_of(text)].place_of(text, position);
+    return sources[setup.index_of_text(text)].place_of(text, position);
   }
   // The name of their ConfigMap if these are only the limits of a release of tempo-tenants.
   [[nodiscard]] std::string config_map() const {
     return sources.size() == 1 ? sources.front().config_map : "";
   }
   // The object that holds its file of this format; empty if it has no such file.
-  [[nodiscard]] kube::PlannedObject holder_of(policy::TextFormat format) const;
+  [[nodiscard]] kube::PlannedObject holder_object(policy::TextFormat format) const;
   // The namespace that Tempo runs in; empty if nothing says it.
   [[nodiscard]] std::string namespace_name() const;
   // What makes its files: a chart's name, or the kind of the operator's resource; may be empty.
@@ -80,7 +80,7 @@ struct ResolvedInstallations {
 
 // The path from which a tempo.yaml reads its tenants: empty for none, and nullopt if the
 // environment decides. The flag of one of the containers wins over the file.
-[[nodiscard]] std::optional<std::string> path_of_tenants(
+[[nodiscard]] std::optional<std::string> overrides_file_path(
     std::string_view config, bool expands_env, std::span<const TempoContainer> containers);
 
 // Joins the parts of each installation. The survey has said which files belong together.

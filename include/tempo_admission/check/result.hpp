@@ -69,7 +69,7 @@ struct ReportedFinding {
   bool may_be_outage = false;    // It would be an outage if all of the installation were known.
   // In a scan: its rule enforces, and only the ratchet has lowered the finding's mode.
   bool is_tolerated = false;
-  bool is_told_by_another = false;  // For people, one finding speaks for its whole release.
+  bool is_covered_by_another = false;  // For people, one finding speaks for its whole release.
 
   // False if it has no edits, or if they cannot be written in the file.
   [[nodiscard]] bool is_fixable() const {
@@ -138,13 +138,13 @@ struct CheckResult {
   // The file that a chart or the operator makes of this part of a file; otherwise empty.
   std::string becomes = {};
   // An error of its own is listed once, under another result that reads the same lines.
-  bool shares_denial = false;
+  bool has_denial_listed_elsewhere = false;
   std::vector<BlockedEdit> blocked_edits = {};  // of a stored object
   // The same for the rules and limits that the policy itself holds in a lower mode.
   std::vector<BlockedEdit> audited_edits = {};
 
   [[nodiscard]] bool allowed() const {
-    return !shares_denial &&
+    return !has_denial_listed_elsewhere &&
            std::ranges::none_of(findings, policy::denies, &ReportedFinding::finding);
   }
 };

@@ -46,8 +46,8 @@ struct StoredKind {
   [[nodiscard]] std::string api_version() const {
     return (group.empty() ? "" : std::string(group) + '/') + std::string(version);
   }
-  [[nodiscard]] bool is_of_operator() const { return group == policy::operator_group; }
-  [[nodiscard]] bool is_of_network() const { return group == "networking.k8s.io"; }
+  [[nodiscard]] bool is_operator_kind() const { return group == policy::operator_group; }
+  [[nodiscard]] bool is_network_kind() const { return group == "networking.k8s.io"; }
   [[nodiscard]] bool is_optional() const { return !granted_by.empty(); }
 };
 
@@ -108,7 +108,7 @@ struct NamespaceReadiness {
   bool has_other_policy = false;  // in the installed webhook
   bool runs_webhook = false;      // The webhook runs here, and never checks its own namespace.
   bool has_unsent_rule = false;   // whose objects here the API server does not send
-  bool lacks_answer = false;      // the webhook is known not to answer
+  bool is_webhook_unresponsive = false;  // the webhook is known not to answer
 };
 
 // The policy of a scan, beside that of the installed webhook.
@@ -146,12 +146,13 @@ struct StoredReport {
 };
 
 // How the webhook decides on a resource of tempo-operator.
-using DecideOnResource = policy::Decision (*)(const policy::Policy&, const policy::Question&);
+using OperatorResourceDecider = policy::Decision (*)(const policy::Policy&,
+                                                     const policy::Question&);
 
 class StoredObjects {
  public:
   StoredObjects(const policy::Policy& policy, CheckOptions options, InstalledWebhook webhook,
-                DecideOnResource decide_on_resource)
+                OperatorResourceDecider decide_on_resource)
       : policy_(policy),
         options_(std::move(options)),
         webhook_(std::move(webhook)),
@@ -164,7 +165,7 @@ class StoredObjects {
   [[nodiscard]] Result<void> add(const StoredKind& kind, std::string_view json);
 
   // Objects of the network matter only beside tokens for the gateway.
-  [[nodiscard]] bool has_tokens() const { return !with_tokens_.empty(); }
+  [[nodiscard]] bool has_tokens() const { return !namespaces_with_tokens_.empty(); }
 
   // Says that the scan may not list a kind that it can do without.
   void skip(const StoredKind& kind) { stored_.unlisted_kinds.emplace(kind.kind); }
@@ -175,9 +176,9 @@ class StoredObjects {
   [[nodiscard]] StoredReport judge(std::vector<std::string> failures) &&;
 
  private:
-  struct Item;  // an object that is being added
+  struct IncomingObject;  // an object that is being added
 
-  struct Kept {
+  struct TrackedObject {
     std::string manifest;
     ObjectReference reference;
     const StoredKind* kind = nullptr;  // one of stored_kinds
@@ -190,72 +191,76 @@ class StoredObjects {
     std::optional<policy::Finding> leftovers = {};
     std::optional<Diagnostic> unguarded = {};  // of a workload
     std::optional<UnselectedService> unlabelled = {};
-    std::string with_managers = {};  // the JSON of a Service, which shows who wrote its annotations
+    std::string json_with_managed_fields =
+        {};  // the JSON of a Service, which shows who wrote its annotations
     // The last update of each key of a ConfigMap, and the last write of a workload's pod template.
     std::map<std::string, std::chrono::sys_seconds> updated = {};
-    std::optional<std::chrono::sys_seconds> rolled = {};
+    std::optional<std::chrono::sys_seconds> last_rollout = {};
     bool has_chart_checksum = false;
-    bool runs_its_template = false;  // as kube::runs_its_template()
+    bool is_rollout_complete = false;  // as kube::is_rollout_complete()
   };
-  using Namespace = std::map<std::string, Kept>;  // by file
+  using ObjectsByFile = std::map<std::string, TrackedObject>;  // by file
 
-  void add_workload(const Item& item);
-  void add_config_map(const Item& item);
-  void add_confirmations(const Item& item);
-  void add_service(const Item& item);
-  void add_monitor(const Item& item);
-  void add_operator_resource(const Item& item);
-  Kept& keep(const Item& item, std::string_view namespace_name);
+  void add_workload(const IncomingObject& item);
+  void add_config_map(const IncomingObject& item);
+  void add_confirmations(const IncomingObject& item);
+  void add_service(const IncomingObject& item);
+  void add_monitor(const IncomingObject& item);
+  void add_operator_resource(const IncomingObject& item);
+  TrackedObject& track(const IncomingObject& item, std::string_view namespace_name);
   // True if the selector matches these labels of an object that is kept for the namespace.
-  [[nodiscard]] bool selects_kept(const kube::LabelSelector& selector, std::string Kept::* labels,
-                                  std::string_view namespace_name) const;
-  [[nodiscard]] policy::Question question_about(const Item& item) const;
-  void note_not_judged(const Item& item);
-  void note_for_object(const Place& place, Diagnostic what, Namespace& objects,
-                       std::vector<std::string> keys_to_remove = {});
-  void note_unread_retention(const discovery::Installation& one, Namespace& objects);
-  void trust_ready_pods(const discovery::Installation& tempo, Namespace& objects);
+  [[nodiscard]] bool selects_tracked_object(const kube::LabelSelector& selector,
+                                            std::string TrackedObject::* labels,
+                                            std::string_view namespace_name) const;
+  [[nodiscard]] policy::Question build_question(const IncomingObject& item) const;
+  void record_unjudged_config_map(const IncomingObject& item);
+  void report_on_object(const Place& place, Diagnostic what, ObjectsByFile& objects,
+                        std::vector<std::string> keys_to_remove = {});
+  void report_unread_retention(const discovery::Installation& one, ObjectsByFile& objects);
+  void discount_outages_if_pods_ready(const discovery::Installation& tempo, ObjectsByFile& objects);
   [[nodiscard]] bool cannot_restart(const discovery::Installation& tempo,
                                     std::size_t first_result) const;
-  void note_not_restarted(const discovery::Installation& one, Namespace& objects);
-  void note_frozen_overrides(const discovery::Installation& tempo, Namespace& objects);
-  [[nodiscard]] bool is_guarded_secret(const NotJudgedObject& file, const Kept& workload) const;
-  void note_unjudged_file(const NotJudgedObject& file);
-  void note_gaps(const discovery::Installation& one, Namespace& objects);
-  void note_missing(const Gap& gap, Namespace& objects);
-  void note_kept_findings(Namespace& objects);
+  void report_not_restarted(const discovery::Installation& one, ObjectsByFile& objects);
+  void report_sub_path_overrides(const discovery::Installation& tempo, ObjectsByFile& objects);
+  [[nodiscard]] bool is_guarded_secret(const NotJudgedObject& file,
+                                       const TrackedObject& workload) const;
+  void record_unjudged_file(const NotJudgedObject& file);
+  void report_gaps(const discovery::Installation& one, ObjectsByFile& objects);
+  void report_missing_file(const Gap& gap, ObjectsByFile& objects);
+  void report_deferred_findings(ObjectsByFile& objects);
   // True if the selectors of the webhook let the request through to it.
   [[nodiscard]] bool passes_selectors(const kube::AdmissionRequest& request) const;
-  void note_unguarded(const kube::AdmissionRequest& update, bool is_sent,
-                      CheckResult& result) const;
+  void report_unguarded_files(const kube::AdmissionRequest& update, bool is_sent,
+                              CheckResult& result) const;
   [[nodiscard]] policy::Decision decide_edit(const policy::Policy& policy,
                                              const kube::AdmissionRequest& update,
                                              policy::Terms terms) const;
-  void note_effect_of_enforcing(const kube::AdmissionRequest& update, CheckResult& result);
-  void plan_annotations(const kube::Object& service, const policy::Decision& of_edit,
+  void record_effect_of_enforcing(const kube::AdmissionRequest& update, CheckResult& result);
+  void plan_annotations(const kube::Object& service, const policy::Decision& edit_decision,
                         CheckResult& result);
   void judge_next_edit(kube::AdmissionRequest update, CheckResult& result);
-  void sum_up_namespaces();
-  void note_files_of_resource(const std::string& namespace_name, std::string manifest);
-  void note_used_suppressions(const CheckResult& result);
-  void sum_up_policy();
-  void list_installation(const discovery::Installation& tempo, const Namespace& objects);
-  void judge_namespace(Namespace& objects);
-  void judge_provisioning(const ResolvedInstallations& all, Namespace& objects);
+  void summarize_namespaces();
+  void record_operator_files(const std::string& namespace_name, std::string manifest);
+  void record_used_suppressions(const CheckResult& result);
+  void summarize_policy_use();
+  void list_installation(const discovery::Installation& tempo, const ObjectsByFile& objects);
+  void judge_namespace(ObjectsByFile& objects);
+  void judge_provisioning(const ResolvedInstallations& all, ObjectsByFile& objects);
   void judge_neighbours();
-  void take(CheckRun run, Namespace& objects);
+  void merge_check_run(CheckRun run, ObjectsByFile& objects);
 
   policy::Policy policy_;
   CheckOptions options_;
   InstalledWebhook webhook_;
-  DecideOnResource decide_on_resource_;
-  std::set<std::string, std::less<>> left_out_;     // namespaces, by the webhook's selector
-  std::set<std::string, std::less<>> with_tokens_;  // namespaces
+  OperatorResourceDecider decide_on_resource_;
+  std::set<std::string, std::less<>> excluded_namespaces_;  // namespaces, by the webhook's selector
+  std::set<std::string, std::less<>> namespaces_with_tokens_;  // namespaces
   kube::JsonReader reader_;
-  std::map<std::string, Namespace, std::less<>> namespaces_;
-  std::set<std::string> mounted_;  // the files of the objects that Tempo containers mount
+  std::map<std::string, ObjectsByFile, std::less<>> namespaces_;
+  std::set<std::string> mounted_objects_;  // the files of the objects that Tempo containers mount
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
-  std::set<std::string> bystanders_;  // the keys of those among them that may be another product's
+  std::set<std::string>
+      possibly_foreign_files_;  // the keys of those among them that may be another product's
   std::set<std::string> guarded_secrets_;  // and of those that the webhook checks
   std::vector<discovery::ExposedServices> exposed_services_;
   discovery::ExternalReferences external_references_{.is_one_cluster = true};

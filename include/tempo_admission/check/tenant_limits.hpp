@@ -27,10 +27,10 @@ struct Limit {
 
   From from = From::unknown;
   nlohmann::json value = {};
-  std::string text = "unknown";  // in units that people read; equal for equal values
-  std::uint64_t size = 0;        // in bytes or nanoseconds
-  Place place = {{}, 0};         // without a file, the user did not write it
-  std::string lost = {};         // the text of the default that it does not inherit
+  std::string text = "unknown";          // in units that people read; equal for equal values
+  std::uint64_t size = 0;                // in bytes or nanoseconds
+  Place place = {{}, 0};                 // without a file, the user did not write it
+  std::string uninherited_default = {};  // the text of the default that it does not inherit
 };
 [[nodiscard]] constexpr std::string_view to_string(Limit::From from) {
   constexpr std::array names = {"unknown", "tenant", "wildcard", "defaults", "builtin", "unset"};
@@ -79,9 +79,9 @@ struct TenantLimits {
 };
 
 // A value is known only if all versions and charts that may run agree on it.
-[[nodiscard]] TenantLimits limits_of_installation(const policy::Policy& policy,
-                                                  const policy::Terms& terms,
-                                                  const ResolvedInstallation& one);
+[[nodiscard]] TenantLimits compute_tenant_limits(const policy::Policy& policy,
+                                                 const policy::Terms& terms,
+                                                 const ResolvedInstallation& one);
 
 // The same for each Tempo, with its tokens.
 [[nodiscard]] std::vector<TenantLimits> tenant_limits(const policy::Policy& policy,

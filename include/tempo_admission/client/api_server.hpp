@@ -23,7 +23,7 @@ struct ClusterAccess {
 };
 
 // Returns the status of an answer, with the cause that the API server or kubectl gives for it.
-[[nodiscard]] std::string refusal_text(const Response& response);
+[[nodiscard]] std::string describe_error_response(const Response& response);
 
 class ApiServer {
  public:

@@ -35,7 +35,7 @@ struct Request {
   std::string target;  // the path and query after the URL's prefix; see percent_encoded()
   std::vector<Header> headers = {};
   std::string body = {};
-  std::size_t answer_limit_bytes = 8U << 20;  // of Response::body
+  std::size_t max_response_bytes = 8U << 20;  // of Response::body
   // If set, this receives the body of a 2xx answer piece by piece, and Response::body stays empty.
   // It must bound what it keeps. An error from it ends the request.
   std::function<Result<void>(std::string_view)> receive = {};

@@ -19,7 +19,7 @@ namespace tempo_admission::crypto {
 [[nodiscard]] std::string salted_sha1(std::string_view password, std::string_view salt);
 
 // Error: OpenSSL's providers lack what salted_sha1() needs. Ask this before any password is hashed.
-[[nodiscard]] Result<void> check_password_hash();
+[[nodiscard]] Result<void> check_password_hash_support();
 
 // Returns two digits for each byte from the system's secure generator.
 [[nodiscard]] Result<std::string> random_hex(std::size_t bytes);

@@ -35,11 +35,11 @@ class Documents {
   explicit Documents(ReadFile read = {}) : read_(std::move(read)) {}
 
   // Others that read the same files, and can be forgotten on their own.
-  [[nodiscard]] Documents without_files() const { return Documents(read_); }
+  [[nodiscard]] Documents with_empty_cache() const { return Documents(read_); }
 
   // Frees all texts and values, which are read again when they are needed. Does nothing if a file
   // was added, because that cannot be read again.
-  void forget_files();
+  void clear_cache();
 
   // The text must outlive this.
   void add(const std::string& file, std::string_view text, std::uint32_t lines_before = 0);
@@ -53,7 +53,7 @@ class Documents {
   // Null if there is no such value, or if a patch on the way cannot be applied.
   [[nodiscard]] const yaml::Value* find(const Address& address);
   // What find() returns for the whole file, or else a null value.
-  [[nodiscard]] const yaml::Value& top_of(const std::string& file);
+  [[nodiscard]] const yaml::Value& root_value_of(const std::string& file);
   // Null if the patch cannot be applied.
   [[nodiscard]] const yaml::Value* patched(const yaml::Value& object, const yaml::Value& patch);
   [[nodiscard]] const yaml::Value& keep(yaml::Value value) {

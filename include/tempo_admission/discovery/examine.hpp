@@ -26,10 +26,10 @@ struct FileText {
   Chosen chosen = Chosen::by_search;
 };
 
-[[nodiscard]] FileFacts examine(const FileText& file);
+[[nodiscard]] FileFacts examine_file(const FileText& file);
 
 // The same for a file whose kind the user has said: only what it says about others.
-[[nodiscard]] FileFacts references_of(const std::string& file, Documents& documents);
+[[nodiscard]] FileFacts extract_references(const std::string& file, Documents& documents);
 
 // Whether another program has to fill in the file before it means anything.
 [[nodiscard]] bool is_template_file(const std::string& file, Documents& documents);

@@ -105,7 +105,7 @@ struct Container {
   std::string name = {};     // of the workload or the Compose service
   std::string release = {};  // as ConfigObject::release
   WorkloadContainer reader = {};
-  bool is_evident = true;         // by its image or name; otherwise only its files can show it
+  bool is_clearly_tempo = true;   // by its image or name; otherwise only its files can show it
   helm::ChartVersion chart = {};  // that rendered it
   // What a Service sees of it.
   std::multimap<std::string, std::int64_t> ports = {};
@@ -130,7 +130,7 @@ struct VolumeClaim {
 struct Declarations {
   std::vector<ReleaseReference> releases = {};
   std::vector<ChartSource> sources = {};
-  std::vector<ConfigObject> stores = {};
+  std::vector<ConfigObject> config_objects = {};
   std::vector<Container> containers = {};
   std::vector<Service> services = {};
   std::vector<Installation> resources = {};  // those of tempo-operator
@@ -168,9 +168,9 @@ struct FileFacts {
   bool has_services = false;  // that are not in `declared`, which has them only beside a container
   bool has_post_build = false;
   // The directories that it has built, and whether Flux builds them. Argo CD needs a kustomization.
-  std::vector<std::pair<std::string, bool>> deployed = {};
-  std::vector<std::string> linking = {};  // names of objects that have variables for those
-  std::vector<std::string> keys = {};     // of mappings at the top, if it is not an object
+  std::vector<std::pair<std::string, bool>> deployed_directories = {};
+  std::vector<std::string> linking_words = {};  // names of objects that have variables for those
+  std::vector<std::string> keys = {};           // of mappings at the top, if it is not an object
   std::vector<std::string> service_names = {};
   std::vector<ObjectMark> objects = {};
   std::vector<Correction> corrections = {};

@@ -161,7 +161,7 @@ struct Installation {
   std::string config = {};  // the text of the tempo.yaml that its readers have; may be unknown
   bool is_config_secret = false;
   std::string overrides = {};  // the text of the file that it names; empty if unknown or secret
-  // That of a release has only an endpoint with the release's name, until services_of_release()
+  // That of a release has only an endpoint with the release's name, until find_release_services()
   // completes it.
   ExposedServices exposed = {};
   std::string render = {};  // the place of the render that made it, or that is judged in its place

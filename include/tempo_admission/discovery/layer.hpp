@@ -38,7 +38,7 @@ struct Variables {
   enum class Unset : std::uint8_t { unknown, default_or_unknown, default_or_empty };
   bool has_braces = false;                   // ${NAME}, ${NAME:-DEFAULT}
   bool has_parentheses = false;              // $(NAME)
-  bool has_bare = false;                     // $NAME
+  bool has_bare_names = false;               // $NAME
   std::vector<std::string_view> marks = {};  // of what is never known here: "{{", "ref+"
   Unset unset = Unset::unknown;
   std::map<std::string, std::optional<std::string>> defined = {};  // nullopt: cannot be read
@@ -48,14 +48,15 @@ struct Variables {
 // What Helm gets with one --values or --set.
 struct Layer {
   enum class Holder : std::uint8_t { plain, secret, packed_secret };
-  // as_set: as with --set. quotes_count: the same, but a value in quotes is a string, as for Flux.
-  enum class Typing : std::uint8_t { as_set, string, quotes_count };
+  // infer: as with --set. infer_unless_quoted: the same, but a value in quotes is a string, as for
+  // Flux.
+  enum class Typing : std::uint8_t { infer, string, infer_unless_quoted };
   Address address;
   // What a script or Terraform has in `line` of the file. The address then has only the file.
   std::optional<std::string> text = {};
   std::uint32_t line = 0;
   std::string parameter = {};  // of --set: the name that gets the value
-  Typing typing = Typing::as_set;
+  Typing typing = Typing::infer;
   bool is_patch = false;  // of the layers before it: a null removes a key
   Holder holder = Holder::plain;
   std::shared_ptr<const Variables> variables = {};

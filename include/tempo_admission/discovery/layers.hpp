@@ -23,7 +23,8 @@ struct MergedValues {
 [[nodiscard]] MergedValues merge_values(const Release& release, Documents& documents);
 
 // Its parameters as Helm's flags: no values file can hold an integer or set one item of a list.
-[[nodiscard]] std::vector<std::string> set_flags(const Release& release, Documents& documents);
+[[nodiscard]] std::vector<std::string> build_set_flags(const Release& release,
+                                                       Documents& documents);
 
 // The files of the layers and of their patches, each once.
 [[nodiscard]] std::vector<std::string> files_of(const Release& release);

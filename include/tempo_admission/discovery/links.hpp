@@ -13,19 +13,20 @@
 namespace tempo_admission::discovery {
 
 // A release after its chart has been applied to its values.
-struct MadeRelease {
+struct RenderedRelease {
   const Installation& installation;
   const helm::ReleaseValues& values;
-  std::span<const Gap> gaps_of_values;
+  std::span<const Gap> values_gaps;
   const helm::TenantFiles& made;
 };
 
 // Completes the exposed Services of a release with the Services and the tempo.yaml that its chart
 // makes. `documents` are those that the values borrow from.
-[[nodiscard]] ExposedServices services_of_release(const MadeRelease& release, Documents& documents);
+[[nodiscard]] ExposedServices find_release_services(const RenderedRelease& release,
+                                                    Documents& documents);
 
 // The addresses that lead to these installations, and the rings that may meet.
-[[nodiscard]] std::vector<Link> links_between(std::span<const ExposedServices> exposed_services,
+[[nodiscard]] std::vector<Link> resolve_links(std::span<const ExposedServices> exposed_services,
                                               const ExternalReferences& external_references);
 
 }  // namespace tempo_admission::discovery

@@ -15,10 +15,10 @@ namespace tempo_admission::discovery {
 
 // Grows with the directories above both files. Then it counts whether they are in one directory,
 // and last how many names their other directories share: "config/prod" and "deploy/prod".
-[[nodiscard]] std::size_t closeness(std::string_view a, std::string_view b);
+[[nodiscard]] std::size_t path_closeness(std::string_view a, std::string_view b);
 
 // Whether the directory of one file is that of the other, or above it.
-[[nodiscard]] bool are_on_one_path(std::string_view a, std::string_view b);
+[[nodiscard]] bool are_in_nested_directories(std::string_view a, std::string_view b);
 
 // `Item` may be const.
 template <class Item>
@@ -43,7 +43,8 @@ class Nearest {
       const auto& by_file = named->second;
       auto at = std::ranges::prev(by_file.lower_bound(place.file), neighbours, by_file.begin());
       for (int i = 0; i <= 2 * neighbours && at != by_file.end(); ++i, ++at) {
-        const auto score = 2 * closeness(at->first, place.file) + (at->first == place.file ? 2 : 1);
+        const auto score =
+            2 * path_closeness(at->first, place.file) + (at->first == place.file ? 2 : 1);
         if (score > most) std::tie(best, most) = std::pair(at->second, score);
       }
     }

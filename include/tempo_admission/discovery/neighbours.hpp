@@ -62,11 +62,11 @@ struct ServiceEndpoint {
   std::map<std::int64_t, std::int64_t> targets = {};  // by its ports; 0: not a port of Tempo's
   std::int64_t pods = 1;
   // Not empty for a name that only Tempo's other chart makes: the Service that this one has.
-  std::string instead = {};
+  std::string suggested_service = {};
   // The rest describes the installation.
   Place place = {};
   bool is_known = false;  // false: what is missing may change anything here
-  std::map<std::int64_t, AddressUse> listens = {};  // by port, as far as it is known
+  std::map<std::int64_t, AddressUse> listeners = {};  // by port, as far as it is known
   bool needs_tenant = false;
   bool has_tokens = false;                  // that are declared for its gateway
   std::map<AddressUse, bool> has_tls = {};  // of Tempo's receivers, as far as it is known

@@ -43,6 +43,6 @@ struct Render {
 };
 
 // Fills in Flux's variables. Returns whether all were known.
-bool substitute(const Variables& variables, std::string& output);
+bool substitute_flux_variables(const Variables& variables, std::string& output);
 
 }  // namespace tempo_admission::discovery

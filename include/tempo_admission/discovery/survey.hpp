@@ -23,14 +23,14 @@ namespace tempo_admission::discovery {
                             ReadFile read, Rendering rendering = Rendering::off,
                             const std::string& namespace_name = {});
 
-struct NamedValues {
+struct ValuesSurvey {
   std::vector<Installation> installations;  // each has a release, of whatever chart
   std::vector<std::string> failures;        // "FILE: why it cannot be values"
 };
 
 // For files that the user says are values, and that were added to `documents`: the releases that
 // they declare, after one that has all other files as its layers, in their order.
-[[nodiscard]] NamedValues survey_values(std::span<const std::string> files, Documents& documents);
+[[nodiscard]] ValuesSurvey survey_values(std::span<const std::string> files, Documents& documents);
 
 // Names that link Tempo's files to others and do not say "tempo": may_concern_tempo() does not know
 // that a file with such a name in it has to be examined.

@@ -26,7 +26,7 @@ inline constexpr const char* any_variable = "*";
 
 // An item of `env` or `envFrom`.
 struct DeclaredVariable {
-  bool is_whole_object = false;  // of `envFrom`; `name` is then the prefix
+  bool is_env_from = false;  // of `envFrom`; `name` is then the prefix
   std::string name = {};
   std::string fingerprint = {};  // of the value, or of the reference to it
   std::string object = {};       // "ConfigMap/tempo"; empty if it refers to none
@@ -36,15 +36,15 @@ struct DeclaredVariable {
 };
 
 // `fill` is what a tool does to each string before Kubernetes reads it.
-using FillText = std::function<std::string(const std::string&)>;
+using TextSubstitution = std::function<std::string(const std::string&)>;
 
 // Returns the items in the order in which Kubernetes applies them.
 [[nodiscard]] std::vector<DeclaredVariable> declared_variables(
     std::span<const yaml::Value> env_from, std::span<const yaml::Value> env,
-    const FillText& fill = std::identity());
+    const TextSubstitution& fill = std::identity());
 
 // Returns fingerprints by the keys of an object. It has `any_variable` if more keys may be there.
-using DataOfObject = std::function<Environment(const std::string& object)>;
+using ObjectDataLookup = std::function<Environment(const std::string& object)>;
 
 // The data of an object that is not among the files.
 [[nodiscard]] inline Environment unknown_data() {
@@ -52,7 +52,7 @@ using DataOfObject = std::function<Environment(const std::string& object)>;
 }
 
 // Adds to the container's `environment` and `literals`.
-void add_variables(std::span<const DeclaredVariable> declared, const DataOfObject& data_of,
+void add_variables(std::span<const DeclaredVariable> declared, const ObjectDataLookup& data_of,
                    TempoContainer& container);
 
 // The keys of a container that may have `exec.command`.
@@ -65,12 +65,12 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 
 // The port of the pod that the probe at `path` asks. `names` are the container's ports. It is
 // nullopt for a hook, and for a probe that runs a command or asks another host.
-[[nodiscard]] std::optional<ProbedPort> port_of_probe(
+[[nodiscard]] std::optional<ProbedPort> find_probed_port(
     const yaml::Value& parent, std::string_view path,
     const std::multimap<std::string, std::int64_t>& names);
 
 // The scheme of an action `httpGet` at `path`; none if a variable decides.
-[[nodiscard]] ProbedPort::Scheme scheme_at(const yaml::Value& parent, const std::string& path);
+[[nodiscard]] ProbedPort::Scheme http_scheme_at(const yaml::Value& parent, const std::string& path);
 
 // As TempoContainer::has_released_image has it. A registry may mirror Grafana's repository. An
 // empty tag is "latest".
@@ -78,16 +78,17 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 
 // Of the claim that is the pod's volume `name`. Any init container that can write there may run
 // chown.
-[[nodiscard]] FileSystem::Owner owner_of_claim(std::string_view name, std::string_view fs_group,
-                                               std::span<const yaml::Value> init_containers);
+[[nodiscard]] FileSystem::Owner initial_claim_owner(std::string_view name,
+                                                    std::string_view fs_group,
+                                                    std::span<const yaml::Value> init_containers);
 
 // The next three return words for FileSystem::volume.
 // Of an item of `volumes`; empty if its files go with the pod.
-[[nodiscard]] std::string lasting_volume(const yaml::Value& volume);
+[[nodiscard]] std::string describe_persistent_volume(const yaml::Value& volume);
 // The claim that a StatefulSet makes of a template for its first pod.
 [[nodiscard]] std::string claim_of_template(std::string_view name, std::string_view stateful_set);
 // The part of a volume that an item of `volumeMounts` mounts; empty if `volume` is.
-[[nodiscard]] std::string mounted_part(std::string volume, const yaml::Value& mount);
+[[nodiscard]] std::string describe_mounted_part(std::string volume, const yaml::Value& mount);
 
 // Whether a key at any depth asks a webhook for more volumes, as vault.hashicorp.com/agent-inject
 // does.

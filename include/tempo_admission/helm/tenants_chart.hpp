@@ -9,9 +9,9 @@
 namespace tempo_admission::helm {
 
 // Those that the chart gets, also below an umbrella chart; null if the release does not have it.
-[[nodiscard]] const yaml::Value* values_of_tenants_chart(const ReleaseValues& values);
+[[nodiscard]] const yaml::Value* find_tenants_chart_values(const ReleaseValues& values);
 
 // The ConfigMap in which it renders the limits of these values; empty if it renders none.
-[[nodiscard]] std::string config_map_of_limits(const ReleaseValues& values);
+[[nodiscard]] std::string limits_config_map_name(const ReleaseValues& values);
 
 }  // namespace tempo_admission::helm

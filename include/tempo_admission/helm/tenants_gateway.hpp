@@ -10,13 +10,13 @@
 
 namespace tempo_admission::helm {
 
-enum class Passwords : bool { unknown, of_tokens };
+enum class Passwords : bool { unknown, declared_tokens };
 
 // A gateway is ours if it has our passwords, or a part of the rules.
-[[nodiscard]] bool is_our_gateway(std::string_view nginx_config, Passwords passwords);
+[[nodiscard]] bool is_token_gateway(std::string_view nginx_config, Passwords passwords);
 
 // What values of tempo-distributed put into nginx.conf; empty unless they make a gateway of ours.
-[[nodiscard]] std::string our_gateway_in(const yaml::Value& values);
+[[nodiscard]] std::string token_gateway_config(const yaml::Value& values);
 
 [[nodiscard]] bool has_gateway_rules(std::string_view nginx_config);
 

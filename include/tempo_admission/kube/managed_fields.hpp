@@ -27,10 +27,10 @@ struct FieldManager {
 using FieldPath = std::initializer_list<std::string_view>;
 
 // Those that own the field, or something below it.
-[[nodiscard]] std::vector<FieldManager> managers_of(const Object& object, FieldPath path);
+[[nodiscard]] std::vector<FieldManager> find_field_managers(const Object& object, FieldPath path);
 
 // The field has not changed after this time; nullopt if no manager says when.
-[[nodiscard]] std::optional<std::chrono::sys_seconds> last_write_of(const Object& object,
-                                                                    FieldPath path);
+[[nodiscard]] std::optional<std::chrono::sys_seconds> last_write_time_of(const Object& object,
+                                                                         FieldPath path);
 
 }  // namespace tempo_admission::kube

@@ -12,11 +12,11 @@ struct PlannedObject {
   std::string key = {};   // of the file in its data; empty: not known
   std::map<std::string, std::string> labels = {};
   std::set<std::string> unknown_labels = {};  // it has these, with values that are not known
-  bool has_more_labels = true;                // or may have
+  bool may_have_more_labels = true;           // or may have
   std::map<std::string, std::string> annotations = {};  // it may have more
 
-  [[nodiscard]] bool knows_label(const std::string& label) const {
-    return labels.contains(label) || (!has_more_labels && !unknown_labels.contains(label));
+  [[nodiscard]] bool is_label_known(const std::string& label) const {
+    return labels.contains(label) || (!may_have_more_labels && !unknown_labels.contains(label));
   }
 
   friend bool operator==(const PlannedObject&, const PlannedObject&) = default;

@@ -8,6 +8,6 @@ namespace tempo_admission::kube {
 [[nodiscard]] bool has_ready_pods(const Object& workload);
 [[nodiscard]] bool has_unavailable_pods(const Object& workload);
 // Returns whether all its pods are ready, and no rollout waits to replace them.
-[[nodiscard]] bool runs_its_template(const Object& workload);
+[[nodiscard]] bool is_rollout_complete(const Object& workload);
 
 }  // namespace tempo_admission::kube

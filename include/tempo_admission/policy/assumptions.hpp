@@ -25,10 +25,9 @@ namespace tempo_admission::policy {
 //
 // The last two arguments describe the ConfigMap that will hold tempo.yaml: its name and labels, and
 // its namespace. They decide which rules apply. An empty part is unknown, and excludes no rule.
-[[nodiscard]] std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
-                                                         const Terms& terms,
-                                                         const kube::PlannedObject& config_map = {},
-                                                         std::string_view namespace_name = {});
+[[nodiscard]] std::vector<ChosenVersion> choose_config_versions(
+    const Policy& policy, const Setup& setup, const Terms& terms,
+    const kube::PlannedObject& config_map = {}, std::string_view namespace_name = {});
 
 // Returns whether Tempo runs with -config.expand-env, or nullopt if that is not known.
 [[nodiscard]] std::optional<bool> expands_env(const Policy& policy, const Setup& setup,
@@ -37,11 +36,13 @@ namespace tempo_admission::policy {
 // Returns the ConfigMap keys under which the policy expects a kind of file, such as
 // "overrides.yaml" for the per-tenant overrides. The result has one key for each active rule of
 // that `format`, in the policy's order. If a rule lists several keys, the first is its main key.
-[[nodiscard]] std::vector<std::string> main_keys_for(const Policy& policy, TextFormat format);
+[[nodiscard]] std::vector<std::string> list_primary_data_keys(const Policy& policy,
+                                                              TextFormat format);
 
 // The same for a ConfigMap: of each rule, the first key that its `data` has.
-[[nodiscard]] std::vector<std::string> held_keys_for(const Policy& policy, TextFormat format,
-                                                     const kube::Object& config_map);
+[[nodiscard]] std::vector<std::string> list_present_data_keys(const Policy& policy,
+                                                              TextFormat format,
+                                                              const kube::Object& config_map);
 
 // Returns whether some rule requires the tenant "*" in Tempo's file of per-tenant overrides. Even
 // an empty file breaks such a rule.

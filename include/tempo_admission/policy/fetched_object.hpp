@@ -37,8 +37,8 @@ class FetchedObject {
 // Returns the file at the ConfigMap's key KEY, or else the unpacked file at KEY.gz. Returns nullopt
 // if the file is missing or cannot be unpacked within `limits`. The caller must set
 // `limits.effort`, the request's budget of CPU work.
-[[nodiscard]] std::optional<std::string> file_in(const kube::Object& config_map,
-                                                 const std::string& key,
-                                                 const yaml::Limits& limits);
+[[nodiscard]] std::optional<std::string> read_config_map_file(const kube::Object& config_map,
+                                                              const std::string& key,
+                                                              const yaml::Limits& limits);
 
 }  // namespace tempo_admission::policy

@@ -82,10 +82,11 @@ class FindingCollector {
     std::string_view namespace_name = namespace_name_;
     // A result may be about an object in another namespace than the collector's.
     if constexpr (requires { result.namespace_name; }) namespace_name = result.namespace_name;
-    Finding& finding = finding_in(entry);
+    Finding& finding = finding_of_entry(entry);
     if (is_unwanted_notice(finding.evidence)) return false;
     weigh(finding);
-    const Suppression* suppression = suppression_of(finding.what, namespace_name, handling);
+    const Suppression* suppression =
+        find_matching_suppression(finding.what, namespace_name, handling);
     if (suppression == nullptr) {
       result.findings.push_back(std::move(entry));
       return true;
@@ -112,7 +113,7 @@ class FindingCollector {
   // Returns whether the code that `info` describes is an error under this policy.
   [[nodiscard]] bool is_error(const FindingInfo& info) const;
   // Returns whether the policy's `severity` names the code, and so asks to see the finding.
-  [[nodiscard]] bool has_own_severity(const Diagnostic& problem) const;
+  [[nodiscard]] bool has_severity_override(const Diagnostic& problem) const;
   // Returns whether the problem is a named mistake whose severity the policy does not lower.
   [[nodiscard]] bool is_upheld_mistake(const Diagnostic& problem) const;
   // Returns whether the code is an error, and is not suppressed for the tenant's field at `path`.
@@ -129,14 +130,14 @@ class FindingCollector {
   [[nodiscard]] std::uint64_t instructions() const;
 
  private:
-  static Finding& finding_in(Finding& finding) { return finding; }
-  static Finding& finding_in(auto& entry) { return entry.finding; }
+  static Finding& finding_of_entry(Finding& finding) { return finding; }
+  static Finding& finding_of_entry(auto& entry) { return entry.finding; }
   // Some notices are only for a policy with `strictUpdates`. Returns true for such a notice under
   // any other policy.
   [[nodiscard]] bool is_unwanted_notice(EvidenceSet evidence) const;
-  [[nodiscard]] const Suppression* suppression_of(const Diagnostic& problem,
-                                                  std::string_view namespace_name,
-                                                  const Handling& handling) const;
+  [[nodiscard]] const Suppression* find_matching_suppression(const Diagnostic& problem,
+                                                             std::string_view namespace_name,
+                                                             const Handling& handling) const;
 
   const Model& model_;
   std::optional<std::chrono::sys_seconds> now_;

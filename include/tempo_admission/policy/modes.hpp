@@ -27,7 +27,7 @@ struct NamespaceMode {
 
 // Returns the namespace's ceiling: the mode of the first entry that matches. If no entry matches or
 // the name is empty, the ceiling is enforce, which lowers nothing.
-[[nodiscard]] Mode ceiling_in(const Policy& policy, std::string_view namespace_name);
+[[nodiscard]] Mode namespace_ceiling(const Policy& policy, std::string_view namespace_name);
 
 // Returns the ceiling of the namespaces that only "*" matches, or enforce if no entry has "*".
 [[nodiscard]] Mode ceiling_of_unlisted(const Policy& policy);

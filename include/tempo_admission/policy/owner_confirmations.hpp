@@ -29,17 +29,17 @@ inline constexpr const char* confirmations_config_map = "tempo-admission-confirm
 
 // Returns a policy for the request's namespace that also allows the confirmed losses. Returns
 // `policy` unchanged if owners may not confirm, or if the confirmations ConfigMap was not fetched.
-[[nodiscard]] Policy with_owner_confirmations(const Policy& policy, const Question& question);
+[[nodiscard]] Policy apply_owner_confirmations(const Policy& policy, const Question& question);
 
 // Checks a confirmations ConfigMap. Returns a diagnostic for each entry that the webhook would
 // ignore, such as an entry without a date. An entry that has merely expired is not reported.
-[[nodiscard]] Diagnostics faults_of_confirmations(const kube::Object& config_map,
-                                                  std::chrono::sys_seconds now);
+[[nodiscard]] Diagnostics find_invalid_confirmations(const kube::Object& config_map,
+                                                     std::chrono::sys_seconds now);
 
 // Returns a kubectl command that adds the entries to the confirmations ConfigMap, and keeps the
 // existing entries. `namespace_name` is quoted for the shell but not validated, so the caller must
 // pass a valid Kubernetes name.
-[[nodiscard]] std::string command_to_confirm(std::string_view namespace_name,
-                                             const std::vector<std::string>& entries);
+[[nodiscard]] std::string build_confirmation_command(std::string_view namespace_name,
+                                                     const std::vector<std::string>& entries);
 
 }  // namespace tempo_admission::policy

@@ -33,11 +33,12 @@ struct PolicyPart {
 // Returns the policy's own parts. `extends` names the built-in policy that it builds on, or is
 // empty. The built-in parts are left out. So are parts without effect at `now`, such as an expired
 // exception.
-[[nodiscard]] std::vector<PolicyPart> parts_of(const Policy& policy, std::string_view extends,
-                                               std::chrono::sys_seconds now);
+[[nodiscard]] std::vector<PolicyPart> list_policy_parts(const Policy& policy,
+                                                        std::string_view extends,
+                                                        std::chrono::sys_seconds now);
 
-// Returns a copy of the policy without these parts. They must come from parts_of() for the same
-// policy, and be in the order in which it returned them.
+// Returns a copy of the policy without these parts. They must come from list_policy_parts() for the
+// same policy, and be in the order in which it returned them.
 [[nodiscard]] Policy without_parts(const Policy& policy, std::span<const PolicyPart* const> parts);
 
 }  // namespace tempo_admission::policy

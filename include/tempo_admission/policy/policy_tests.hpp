@@ -82,7 +82,7 @@ using ReadObject = std::function<Result<TestObject>(const yaml::Node& object_or_
 [[nodiscard]] std::string_view policy_tests_schema();
 
 // Explains to the author of a test why no rule of the policy applies to this write.
-[[nodiscard]] std::string why_unselected(const Policy& policy,
-                                         const kube::AdmissionRequest& request);
+[[nodiscard]] std::string explain_why_not_selected(const Policy& policy,
+                                                   const kube::AdmissionRequest& request);
 
 }  // namespace tempo_admission::policy

@@ -44,8 +44,8 @@ struct Probe {
 
 // Returns an object whose creation breaks no rule, and is sent to a validating webhook. Returns
 // nullopt if none is found for the namespace with these labels.
-[[nodiscard]] std::optional<Probe> probe_for(const Policy& policy,
-                                             const RegisteredWebhooks& registered,
-                                             const kube::StringMap& namespace_labels);
+[[nodiscard]] std::optional<Probe> build_probe(const Policy& policy,
+                                               const RegisteredWebhooks& registered,
+                                               const kube::StringMap& namespace_labels);
 
 }  // namespace tempo_admission::policy

@@ -110,8 +110,8 @@ struct Terms {
   SharedWork budget_and_cache = {};
 };
 
-inline const Holder plain_object;
-inline const Terms terms_of_api_server{.asker = Asker::api_server};
+inline const Holder default_holder;
+inline const Terms api_server_terms{.asker = Asker::api_server};
 
 // A Question borrows all that it refers to.
 struct Question {
@@ -123,8 +123,8 @@ struct Question {
   // The setup is what is known of the Tempo that will read the object: its version, flags and
   // files.
   const Setup& setup = unknown_setup;
-  const Holder& holder = plain_object;
-  const Terms& terms = terms_of_api_server;
+  const Holder& holder = default_holder;
+  const Terms& terms = api_server_terms;
   // The webhook has fetched these other ConfigMaps from the cluster for this request.
   const Fetched& fetched = nothing_fetched;
 

@@ -26,7 +26,7 @@ struct Reach {
   std::size_t tenants = 0;
   std::size_t defaults = 0;  // the number of tempo.yaml files whose defaults it limits
   // This is set if all counts are 0, or if a retention for a misspelt tenant limits only defaults.
-  std::string why_nothing = {};
+  std::string no_match_reason = {};
   std::optional<PolicyException> exception = {};  // if the limit is one
 
   [[nodiscard]] bool is_empty() const { return services + config_maps + secrets + defaults == 0; }
@@ -46,13 +46,13 @@ struct PlannedFile {
 };
 
 // In policy order. Built-in rules are left out, and so is what is off or has expired.
-[[nodiscard]] std::vector<Reach> reach_of(const Policy& policy,
-                                          std::optional<std::chrono::sys_seconds> now,
-                                          const std::vector<ScannedObject>& objects,
-                                          const std::vector<PlannedFile>& files);
+[[nodiscard]] std::vector<Reach> compute_reach(const Policy& policy,
+                                               std::optional<std::chrono::sys_seconds> now,
+                                               const std::vector<ScannedObject>& objects,
+                                               const std::vector<PlannedFile>& files);
 
 // Returns a sentence for each of the user's rules that does not select the Service.
-[[nodiscard]] std::vector<std::string> own_rules_missing(const Policy& policy,
-                                                         const kube::AdmissionRequest& service);
+[[nodiscard]] std::vector<std::string> explain_unmatched_user_rules(
+    const Policy& policy, const kube::AdmissionRequest& service);
 
 }  // namespace tempo_admission::policy

@@ -21,8 +21,8 @@ inline constexpr std::string_view workload_group = "apps";
 inline constexpr std::string_view operator_group = "tempo.grafana.com";
 
 // These annotations of a pod template change with tempo.yaml, so that the pods roll.
-inline constexpr std::string_view chart_checksum = "checksum/config";
-inline constexpr std::string_view operator_checksum = "tempo.grafana.com/config.hash";
+inline constexpr std::string_view chart_checksum_annotation = "checksum/config";
+inline constexpr std::string_view operator_checksum_annotation = "tempo.grafana.com/config.hash";
 
 // Returns the command that shows users the faults of their stored objects. The webhook's answer
 // refers to this command, because the answer itself must not quote stored objects.
@@ -37,7 +37,7 @@ inline constexpr std::string_view instance_label = "app.kubernetes.io/instance";
 // - for a workload, the instance label, or else the workload's name;
 // - for a resource of tempo-operator, the resource's name.
 // Messages quote the result, so a malformed name gives "".
-[[nodiscard]] std::string_view release_of(const kube::AdmissionRequest& request);
+[[nodiscard]] std::string_view release_name_of(const kube::AdmissionRequest& request);
 
 struct RolloutKind {
   std::string_view group, version, kind, resource;
@@ -62,8 +62,8 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 
 // Returns the index and mode of the first rule that selects the request. No rule selects the
 // mutating phase, a deletion, a subresource, or a request that the policy exempts.
-[[nodiscard]] std::optional<RuleHit> rollout_rule_for(const Policy& policy,
-                                                      const Question& question);
+[[nodiscard]] std::optional<RuleHit> find_rollout_rule(const Policy& policy,
+                                                       const Question& question);
 
 // Turns the findings in `decision` into the answer for the API server. The caller must have marked
 // each finding as refusing or not. The result says whether the request is allowed, and has the
@@ -79,7 +79,7 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 
 // Returns whether the finding's rule has a ratchet, which means that the rule tolerates an error
 // that the stored object has too.
-[[nodiscard]] bool has_ratchet_for(const Policy& policy, const Finding& finding);
+[[nodiscard]] bool rule_has_ratchet(const Policy& policy, const Finding& finding);
 
 // Returns the policy's option `strictUpdates`. With that option, a write is judged by the state
 // that it leaves, even if the next write might repair that state. For example, pointing a working
@@ -99,6 +99,6 @@ struct Budget {
 [[nodiscard]] Budget budget_of(const Policy& policy);
 
 // Returns a copy of the policy whose budget has this number of steps.
-[[nodiscard]] Policy with_steps(const Policy& policy, std::uint64_t steps);
+[[nodiscard]] Policy with_step_budget(const Policy& policy, std::uint64_t steps);
 
 }  // namespace tempo_admission::policy

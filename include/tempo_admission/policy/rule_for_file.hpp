@@ -28,8 +28,9 @@ struct RuleToAdd {
 
 // Returns a rule that makes the demands of the built-in one on this file. Returns nullopt if the
 // policy would not check the file even with Tempo's label and the usual key.
-[[nodiscard]] std::optional<RuleToAdd> rule_for_file(const Model& model,
-                                                     const kube::AdmissionRequest& request,
-                                                     std::string_view key, TextFormat format);
+[[nodiscard]] std::optional<RuleToAdd> suggest_rule_for_file(const Model& model,
+                                                             const kube::AdmissionRequest& request,
+                                                             std::string_view key,
+                                                             TextFormat format);
 
 }  // namespace tempo_admission::policy

@@ -19,8 +19,8 @@ namespace tempo_admission::policy {
 // In this annotation, the webhook records the annotations that it has added to a Service.
 inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
 // Returns whether `record`, the value of that annotation, lists this key with this value.
-[[nodiscard]] bool is_recorded(std::string_view record, std::string_view key,
-                               std::string_view value);
+[[nodiscard]] bool is_annotation_recorded(std::string_view record, std::string_view key,
+                                          std::string_view value);
 
 [[nodiscard]] inline bool is_load_balancer(const kube::Object& service) {
   return service.json()["spec"]["type"].string_or_empty() == "LoadBalancer";
@@ -32,7 +32,7 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
 
 // Since 2.4.0, the chart `tempo` writes its value service.annotations to both of its Services, so
 // no value can turn off the scrape of only one. Source: its templates/service-headless.yaml.
-[[nodiscard]] bool shares_annotations_with_twin(const kube::Object& service);
+[[nodiscard]] bool shares_annotations_with_other_service(const kube::Object& service);
 inline constexpr const char* advice_for_shared_annotations =
     "once the built-in rules enforce, remove prometheus.io/scrape from the chart's value "
     "service.annotations";
@@ -42,7 +42,7 @@ inline constexpr const char* advice_for_shared_annotations =
 [[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
                                                             const Question& question);
 
-struct WhyUnselected {
+struct NotSelectedReason {
   std::string reason;
   std::string hint = {};  // It may be empty, or have a second line to paste.
 };
@@ -53,13 +53,13 @@ struct WhyUnselected {
 //
 // Returns nullopt if there is nothing to explain: the rules apply, the Service is not Tempo's, or
 // it is not meant to be annotated, like memcached's.
-[[nodiscard]] std::optional<WhyUnselected> why_no_rule_selects(const Policy& policy,
-                                                               const Question& question);
+[[nodiscard]] std::optional<NotSelectedReason> explain_why_no_rule_selects(
+    const Policy& policy, const Question& question);
 
 // A rule can read an annotation's value from a file, usually of a mounted Secret. With the option
 // `exact`, the rule refuses any other value, so a Service cannot be checked without that file.
 // Returns the names of all such files.
-[[nodiscard]] std::vector<std::string> files_of_exact_values(const Policy& policy);
+[[nodiscard]] std::vector<std::string> list_exact_value_files(const Policy& policy);
 
 // Returns whether the object belongs to Tempo: it has the label app.kubernetes.io/name: tempo, or
 // comes from a chart that the policy lists under `recognize`.
@@ -67,6 +67,7 @@ struct WhyUnselected {
 
 // Returns whether the rules are likely to tell Prometheus to scrape the Service of this workload.
 // The workload stands in for its Service, because charts give both the same name and labels.
-[[nodiscard]] bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload);
+[[nodiscard]] bool is_workload_service_scraped(const Policy& policy,
+                                               const kube::AdmissionRequest& workload);
 
 }  // namespace tempo_admission::policy

@@ -75,7 +75,7 @@ struct Setup {
   }
 
   // Returns the index of `element`, which must refer into `texts`.
-  [[nodiscard]] std::size_t number_of(const Text& element) const {
+  [[nodiscard]] std::size_t index_of_text(const Text& element) const {
     return static_cast<std::size_t>(&element - texts.data());
   }
 

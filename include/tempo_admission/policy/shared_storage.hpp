@@ -23,7 +23,7 @@ struct Store {
   // True if the address means the same server in every cluster. False for the name of a Service.
   bool is_global = false;
   // True if this Tempo runs a component that deletes old traces from the store.
-  bool is_deleted_from = false;
+  bool deletes_old_traces = false;
   // The retentions of all tenants, as text. Two Tempos with equal texts cannot harm each other.
   std::string retentions;
 };
@@ -31,21 +31,22 @@ struct Store {
 // Returns the store of one Tempo. `setup` has that Tempo's files and flags, and its `version` must
 // be set. Returns nullopt if the Tempo uses no object store, or if the address or some tenants are
 // unknown.
-[[nodiscard]] std::optional<Store> store_of(const Policy& policy, const Setup& setup,
-                                            std::string_view namespace_name);
+[[nodiscard]] std::optional<Store> find_trace_store(const Policy& policy, const Setup& setup,
+                                                    std::string_view namespace_name);
 
 // Compares two Tempos on one store. Returns a finding if the checked Tempo deletes traces that the
 // other Tempo wants to keep.
 //
 // The type Change serves only as a pair here: `pair.after` is the checked Tempo, and `pair.before`
 // is the other Tempo. Messages call the other Tempo `other_name`.
-[[nodiscard]] std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,
-                                                      std::string_view other_name);
+[[nodiscard]] std::optional<Diagnostic> check_shared_storage(const Policy& policy,
+                                                             const Change& pair,
+                                                             std::string_view other_name);
 
 // Makes the same comparison, but returns each loss in a form that a user can confirm as intended.
 // Call this if the checked Tempo is about to start deleting from the store. Returns nothing if the
 // policy turns off the check for lost traces.
-[[nodiscard]] std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
-                                                  std::string_view other_name);
+[[nodiscard]] std::vector<Loss> find_shared_storage_losses(const Policy& policy, const Change& pair,
+                                                           std::string_view other_name);
 
 }  // namespace tempo_admission::policy

@@ -28,7 +28,7 @@ struct StoredDeclaration {
 
   // The objects as the user wrote them, unvalidated and as far as they can be read. The caller
   // needs them to revoke access even while the declaration has errors.
-  tempo::DeclaredObjects written = {};
+  tempo::DeclaredObjects raw_objects = {};
   // This is true if the declaration is valid in itself, and only the policy forbids it.
   bool is_only_forbidden = false;
 };

@@ -31,7 +31,7 @@ using BoundsByField = std::map<std::string, NumericBounds, std::less<>>;
 
 // Returns the bounds of each of the tenants, whose overrides are in the ConfigMap `holder`. The
 // namespace is empty if it is not known.
-[[nodiscard]] std::map<std::string, BoundsByField> bounds_of_tenants(
+[[nodiscard]] std::map<std::string, BoundsByField> compute_tenant_bounds(
     const Policy& policy, const std::vector<std::string>& tenants,
     const kube::PlannedObject& holder, std::string_view namespace_name,
     std::chrono::sys_seconds now);

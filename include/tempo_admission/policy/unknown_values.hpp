@@ -14,7 +14,8 @@ namespace tempo_admission::policy {
 // Finds the first gap that may set this field of tempo.yaml, and returns why that part of the input
 // could not be read. Returns "" if no gap can set the field. The field must be about retention,
 // storage or multitenancy.
-[[nodiscard]] std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field);
+[[nodiscard]] std::string_view explain_why_field_is_uncertain(std::span<const Gap> gaps,
+                                                              std::string_view field);
 
 // Some files cannot be evaluated at all, such as the templates of a user's own Helm chart. Returns
 // whether a line of such a file mentions retention, storage or multitenancy. An edit of that line
@@ -30,10 +31,10 @@ class UnknownValue {
 
   // Returns whether the value sets this limit of Tempo, such as "ingestion.rate_limit_bytes". Only
   // the last keys of the two paths are compared.
-  [[nodiscard]] bool sets(std::string_view limit) const;
+  [[nodiscard]] bool sets_limit(std::string_view limit) const;
   // Returns true if the path names a single limit, or clearly has nothing to do with limits, like
   // "gateway.port". Returns false for a path like "overrides", which may hide any limit.
-  [[nodiscard]] bool is_understood() const;
+  [[nodiscard]] bool has_known_effect() const;
   // Returns whether the value belongs to this tenant, as "overrides.shop.ingestion" belongs to the
   // tenant shop.
   [[nodiscard]] bool is_in_overrides_of(std::string_view tenant) const;

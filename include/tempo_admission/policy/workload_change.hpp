@@ -29,12 +29,13 @@ struct WorkloadChange {
 // mounted file, because the requesting user may have no right to read it. `work` has the request's
 // budget of work; if the budget does not suffice, a single finding says that the files are too
 // large.
-[[nodiscard]] std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
-                                                   const WorkloadChange& change, SharedWork work);
+[[nodiscard]] std::vector<Loss> find_workload_losses(const Policy& policy, const Question& question,
+                                                     const WorkloadChange& change, SharedWork work);
 
 // Returns only the finding that the files are too large to compare. This is for a caller that
 // already knows so.
-[[nodiscard]] std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question);
+[[nodiscard]] std::vector<Loss> make_too_large_losses(const Policy& policy,
+                                                      const Question& question);
 
 // Old traces are deleted by one of two modules of Tempo: the compactor or the backend worker. Each
 // module reads its own retention from tempo.yaml. If the file sets only the retention of the module

@@ -20,8 +20,8 @@ struct Settings {
   std::string namespace_name;  // of the ConfigMap and of the password file
   std::string config_map;
   std::string password_secret = "tempo-gateway-htpasswd";
-  bool only_revokes = false;  // treat the declaration like one with an error
-  bool is_rollback = false;   // what the policy holds back is a tolerable problem
+  bool is_revoke_only = false;  // treat the declaration like one with an error
+  bool is_rollback = false;     // what the policy holds back is a tolerable problem
 };
 
 // A ConfigMap that is not stored. No webhook has judged it, so only plan() takes one.
@@ -42,9 +42,10 @@ struct Dependencies {
   // Gets each action after its request, with the declaration's hash; `problem` is null on success.
   std::function<void(const Action&, const std::string& hash, const Problem* problem)> audit;
   // Learns why nothing can be read before the run tries again.
-  std::function<void(const Problem&)> waiting;
+  std::function<void(const Problem&)> on_read_retry;
   // Gets each action that takes access away before its request, in case the run is killed.
-  std::function<void(const Action&, const std::string& hash)> announce = [](auto&&...) {};
+  std::function<void(const Action&, const std::string& hash)> announce_revocation = [](auto&&...) {
+  };
 };
 
 }  // namespace tempo_admission::provision

@@ -37,7 +37,7 @@ struct Problem {
 };
 
 // A token that needs a later expiration. That is not a problem of the run, which would fail it.
-struct DueToken {
+struct ExpiringToken {
   std::string name;
   std::set<std::string> tenants;
   std::string expiration;  // RFC 3339
@@ -50,8 +50,8 @@ struct Outcome {
   std::vector<Action> actions = {};            // that are still to do
   std::vector<Resource> undeclared = {};       // active in the admin API, and left alone
   std::vector<Problem> problems = {};          // none after apply(): all reads back as declared
-  std::vector<DueToken> expiring = {};
-  std::vector<DueToken> expired = {};
+  std::vector<ExpiringToken> expiring = {};
+  std::vector<ExpiringToken> expired = {};
   // The tokens that got a new password because the password file had lost the one in their Secret.
   std::vector<std::string> replaced_passwords = {};
   bool has_undeclared_own_token = false;  // one in `undeclared` was issued for this declaration

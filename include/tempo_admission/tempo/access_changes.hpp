@@ -28,9 +28,9 @@ struct AccessChange {
 
 // Returns a line for each token that `after` no longer declares, and that keeps working with the
 // admin API. The chart's templates/_token_changes.tpl must agree with this function.
-[[nodiscard]] std::vector<std::string> unrevoked_removals(const DeclaredObjects& before,
-                                                          const DeclaredObjects& after,
-                                                          std::chrono::sys_seconds now);
+[[nodiscard]] std::vector<std::string> describe_unrevoked_tokens(const DeclaredObjects& before,
+                                                                 const DeclaredObjects& after,
+                                                                 std::chrono::sys_seconds now);
 
 struct ClientRestart {
   std::string token;
@@ -39,8 +39,7 @@ struct ClientRestart {
 
 // Returns the tokens whose former login at the gateway will not do all that the token may do. The
 // chart's templates/_logins.tpl must agree with this function.
-[[nodiscard]] std::vector<ClientRestart> client_restarts(const DeclaredObjects& before,
-                                                         const DeclaredObjects& after,
-                                                         std::chrono::sys_seconds now);
+[[nodiscard]] std::vector<ClientRestart> find_required_client_restarts(
+    const DeclaredObjects& before, const DeclaredObjects& after, std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::tempo

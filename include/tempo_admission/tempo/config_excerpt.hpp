@@ -25,7 +25,7 @@ class ConfigExcerpt {
   }
 
   // The result borrows the excerpt and the containers.
-  [[nodiscard]] EffectiveConfig with(std::span<const TempoContainer> containers) const {
+  [[nodiscard]] EffectiveConfig effective_config(std::span<const TempoContainer> containers) const {
     return EffectiveConfig({.layers = {{.fields = fields_}}, .containers = containers});
   }
 

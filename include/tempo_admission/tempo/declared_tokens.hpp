@@ -23,16 +23,16 @@ enum class Expiry : std::uint8_t { distant, soon, passed };
 [[nodiscard]] Expiry expiry_at(std::chrono::sys_seconds now, std::string_view expiration);
 
 // Returns "token 'ci'".
-[[nodiscard]] std::string token_in_words(std::string_view name);
+[[nodiscard]] std::string describe_token(std::string_view name);
 
 // Returns " (tenants 'a', 'b')" for the end of a message, or "" without tenants. Names beyond about
 // 200 bytes are only counted.
-[[nodiscard]] std::string tenants_remark(const std::set<std::string>& tenants);
+[[nodiscard]] std::string format_tenants_suffix(const std::set<std::string>& tenants);
 
 // Returns whether the finding's message names a token and its tenants, and so needs no position.
 [[nodiscard]] bool names_its_token(const Diagnostic& finding);
 
 // Takes two such findings that differ only in their token, and makes the first speak for both.
-void name_token_too(Diagnostic& finding, const Diagnostic& twin);
+void merge_token_into_message(Diagnostic& finding, const Diagnostic& twin);
 
 }  // namespace tempo_admission::tempo

@@ -31,8 +31,8 @@ struct ConfigLayer {
   const Text* text = nullptr;  // null: the user has written all of it, and it is whole
 };
 
-[[nodiscard]] inline ConfigLayer layer_of(const ConfigContents& contents,
-                                          const Text* text = nullptr) {
+[[nodiscard]] inline ConfigLayer make_config_layer(const ConfigContents& contents,
+                                                   const Text* text = nullptr) {
   return {contents.fields, contents.zeroed, contents.placeholders, text};
 }
 
@@ -45,7 +45,7 @@ struct ConfigSources {
   const OverridesJudgement* overrides = nullptr;    // null: that file is not at hand
   // Its name, if only the path in tempo.yaml can say whether Tempo reads it; else empty.
   std::string_view overrides_name = {};
-  std::string_view why_no_layers = "tempo.yaml is not known";
+  std::string_view missing_config_reason = "tempo.yaml is not known";
   // Why something that was not read may set a field which the user has not written; empty if
   // nothing can.
   std::function<std::string_view(std::string_view field)> doubt_about = {};
@@ -64,14 +64,14 @@ class EffectiveConfig {
   // A field of tempo.yaml. Of the containers that use the field, the first with its flag decides.
   [[nodiscard]] Setting value(std::string_view field) const;
   // The field's flag in each container that has it, and uses the field.
-  [[nodiscard]] std::vector<Setting> flags_for(std::string_view field) const;
+  [[nodiscard]] std::vector<Setting> flag_settings_for(std::string_view field) const;
   // A limit ("ingestion.rate_limit_bytes") of a tenant with this block, or with none. For how long
   // traces stay, ask retentions().
   [[nodiscard]] Setting limit(const Tenant* block, std::string_view field) const;
   // Whether a block that omits this limit gets the value of overrides.defaults.
   [[nodiscard]] bool inherits_default(std::string_view field) const;
   // Whether this limit is the same for all tenants, whatever their blocks say.
-  [[nodiscard]] static bool ignores_blocks(std::string_view field);
+  [[nodiscard]] static bool ignores_tenant_overrides(std::string_view field);
   // Whether Tempo's API for overrides can replace this limit.
   [[nodiscard]] static bool is_user_configurable(std::string_view limit);
   [[nodiscard]] Retentions retentions() const;
@@ -88,28 +88,29 @@ class EffectiveConfig {
  private:
   // The containers, or one without flags if none is known.
   [[nodiscard]] std::span<const TempoContainer> processes() const;
-  [[nodiscard]] Modules modules_in(const TempoContainer& process) const;
-  [[nodiscard]] Setting value_in(const TempoContainer& process, std::string_view field) const;
+  [[nodiscard]] Modules modules_of_process(const TempoContainer& process) const;
+  [[nodiscard]] Setting value_in_process(const TempoContainer& process,
+                                         std::string_view field) const;
   [[nodiscard]] std::string_view doubt_about(std::string_view field) const;
 
   // Each of these three is nullopt if its source does not set the field.
-  [[nodiscard]] std::optional<Setting> from_flag(const TempoContainer& process,
-                                                 std::string_view field) const;
-  [[nodiscard]] std::optional<Setting> from_file(std::string_view field) const;
-  [[nodiscard]] std::optional<Setting> from_block(const Tenant& block,
-                                                  std::string_view field) const;
+  [[nodiscard]] std::optional<Setting> setting_from_flag(const TempoContainer& process,
+                                                         std::string_view field) const;
+  [[nodiscard]] std::optional<Setting> setting_from_file(std::string_view field) const;
+  [[nodiscard]] std::optional<Setting> setting_from_tenant(const Tenant& block,
+                                                           std::string_view field) const;
   // What `written` becomes in a file by the pod's literal variables; nullopt unless all processes
   // that use the field get the same value.
-  [[nodiscard]] std::optional<Setting> from_literals(const std::string* written,
-                                                     std::string_view field,
-                                                     Position position) const;
-  [[nodiscard]] Setting from_file_or_default(std::string_view field) const;
+  [[nodiscard]] std::optional<Setting> setting_from_literal_variables(const std::string* written,
+                                                                      std::string_view field,
+                                                                      Position position) const;
+  [[nodiscard]] Setting setting_from_file_or_default(std::string_view field) const;
 
-  [[nodiscard]] Setting value_for_limit(const std::string& field) const;
-  [[nodiscard]] bool deletes_by_workers() const;
-  void add_retention_of_process(Retentions& all) const;
-  void add_blocks(Retentions& all) const;
-  [[nodiscard]] std::string_view why_more_blocks(const Setting& path) const;
+  [[nodiscard]] Setting config_value_as_limit(const std::string& field) const;
+  [[nodiscard]] bool workers_apply_retention() const;
+  void add_process_retention(Retentions& all) const;
+  void add_tenant_retentions(Retentions& all) const;
+  [[nodiscard]] std::string_view explain_unknown_tenants(const Setting& path) const;
 
   ConfigSources sources_;
 };

@@ -21,7 +21,7 @@ inline constexpr std::string_view http_port_flag = "server.http-listen-port";
 
 // The scalar at a path of tempo.yaml, as it is written. It is empty for a null or a block, and
 // nullopt if the file does not have the key.
-using WrittenText = std::function<std::optional<std::string>(std::string_view path)>;
+using RawScalarLookup = std::function<std::optional<std::string>(std::string_view path)>;
 
 // A port is nullopt if nothing listens, or if a flag or a variable decides it.
 struct ClientPorts {
@@ -31,10 +31,10 @@ struct ClientPorts {
 };
 
 // Returns nullopt unless the text is a number from 0 to 65535.
-[[nodiscard]] std::optional<std::int64_t> port_in(std::string_view text);
+[[nodiscard]] std::optional<std::int64_t> parse_port_number(std::string_view text);
 
 // Without a version, the default of the HTTP port is not known.
-[[nodiscard]] ClientPorts client_ports(const WrittenText& written,
+[[nodiscard]] ClientPorts client_ports(const RawScalarLookup& written,
                                        std::span<const TempoContainer> containers,
                                        std::optional<Version> version);
 

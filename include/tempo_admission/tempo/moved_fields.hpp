@@ -13,7 +13,7 @@ namespace tempo_admission::tempo {
 [[nodiscard]] VersionSet versions_with(std::string_view path);
 
 // Returns whether the version has this field, and takes a value of this kind for it.
-[[nodiscard]] bool field_takes(std::string_view path, yaml::NodeKind kind, Version version);
+[[nodiscard]] bool field_accepts_kind(std::string_view path, yaml::NodeKind kind, Version version);
 
 // The fields that took the place of this one when Tempo removed it; empty if none did.
 [[nodiscard]] std::vector<std::string> later_places_of(std::string_view path);

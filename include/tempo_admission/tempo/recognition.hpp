@@ -8,7 +8,7 @@
 
 namespace tempo_admission::tempo {
 
-inline constexpr std::size_t recognized_bytes = 64U << 10;
+inline constexpr std::size_t max_recognition_bytes = 64U << 10;
 
 struct Recognition {
   enum class Kind : std::uint8_t { other, config, overrides };
@@ -23,7 +23,7 @@ struct Recognition {
 };
 
 // Reads the first document without parsing it, so a file with a syntax error is recognized too.
-// Takes linear time, and looks at no more than `recognized_bytes` of UTF-8 besides lines of
+// Takes linear time, and looks at no more than `max_recognition_bytes` of UTF-8 besides lines of
 // comments.
 // `overrides.defaults` alone has the form of both kinds, and is taken for the `expected` one.
 [[nodiscard]] Recognition recognize(std::string_view text,

@@ -32,10 +32,10 @@ struct Text {
   std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
   bool is_written = false;  // the user has written all of it, wherever that is
   // The Tempo that is installed by the release of the chart which writes this text.
-  std::optional<Version> made_for = {};
+  std::optional<Version> chart_tempo_version = {};
 
   // Where the user has written what stands at this position; unknown if the user has not.
-  [[nodiscard]] Position in_users_file(Position position) const {
+  [[nodiscard]] Position position_in_users_file(Position position) const {
     if (!origin || !position.known()) return {};
     return origin->in_file(position).value_or(Position());
   }

@@ -10,8 +10,8 @@ namespace tempo_admission::tempo {
 // answer matters: each one may cost the caller another reading of the file.
 struct VersionNotes {
   VersionSet same_findings = VersionSet::all();
-  VersionSet same_verdict = VersionSet::all();   // they load the file exactly if this one does
-  VersionSet having_fields = VersionSet::all();  // the others refuse a field of the file
+  VersionSet same_verdict = VersionSet::all();        // they load the file exactly if this one does
+  VersionSet knowing_all_fields = VersionSet::all();  // the others refuse a field of the file
   bool has_disputed_stop = false;  // something stops this version, and would not stop another
 
   // The answer decides on a finding.
@@ -32,7 +32,7 @@ struct VersionNotes {
   // The file has a field that only these versions know.
   void note_field(Version version, VersionSet having) {
     if (having == VersionSet::all()) return;
-    having_fields = having_fields & having;
+    knowing_all_fields = knowing_all_fields & having;
     stops(version, ~having);
   }
 };

@@ -62,7 +62,7 @@ Result<BaseTree> BaseTree::open(CheckCommand& command) {
   return tree;
 }
 
-BaseTree BaseTree::for_first_path(CheckCommand& command) {
+BaseTree BaseTree::open_for_first_path(CheckCommand& command) {
   BaseTree tree(command);
   tree.in_base_.files = {"."};
   tree.today_ = tree.here_ / command.files.front();
@@ -96,14 +96,14 @@ std::string BaseTree::name_of(const std::string& file, Side side) const {
 
 bool BaseTree::has(const std::string& name, Side side) const {
   std::error_code ignored;
-  return fs::exists(top_of(side) / name, ignored);
+  return fs::exists(root_directory(side) / name, ignored);
 }
 
 void BaseTree::attach(check::State& state, Side side) const {
   state.name_of = [this, side](const std::string& file) { return name_of(file, side); };
   state.has_directory = [this, side](const std::string& name) { return has(name, side); };
   state.read = [this, side](const std::string& name) -> std::optional<std::string> {
-    auto text = read_input(top_of(side) / name);
+    auto text = read_input(root_directory(side) / name);
     if (!text) return std::nullopt;
     return *std::move(text);
   };

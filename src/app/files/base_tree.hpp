@@ -17,7 +17,7 @@ class BaseTree {
   // as a part of today's files.
   [[nodiscard]] static Result<BaseTree> open(CheckCommand& command);
   // The same for a base that stands for the command's first path, whatever that is.
-  [[nodiscard]] static BaseTree for_first_path(CheckCommand& command);
+  [[nodiscard]] static BaseTree open_for_first_path(CheckCommand& command);
 
   // Calls `visit` with the command as it is meant in the base, and with the base as the working
   // directory. No other thread may run.
@@ -36,7 +36,7 @@ class BaseTree {
  private:
   explicit BaseTree(const CheckCommand& command);
 
-  [[nodiscard]] const std::filesystem::path& top_of(Side side) const {
+  [[nodiscard]] const std::filesystem::path& root_directory(Side side) const {
     return side == Side::base ? base_ : today_;
   }
   void exclude_base(CheckCommand& command) const;

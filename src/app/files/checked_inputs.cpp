@@ -31,7 +31,7 @@ check::CheckRun check_group(const CheckCommand& command, const policy::Policy& p
                             const Inputs& inputs, const check::Group& group, GitIgnore& git) {
   std::vector<std::string> unread;
   auto texts = read(group.files, inputs, unread);
-  const auto options = check::options_for(group, command.options);
+  const auto options = check::options_for_group(group, command.options);
   check::CheckRun run;
   if (command.plans_upgrade)
     run = check::plan_upgrade(policy, options, texts);
@@ -56,7 +56,7 @@ std::size_t count_clients(const Inputs& inputs, std::span<const discovery::Link>
 }  // namespace
 
 CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& policy,
-                          const Inputs& inputs, const TakeRun& take, StateReader* state) {
+                          const Inputs& inputs, const RunConsumer& take, StateReader* state) {
   CheckCommand asked = command;
   const check::Plan& plan = inputs.plan;
   // A Tempo and its declaration, or two Tempos on one bucket, may be in different groups.
@@ -65,7 +65,7 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
     if (one.provisioning.is_used() && !command.plans_upgrade) parts.push_back({one});
   const bool joins_groups =
       !parts.empty() || (plan.installations.size() > 1 && !command.plans_upgrade);
-  asked.options.wants_parts = state != nullptr || joins_groups;
+  asked.options.include_installation_parts = state != nullptr || joins_groups;
   GitIgnore git;
   check::ServicesByRelease of_releases;
   auto group = plan.groups.begin();
@@ -78,7 +78,7 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
         of_releases.merge(run.exposed_services);
         if (joins_groups) parts.insert(parts.end(), run.parts.begin(), run.parts.end());
         if (state != nullptr) state->add(run, *group);
-        if (group->is_rendered) check::trace(plan, reader_of(inputs), run);
+        if (group->is_rendered) check::map_findings_to_sources(plan, reader_of(inputs), run);
         take(std::move(run), *group++);
       });
   const auto links = check::links_in({.installations = plan.installations,
@@ -93,7 +93,7 @@ check::CheckReport in_users_files(check::CheckReport report, const Inputs& input
   if (inputs.plan.rendered.empty()) return report;
   check::CheckRun run;
   run.report = std::move(report);
-  check::trace(inputs.plan, reader_of(inputs), run);
+  check::map_findings_to_sources(inputs.plan, reader_of(inputs), run);
   return std::move(run.report);
 }
 

@@ -18,12 +18,12 @@ struct CheckedLinks {
   std::size_t client_files = 0;  // that the search took for skipped, and that lead to a Tempo
 };
 
-using TakeRun = std::function<void(check::CheckRun, const check::Group&)>;
+using RunConsumer = std::function<void(check::CheckRun, const check::Group&)>;
 
 // Calls `take` for each group, in their order and on this thread. If there is a `state`, it gets
 // the installations from the same pass.
 [[nodiscard]] CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& policy,
-                                        const Inputs& inputs, const TakeRun& take,
+                                        const Inputs& inputs, const RunConsumer& take,
                                         StateReader* state = nullptr);
 
 // Moves findings in what --render has made to the files that it was made of.

@@ -72,7 +72,7 @@ std::optional<fs::path> file_for(const fs::path& path, const fs::path& overlay,
   if (real_path(path) != straight) return std::nullopt;
   std::error_code ignored;
   const auto is_usable = [&](const fs::path& file) {
-    return is_file_of_repository(file, root) && !fs::is_symlink(file, ignored);
+    return is_file_in_repository(file, root) && !fs::is_symlink(file, ignored);
   };
   if (is_usable(path)) return path;
   for (const std::string_view name : discovery::kustomization_names)
@@ -157,7 +157,7 @@ class Bases {
   }
 
   [[nodiscard]] Paths behind(const fs::path& path, const fs::path& overlay) const {
-    const auto git = git_root_of(real_path(overlay));
+    const auto git = find_git_root(real_path(overlay));
     const fs::path root = git.value_or(real_path("."));
     if (!git && !is_within(real_path(path), root)) {
       const bool leads_up = !is_within(absolute_path(path), absolute_path(overlay));

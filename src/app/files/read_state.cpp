@@ -24,7 +24,7 @@ check::CheckRun resolve_group(const policy::Policy& policy, const check::CheckOp
                               const Inputs& inputs, const check::Group& group) {
   std::vector<std::string> unread;
   auto texts = read(group.files, inputs, unread);
-  auto run = check::resolve_all(policy, check::options_for(group, options), std::move(texts));
+  auto run = check::resolve_all(policy, check::options_for_group(group, options), std::move(texts));
   run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
   return run;
 }

@@ -156,9 +156,9 @@ class RenderJob {
       const auto program = find_program(words[0]);
       if (program.empty()) continue;
       words.insert(words.end(), run.arguments.begin(), run.arguments.end());
-      ChildProcess child(words,
-                         Detached{program, run.directory ? fs::path(".") / *run.directory : stage(),
-                                  environment_for(run.renderer), run.input});
+      ChildProcess child(
+          words, DetachedOptions{program, run.directory ? fs::path(".") / *run.directory : stage(),
+                                 environment_for(run.renderer), run.input});
       output = child.read(std::chrono::ceil<std::chrono::milliseconds>(deadline_ - Clock::now()));
       errors_ += child.errors();
       // docker-compose may be version 1, which lacks a flag. Any other failure would be repeated.

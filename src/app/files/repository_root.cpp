@@ -13,7 +13,7 @@ bool is_within(const fs::path& path, const fs::path& directory) {
   return std::ranges::mismatch(directory, path).in1 == directory.end();
 }
 
-std::optional<fs::path> git_root_of(fs::path directory) {
+std::optional<fs::path> find_git_root(fs::path directory) {
   std::error_code ignored;
   for (; !fs::exists(fs::symlink_status(directory / ".git", ignored));
        directory = directory.parent_path())
@@ -21,7 +21,7 @@ std::optional<fs::path> git_root_of(fs::path directory) {
   return directory;
 }
 
-bool is_file_of_repository(const fs::path& file, const fs::path& root) {
+bool is_file_in_repository(const fs::path& file, const fs::path& root) {
   std::error_code error;
   const fs::path real = fs::canonical(file, error);
   return !error && is_within(real, root) && fs::is_regular_file(real, error) &&

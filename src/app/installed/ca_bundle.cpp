@@ -16,7 +16,7 @@ namespace {
 
 // Without a bundle, the API server trusts its system's CAs. Those can vouch for a URL, but issue
 // no certificate for the name of a Service.
-std::string fault_of_bundle(kube::JsonValue client_config, std::chrono::sys_seconds now) {
+std::string describe_bundle_problem(kube::JsonValue client_config, std::chrono::sys_seconds now) {
   const std::string_view bundle = client_config["caBundle"].string_or_empty();
   if (bundle.empty()) return client_config["url"].string() ? "" : "is empty";
   const auto end = server::end_of_bundle(decode_base64(bundle).value_or(""));
@@ -26,10 +26,12 @@ std::string fault_of_bundle(kube::JsonValue client_config, std::chrono::sys_seco
 
 }  // namespace
 
-std::string fault_of_ca_bundles(const kube::Object& configuration, std::chrono::sys_seconds now) {
+std::string find_ca_bundle_problem(const kube::Object& configuration,
+                                   std::chrono::sys_seconds now) {
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
     if (webhook["rules"].size_hint() == 0) continue;  // The chart has retired it.
-    if (const std::string fault = fault_of_bundle(webhook["clientConfig"], now); !fault.empty())
+    if (const std::string fault = describe_bundle_problem(webhook["clientConfig"], now);
+        !fault.empty())
       return "the caBundle of the webhook " + in_quotes(webhook["name"].string_or_empty()) + ' ' +
              fault;
   }

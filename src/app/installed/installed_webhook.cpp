@@ -126,15 +126,17 @@ class ServingContainer {
   }
 
   // The ConfigMap and the key; empty unless a whole ConfigMap is mounted as the file's directory.
-  [[nodiscard]] std::pair<std::string, std::string> source_of(const std::string& path) const {
+  [[nodiscard]] std::pair<std::string, std::string> find_config_map_source(
+      const std::string& path) const {
     const auto slash = path.rfind('/');
-    const kube::JsonValue source = volume_at(path.substr(0, slash))["configMap"];
+    const kube::JsonValue source = volume_mounted_at(path.substr(0, slash))["configMap"];
     if (source["items"].size_hint() > 0) return {};
     return {std::string(source["name"].string_or_empty()), path.substr(slash + 1)};
   }
 
   [[nodiscard]] std::string path_of_values_secret() const {
-    const kube::JsonValue volume = volume_at(setting("--values-dir", "TEMPO_ADMISSION_VALUES_DIR"));
+    const kube::JsonValue volume =
+        volume_mounted_at(setting("--values-dir", "TEMPO_ADMISSION_VALUES_DIR"));
     const std::string_view name = volume["secret"]["secretName"].string_or_empty();
     if (name.empty()) return {};
     return collection_path({"", "Secret", "secrets"}, std::string(namespace_name_)) + '/' +
@@ -142,7 +144,7 @@ class ServingContainer {
   }
 
  private:
-  [[nodiscard]] kube::JsonValue volume_at(std::string_view directory) const {
+  [[nodiscard]] kube::JsonValue volume_mounted_at(std::string_view directory) const {
     for (const auto& [i, mount] : container_["volumeMounts"])
       for (const auto& [j, volume] : pod_["volumes"])
         if (mount["mountPath"].string() == directory &&
@@ -156,7 +158,7 @@ class ServingContainer {
   kube::JsonValue container_;
 };
 
-PolicyChoice choice_of_webhook(const ServingContainer& container, PolicyChoice choice) {
+PolicyChoice read_webhook_policy_flags(const ServingContainer& container, PolicyChoice choice) {
   const std::string source = container.setting("--policy", "TEMPO_ADMISSION_POLICY");
   choice.source = source.empty() ? PolicyChoice().source : source;
   choice.own_namespace = container.setting("--own-namespace", "TEMPO_ADMISSION_OWN_NAMESPACE");
@@ -168,7 +170,7 @@ PolicyChoice choice_of_webhook(const ServingContainer& container, PolicyChoice c
   return choice;
 }
 
-policy::Mode mode_of_webhook(const ServingContainer& container, const ReadyPolicy& ready) {
+policy::Mode read_webhook_mode(const ServingContainer& container, const ReadyPolicy& ready) {
   using enum policy::Mode;
   for (const policy::Mode mode : {off, audit, warn, enforce})
     if (container.setting("--mode", "TEMPO_ADMISSION_MODE") == to_string(mode)) return mode;
@@ -238,7 +240,7 @@ class WebhookFinder {
     if (!last || !last->is_success()) {
       const bool is_forbidden = last && last->status == 403;
       return failure(
-          list_failure(kind, last, deadline_) +
+          describe_list_failure(kind, last, deadline_) +
           (is_forbidden
                ? "; with rights in only some namespaces, scan them with -n and a policy file"
                : ""));
@@ -265,7 +267,7 @@ class WebhookFinder {
   }
 
   // A webhook that is called by URL has no Service, and Helm then says where it is.
-  Result<kube::Object> deployment_behind(const kube::Object& configuration) {
+  Result<kube::Object> find_webhook_deployment(const kube::Object& configuration) {
     const auto& [first, webhook] = *configuration.json()["webhooks"].begin();
     const kube::JsonValue called = webhook["clientConfig"]["service"];
     const std::string_view name = called["name"].string().value_or(configuration.name());
@@ -290,7 +292,7 @@ class WebhookFinder {
 
   Result<PolicyText> policy_text(const kube::Object& deployment, const std::string& source) {
     if (source.starts_with(preset_prefix)) return read_policy_text(source);
-    const auto place = ServingContainer(deployment).source_of(source);
+    const auto place = ServingContainer(deployment).find_config_map_source(source);
     const std::string space(deployment.namespace_name());
     const auto holder = find({"", "ConfigMap", "configmaps"}, space,
                              [&](const kube::Object& one) { return one.name() == place.first; });
@@ -308,13 +310,14 @@ class WebhookFinder {
   std::deque<kube::JsonReader> readers_;
 };
 
-Result<ReadyPolicy> compiled_with_secret(client::ApiServer& api, const InstalledPolicy& installed,
-                                         client::Deadline deadline) {
+Result<ReadyPolicy> compile_with_secret_values(client::ApiServer& api,
+                                               const InstalledPolicy& installed,
+                                               client::Deadline deadline) {
   if (installed.values_secret.empty()) return failure("the webhook takes them from no Secret");
   const auto answer = api.send({.target = installed.values_secret}, deadline);
   if (!answer || !answer->is_success())
     return failure("cannot read the webhook's Secret: " +
-                   (answer ? client::refusal_text(*answer) : answer.error().message));
+                   (answer ? client::describe_error_response(*answer) : answer.error().message));
   PolicyChoice choice = installed.choice;
   choice.values = ValueFiles::read;
   kube::JsonReader reader;
@@ -335,11 +338,11 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
   const auto registration = finder.registration(name);
   if (!registration) return tl::unexpected(registration.error());
   if (!registration->present()) return std::nullopt;
-  const auto deployment = finder.deployment_behind(*registration);
+  const auto deployment = finder.find_webhook_deployment(*registration);
   if (!deployment) return tl::unexpected(deployment.error());
 
   const ServingContainer container(*deployment);
-  PolicyChoice choice = choice_of_webhook(container, given);
+  PolicyChoice choice = read_webhook_policy_flags(container, given);
   const auto text = finder.policy_text(*deployment, choice.source);
   if (!text) return tl::unexpected(text.error());
   auto ready = compile_policy(*text, choice);
@@ -347,7 +350,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
 
   check::InstalledWebhook webhook{.namespaces = common_selector(*registration, "namespaceSelector"),
                                   .objects = common_selector(*registration, "objectSelector"),
-                                  .mode = mode_of_webhook(container, *ready)};
+                                  .mode = read_webhook_mode(container, *ready)};
   webhook.checks_workloads =
       container.has_switch("--read-configmaps", "TEMPO_ADMISSION_READ_CONFIGMAPS") &&
       called_webhooks(*registration).names.contains("workloads.tempo-admission.io");
@@ -368,7 +371,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
 }
 
 // A file of such a name wins.
-std::optional<std::string> registration_named_by(const std::string& source) {
+std::optional<std::string> parse_registration_name(const std::string& source) {
   constexpr std::string_view prefix = "installed:";
   std::error_code ignored;
   if (!(source + ':').starts_with(prefix) || std::filesystem::is_regular_file(source, ignored))
@@ -393,9 +396,9 @@ Result<InstalledPolicy> require_installed_policy(client::ApiServer& api, std::st
 
 void fetch_exact_values(client::ApiServer& api, InstalledPolicy& installed,
                         client::Deadline deadline) {
-  const std::vector<std::string> files = policy::files_of_exact_values(installed.ready.policy);
+  const std::vector<std::string> files = policy::list_exact_value_files(installed.ready.policy);
   if (files.empty() || installed.choice.values == ValueFiles::read) return;
-  if (auto ready = compiled_with_secret(api, installed, deadline))
+  if (auto ready = compile_with_secret_values(api, installed, deadline))
     installed.ready = *std::move(ready);
   else
     installed.ready.warnings.push_back("Services are not compared with the exact values in " +

@@ -68,7 +68,7 @@ struct InstalledPolicy {
     client::Deadline deadline);
 
 // The NAME of "installed:NAME", and "" for "installed"; nullopt for any other value of --policy.
-[[nodiscard]] std::optional<std::string> registration_named_by(const std::string& source);
+[[nodiscard]] std::optional<std::string> parse_registration_name(const std::string& source);
 
 // As find_installed_policy(), but it is an error that none is registered.
 [[nodiscard]] Result<InstalledPolicy> require_installed_policy(client::ApiServer& api,

@@ -37,11 +37,12 @@ struct ListedConfiguration {
   bool exists = false;
   std::vector<policy::Webhook> webhooks;
   std::set<std::string> names;  // of all its webhooks that have rules
-  std::string ca_fault;
+  std::string ca_bundle_problem;
 };
 
-ListedConfiguration registered_as(std::string_view resource, client::ApiServer& api,
-                                  const InstalledPolicy& installed, client::Deadline deadline) {
+ListedConfiguration fetch_webhook_configuration(std::string_view resource, client::ApiServer& api,
+                                                const InstalledPolicy& installed,
+                                                client::Deadline deadline) {
   ListedConfiguration found;
   kube::JsonReader reader;
   const auto visit = [&](std::string_view json) -> Result<void> {
@@ -51,7 +52,7 @@ ListedConfiguration registered_as(std::string_view resource, client::ApiServer& 
     found.webhooks = webhooks_of(one.json());
     for (const auto& [index, webhook] : one.json()["webhooks"])
       if (webhook["rules"].size_hint() > 0) found.names.emplace(webhook["name"].string_or_empty());
-    found.ca_fault = fault_of_ca_bundles(one, now_in_seconds());
+    found.ca_bundle_problem = find_ca_bundle_problem(one, now_in_seconds());
     return {};
   };
   const auto last = api.list(collection_path({"admissionregistration.k8s.io", {}, resource}, {}),
@@ -65,9 +66,9 @@ ListedConfiguration registered_as(std::string_view resource, client::ApiServer& 
 }
 
 // Compares as if no namespaceSelector had the requirements that `is_excused` takes.
-std::vector<std::string> lines_of_unsent(const policy::Policy& policy,
-                                         policy::RegisteredWebhooks registered,
-                                         const auto& is_excused) {
+std::vector<std::string> describe_unsent_rules(const policy::Policy& policy,
+                                               policy::RegisteredWebhooks registered,
+                                               const auto& is_excused) {
   for (auto* webhooks : {&registered.mutating, &registered.validating})
     for (policy::Webhook& webhook : *webhooks)
       std::erase_if(webhook.namespaces.requirements, is_excused);
@@ -78,7 +79,7 @@ std::vector<std::string> lines_of_unsent(const policy::Policy& policy,
   return lines;
 }
 
-std::vector<kube::SelectorRequirement> requirements_on_namespaces(
+std::vector<kube::SelectorRequirement> namespace_requirements(
     const policy::RegisteredWebhooks& registered) {
   std::vector<kube::SelectorRequirement> requirements;
   for (const auto* webhooks : {&registered.mutating, &registered.validating})
@@ -89,11 +90,12 @@ std::vector<kube::SelectorRequirement> requirements_on_namespaces(
 
 }  // namespace
 
-UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
-                         client::Deadline deadline) {
-  const auto mutating = registered_as("mutatingwebhookconfigurations", api, installed, deadline);
+UnsentRules find_unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
+                              client::Deadline deadline) {
+  const auto mutating =
+      fetch_webhook_configuration("mutatingwebhookconfigurations", api, installed, deadline);
   const auto validating =
-      registered_as("validatingwebhookconfigurations", api, installed, deadline);
+      fetch_webhook_configuration("validatingwebhookconfigurations", api, installed, deadline);
   const policy::Policy& policy = installed.ready.policy;
   UnsentRules unsent;
   unsent.registered = webhooks_for(policy);
@@ -104,10 +106,12 @@ UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installe
         policy, {.webhooks = {}, .own_namespace = {}, .names = validating.names});
   }
   unsent.is_complete = mutating.is_listed && validating.is_listed;
-  unsent.lacks_mutating = mutating.is_listed && !mutating.exists;
-  unsent.ca_fault = validating.ca_fault.empty() ? mutating.ca_fault : validating.ca_fault;
-  unsent.lines = lines_of_unsent(policy, unsent.registered, policy::excludes_namespaces_by_name);
-  for (const kube::SelectorRequirement& requirement : requirements_on_namespaces(unsent.registered))
+  unsent.lacks_mutating_configuration = mutating.is_listed && !mutating.exists;
+  unsent.ca_bundle_problem = validating.ca_bundle_problem.empty() ? mutating.ca_bundle_problem
+                                                                  : validating.ca_bundle_problem;
+  unsent.lines =
+      describe_unsent_rules(policy, unsent.registered, policy::excludes_namespaces_by_name);
+  for (const kube::SelectorRequirement& requirement : namespace_requirements(unsent.registered))
     for (const std::string& name : requirement.values)
       if (policy::excludes_namespaces_by_name(requirement) &&
           !policy::exempts_namespace(policy, name))
@@ -115,21 +119,21 @@ UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installe
   return unsent;
 }
 
-std::vector<std::string> unsent_in_namespace(const policy::Policy& policy,
-                                             const UnsentRules& unsent,
-                                             const kube::StringMap& labels) {
-  return lines_of_unsent(policy, unsent.registered,
-                         [&](const kube::SelectorRequirement& requirement) {
-                           return matches(kube::LabelSelector{{requirement}}, labels);
-                         });
+std::vector<std::string> unsent_rules_in_namespace(const policy::Policy& policy,
+                                                   const UnsentRules& unsent,
+                                                   const kube::StringMap& labels) {
+  return describe_unsent_rules(policy, unsent.registered,
+                               [&](const kube::SelectorRequirement& requirement) {
+                                 return matches(kube::LabelSelector{{requirement}}, labels);
+                               });
 }
 
-std::string namespace_without_labels(const std::string& name) {
+std::string minimal_namespace_json(const std::string& name) {
   return nlohmann::json{{"metadata", {{"labels", {{policy::namespace_name_label, name}}}}}}.dump();
 }
 
-bool depends_on_labels(const policy::RegisteredWebhooks& registered) {
-  return std::ranges::any_of(requirements_on_namespaces(registered),
+bool depends_on_namespace_labels(const policy::RegisteredWebhooks& registered) {
+  return std::ranges::any_of(namespace_requirements(registered),
                              [](const kube::SelectorRequirement& requirement) {
                                return requirement.key != policy::namespace_name_label;
                              });

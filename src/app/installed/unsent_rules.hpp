@@ -23,25 +23,27 @@ struct UnsentRules {
   std::set<std::string> left_out;
   // A configuration that could not be listed is taken to be as the policy needs it.
   policy::RegisteredWebhooks registered;
-  bool is_complete = true;      // false: a configuration could not be listed
-  bool lacks_mutating = false;  // the cluster is known to have no mutating configuration
-  std::string ca_fault;         // of either configuration; see fault_of_ca_bundles()
+  bool is_complete = true;  // false: a configuration could not be listed
+  bool lacks_mutating_configuration =
+      false;                      // the cluster is known to have no mutating configuration
+  std::string ca_bundle_problem;  // of either configuration; see find_ca_bundle_problem()
   std::vector<std::string> missing_for_rollouts;  // as of missing_rollout_webhooks()
 };
 
 // What the selectors of all webhooks leave out is left out on purpose, and does not count.
-[[nodiscard]] UnsentRules unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
-                                       client::Deadline deadline);
+[[nodiscard]] UnsentRules find_unsent_rules(client::ApiServer& api,
+                                            const InstalledPolicy& installed,
+                                            client::Deadline deadline);
 
 // A line for each rule whose objects in a namespace with these labels the API server does not send.
-[[nodiscard]] std::vector<std::string> unsent_in_namespace(const policy::Policy& policy,
-                                                           const UnsentRules& unsent,
-                                                           const kube::StringMap& labels);
+[[nodiscard]] std::vector<std::string> unsent_rules_in_namespace(const policy::Policy& policy,
+                                                                 const UnsentRules& unsent,
+                                                                 const kube::StringMap& labels);
 
 // Returns whether that depends on other labels than the one with the namespace's name.
-[[nodiscard]] bool depends_on_labels(const policy::RegisteredWebhooks& registered);
+[[nodiscard]] bool depends_on_namespace_labels(const policy::RegisteredWebhooks& registered);
 
 // The JSON of a Namespace that has only the label with its name.
-[[nodiscard]] std::string namespace_without_labels(const std::string& name);
+[[nodiscard]] std::string minimal_namespace_json(const std::string& name);
 
 }  // namespace tempo_admission::app

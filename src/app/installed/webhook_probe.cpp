@@ -33,7 +33,7 @@
 namespace tempo_admission::app {
 namespace {
 
-constexpr const char* check_the_route =
+constexpr const char* connectivity_advice =
     "Check the caBundle, the Service's endpoints, and any firewall or NetworkPolicy between the "
     "API server and the pods.";
 
@@ -42,7 +42,7 @@ ProbeResult not_tested(std::string reason, std::string next_step) {
 }
 
 // Returns nullopt if neither the image's tag nor the Deployment's label is a version.
-std::optional<bool> answers_probes(const InstalledPolicy& installed) {
+std::optional<bool> version_supports_probes(const InstalledPolicy& installed) {
   for (std::string version : {installed.image_tag, installed.version_label}) {
     if (version.starts_with('v')) version.erase(0, 1);
     const auto is = [&](const std::string& range) {
@@ -55,8 +55,8 @@ std::optional<bool> answers_probes(const InstalledPolicy& installed) {
 }
 
 // `unsent` has the webhooks without what all their selectors demand.
-policy::RegisteredWebhooks with_whole_selectors(const InstalledPolicy& installed,
-                                                const UnsentRules& unsent) {
+policy::RegisteredWebhooks restore_common_selectors(const InstalledPolicy& installed,
+                                                    const UnsentRules& unsent) {
   const auto add = [](const kube::LabelSelector& common, kube::LabelSelector& selector) {
     std::ranges::copy(common.requirements, std::back_inserter(selector.requirements));
   };
@@ -89,14 +89,14 @@ std::optional<policy::Probe> find_probe(client::ApiServer& api, const policy::Po
                                         ProbeNamespaces namespaces, client::Deadline deadline) {
   kube::JsonReader reader;
   const auto probe_in = [&](const std::string& json) {
-    return probe_for(policy, registered,
-                     kube::Object(reader.read({json}).value_or(kube::JsonValue())).labels());
+    return build_probe(policy, registered,
+                       kube::Object(reader.read({json}).value_or(kube::JsonValue())).labels());
   };
   std::vector<std::string>& names = namespaces.preferred;
   if (namespaces.allows_others) names.emplace_back("default");
-  if (!depends_on_labels(registered))
+  if (!depends_on_namespace_labels(registered))
     for (const std::string& name : names)
-      if (auto probe = probe_in(namespace_without_labels(name))) return probe;
+      if (auto probe = probe_in(minimal_namespace_json(name))) return probe;
 
   const auto listed = active_namespaces(api, deadline);
   if (namespaces.allows_others)
@@ -123,7 +123,7 @@ Result<client::Response, client::Failure> send_probe(client::ApiServer& api,
   return response.get();
 }
 
-std::vector<policy::ProbeAnswer> answers_in(const client::Response& response) {
+std::vector<policy::ProbeAnswer> parse_probe_answers(const client::Response& response) {
   std::vector<policy::ProbeAnswer> answers;
   for (const auto& [name, value] : response.headers)
     if (lower_case(name) == "warning")
@@ -132,14 +132,14 @@ std::vector<policy::ProbeAnswer> answers_in(const client::Response& response) {
 }
 
 // The API server writes `failed calling webhook "NAME": CAUSE` if a webhook fails closed.
-ProbeResult result_of_error(const client::Response& response, const policy::Probe& probe) {
+ProbeResult interpret_error_response(const client::Response& response, const policy::Probe& probe) {
   constexpr std::string_view failed_call = "failed calling webhook \"";
-  const std::string error = client::refusal_text(response);
+  const std::string error = client::describe_error_response(response);
   if (const auto start = error.find(failed_call); start != std::string::npos) {
     const auto end_of_name = error.find('"', start + failed_call.size());
     if (error.substr(0, end_of_name).ends_with(".tempo-admission.io"))
       return {ProbeResult::Is::unanswered, "the API server " + error.substr(start),
-              check_the_route};
+              connectivity_advice};
   }
   const std::string place = " in the namespace " + in_quotes(probe.namespace_name);
   if (response.status == 403 && error.find("cannot create resource") != std::string::npos)
@@ -150,10 +150,10 @@ ProbeResult result_of_error(const client::Response& response, const policy::Prob
 }
 
 // Silence proves a failed call only if every pod knows the probe, and the phase is registered.
-ProbeResult result_of_silence(const std::vector<std::string>& phases,
-                              const InstalledPolicy& installed, const UnsentRules& unsent) {
+ProbeResult interpret_missing_answers(const std::vector<std::string>& phases,
+                                      const InstalledPolicy& installed, const UnsentRules& unsent) {
   const std::string silence = "a dry run passed without an answer to " + joined(phases, " or ");
-  if (!answers_probes(installed).has_value())
+  if (!version_supports_probes(installed).has_value())
     return not_tested(silence + ", but its image may be older than 0.4.0, which gives none",
                       "Give the Deployment its version in the label app.kubernetes.io/version.");
   if (installed.replicas.is_rollout_unfinished)
@@ -162,7 +162,7 @@ ProbeResult result_of_silence(const std::vector<std::string>& phases,
   if (!unsent.is_complete && !is_one_of("/validate", phases))
     return not_tested(silence + ", and you may not see whether that is registered",
                       "Ask for the right to list mutatingwebhookconfigurations.");
-  return {ProbeResult::Is::unanswered, silence, check_the_route};
+  return {ProbeResult::Is::unanswered, silence, connectivity_advice};
 }
 
 ProbeResult result_of(const client::Response& response, const policy::Probe& probe,
@@ -172,9 +172,9 @@ ProbeResult result_of(const client::Response& response, const policy::Probe& pro
   const bool is_refused = !response.is_success() && response.status != already_exists;
   const policy::Policy as_served =
       capped_at(installed.webhook.mode.value_or(policy::Mode::enforce), installed.ready.policy);
-  const std::vector<policy::ProbeAnswer> answers = answers_in(response);
+  const std::vector<policy::ProbeAnswer> answers = parse_probe_answers(response);
   if (is_refused) {
-    ProbeResult of_error = result_of_error(response, probe);
+    ProbeResult of_error = interpret_error_response(response, probe);
     if (answers.empty() || of_error.is == ProbeResult::Is::unanswered) return of_error;
   }
   ProbeResult result{ProbeResult::Is::answered};
@@ -191,7 +191,7 @@ ProbeResult result_of(const client::Response& response, const policy::Probe& pro
     result.has_other_policy |= given->digest != expected.digest;
   }
   if (silent.empty()) return result;
-  if (!is_refused) return result_of_silence(silent, installed, unsent);
+  if (!is_refused) return interpret_missing_answers(silent, installed, unsent);
   // The refusal may have come before the other phase, so its silence proves nothing.
   result.reason = "another policy refused the dry run, so " + joined(silent) + " was not tested";
   return result;
@@ -202,10 +202,10 @@ ProbeResult result_of(const client::Response& response, const policy::Probe& pro
 ProbeResult probe_webhook(client::ApiServer& api, const InstalledPolicy& installed,
                           const UnsentRules& unsent, ProbeNamespaces namespaces,
                           client::Deadline deadline) {
-  if (answers_probes(installed) == false)
+  if (version_supports_probes(installed) == false)
     return not_tested("its Deployment is older than 0.4.0", "Upgrade its release.");
   const auto probe =
-      find_probe(api, installed.ready.policy, with_whole_selectors(installed, unsent),
+      find_probe(api, installed.ready.policy, restore_common_selectors(installed, unsent),
                  std::move(namespaces), deadline);
   if (!probe)
     return not_tested(

@@ -32,12 +32,12 @@ Lines audited_rules_of(const policy::Policy& policy) {
 }
 
 // "audit mode"
-std::string mode_in_words(const WebhookState& webhook) {
+std::string format_mode(const WebhookState& webhook) {
   return std::string(to_string(webhook.mode)) + " mode";
 }
 
 // Quotes the Deployment's condition, and gives the next step.
-std::string failure_in_words(const RolloutFailure& failure) {
+std::string describe_rollout_failure(const RolloutFailure& failure) {
   const std::string quoted = in_fitting_quotes(failure.message);
   if (failure.cause == RolloutFailure::Cause::pods_not_created)
     return "The Deployment cannot create a pod: " + quoted + ". Remove that cause.";
@@ -50,7 +50,7 @@ bool lacks_current_pods(const Replicas& replicas) {
 }
 
 // The Deployment's own reason takes the place of general advice.
-Lines problems_of_pods(const Replicas& replicas) {
+Lines describe_pod_problems(const Replicas& replicas) {
   Lines problems;
   const auto add = [&](const std::string& problem, const char* advice) {
     problems.push_back(replicas.failure ? problem : problem + ' ' + advice);
@@ -61,7 +61,7 @@ Lines problems_of_pods(const Replicas& replicas) {
     add("The webhook's rollout is unfinished, so some pods may have an earlier mode or policy.",
         "If that lasts, see why the new pods are not ready.");
   if (replicas.failure && lacks_current_pods(replicas))
-    problems.push_back(failure_in_words(*replicas.failure));
+    problems.push_back(describe_rollout_failure(*replicas.failure));
   return problems;
 }
 
@@ -79,7 +79,7 @@ WebhookState state_of(const InstalledPolicy& installed, client::ApiServer& api,
                                 installed.webhook.mode.value_or(policy::Mode::enforce)),
           .selectors = selectors_of(installed.webhook),
           .called = installed.called,
-          .unsent = unsent_rules(api, installed, deadline),
+          .unsent = find_unsent_rules(api, installed, deadline),
           .replicas = installed.replicas,
           .records_events = installed.records_events,
           .audited_rules = audited_rules_of(installed.ready.policy)};
@@ -96,16 +96,17 @@ std::string probe_line(const WebhookState& webhook) {
 }
 
 Lines problems_of(const WebhookState& webhook) {
-  Lines problems = problems_of_pods(webhook.replicas);
-  if (!webhook.unsent.ca_fault.empty())
-    problems.push_back("The API server cannot verify the certificate: " + webhook.unsent.ca_fault +
-                       ". Upgrade the release, or repair what injects the CA.");
-  if (webhook.unsent.lacks_mutating)
+  Lines problems = describe_pod_problems(webhook.replicas);
+  if (!webhook.unsent.ca_bundle_problem.empty())
+    problems.push_back(
+        "The API server cannot verify the certificate: " + webhook.unsent.ca_bundle_problem +
+        ". Upgrade the release, or repair what injects the CA.");
+  if (webhook.unsent.lacks_mutating_configuration)
     problems.emplace_back(
         "The MutatingWebhookConfiguration is NOT REGISTERED. Upgrade the release to register it.");
   if (!webhook.probe.other_mode.empty())
     problems.push_back(
-        "A pod answered in " + webhook.probe.other_mode + " mode, but " + mode_in_words(webhook) +
+        "A pod answered in " + webhook.probe.other_mode + " mode, but " + format_mode(webhook) +
         " is installed." +
         (webhook.replicas.failure
              ? ""
@@ -121,8 +122,7 @@ Lines problems_of(const WebhookState& webhook) {
 
 Lines status_lines(const WebhookState& webhook) {
   constexpr std::size_t max_named = 6;
-  std::string setting =
-      "The webhook " + webhook.deployment + " is set to " + mode_in_words(webhook);
+  std::string setting = "The webhook " + webhook.deployment + " is set to " + format_mode(webhook);
   if (webhook.mode != policy::Mode::enforce)
     setting += may_have_enforcing_pods(webhook) ? ", but some pods may still enforce"
                                                 : ", so nothing is patched or refused";
@@ -135,7 +135,7 @@ Lines status_lines(const WebhookState& webhook) {
                                  std::string(webhook.failure_policy()) + '.'};
   // If pods are missing or old, problems_of() reports the failure instead.
   if (replicas.failure && !lacks_current_pods(replicas))
-    lines.push_back(failure_in_words(*replicas.failure));
+    lines.push_back(describe_rollout_failure(*replicas.failure));
   return lines;
 }
 

@@ -15,7 +15,7 @@ namespace tempo_admission::app {
 
 constexpr std::size_t help_columns = 100;
 
-std::string wrapped_and_indented(const std::string& description) {
+std::string wrap_and_indent(const std::string& description) {
   const std::string indent(5, ' ');
   std::string text;
   std::string line = indent;
@@ -79,7 +79,7 @@ class HelpFormatter : public CLI::Formatter {
     std::set<std::string> excluded;  // CLI11 has them in the order of their addresses
     for (const CLI::Option* other : option->get_excludes()) excluded.insert(other->get_name());
     if (!excluded.empty()) description += " (not with " + joined(excluded, " or ") + ')';
-    return head + tail + '\n' + wrapped_and_indented(description);
+    return head + tail + '\n' + wrap_and_indent(description);
   }
 };
 

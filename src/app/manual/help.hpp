@@ -13,7 +13,7 @@ namespace tempo_admission::app {
 [[nodiscard]] std::shared_ptr<CLI::FormatterBase> help_formatter();
 
 // A description below its flag.
-[[nodiscard]] std::string wrapped_and_indented(const std::string& description);
+[[nodiscard]] std::string wrap_and_indent(const std::string& description);
 
 // For -h: the common flags and two examples of the command that has been parsed, in at most 40
 // lines.

@@ -84,7 +84,7 @@ std::string list_of_flags(const CLI::App& command, const CommonUse& use) {
     text += "  " + option->get_name(option->get_positional(), true);
     if (option->get_type_size() != 0 && !option->get_type_name().empty())
       text += ' ' + option->get_type_name();
-    text += '\n' + wrapped_and_indented(option->get_description());
+    text += '\n' + wrap_and_indent(option->get_description());
   }
   return text;
 }

@@ -36,32 +36,32 @@ client::Request warning_event(std::string_view reason, std::string_view message,
                         .name_suffix = name_suffix});
 }
 
-struct ExpiryWords {
+struct ExpiryWording {
   const char* reason;
   const char* verb;
   const char* hint;
 };
 
-constexpr ExpiryWords before_expiry{.reason = "TokenExpiresSoon",
-                                    .verb = " expires at ",
-                                    .hint = "extend each before then, which keeps its password"};
-constexpr ExpiryWords after_expiry{
+constexpr ExpiryWording before_expiry{.reason = "TokenExpiresSoon",
+                                      .verb = " expires at ",
+                                      .hint = "extend each before then, which keeps its password"};
+constexpr ExpiryWording after_expiry{
     .reason = "TokenExpired",
     .verb = " expired at ",
     .hint = "extend each and restart its clients, or set its status to inactive"};
 
 // The Event is named after its tokens. So the API server refuses a repetition for as long as it
 // keeps the Event, and the runs need no memory.
-client::Request expiry_event(const std::vector<provision::DueToken>& tokens,
-                             const ExpiryWords& words, const provision::Settings& settings) {
+client::Request expiry_event(const std::vector<provision::ExpiringToken>& tokens,
+                             const ExpiryWording& words, const provision::Settings& settings) {
   constexpr std::size_t max_list_bytes = event_message_limit_bytes - 128;  // the hint follows
   constexpr std::size_t name_digits = 16;
   std::string list;
   std::string message;
   std::size_t unnamed = 0;
   for (const auto& [name, tenants, expiration] : tokens) {
-    list.append(tempo::token_in_words(name)).append(words.verb).append(expiration);
-    list.append(tempo::tenants_remark(tenants)).append("; ");
+    list.append(tempo::describe_token(name)).append(words.verb).append(expiration);
+    list.append(tempo::format_tenants_suffix(tenants)).append("; ");
     if (list.size() <= max_list_bytes)
       message = list;
     else
@@ -80,8 +80,8 @@ client::Request replaced_passwords_event(const std::vector<std::string>& tokens,
       std::string(replaced_passwords_hint) + ": " + first_few(tokens, max_named_tokens), settings);
 }
 
-std::vector<client::Request> events_of(const provision::Outcome& outcome,
-                                       const provision::Settings& settings) {
+std::vector<client::Request> build_outcome_events(const provision::Outcome& outcome,
+                                                  const provision::Settings& settings) {
   constexpr std::size_t max_problems = 20;
   std::vector<client::Request> events;
   if (!outcome.replaced_passwords.empty())
@@ -103,11 +103,11 @@ void write_outcome_events(const provision::Outcome& outcome, const provision::Se
   constexpr unsigned already_exists = 409;
   // The run's own deadline may have passed.
   const client::Deadline deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
-  for (client::Request& event : events_of(outcome, settings)) {
+  for (client::Request& event : build_outcome_events(outcome, settings)) {
     const auto answer = api.send(std::move(event), deadline);
-    if (!answer) return log_unwritten_event(answer.error().message);
+    if (!answer) return log_event_write_failure(answer.error().message);
     if (!answer->is_success() && answer->status != already_exists)
-      return log_unwritten_event(client::status_text(answer->status));
+      return log_event_write_failure(client::status_text(answer->status));
   }
 }
 

@@ -35,13 +35,13 @@ namespace tempo_admission::app {
 namespace {
 
 // One request that hangs must leave time for the others.
-client::Deadline end_of_request(client::Deadline end_of_run) {
+client::Deadline request_deadline(client::Deadline end_of_run) {
   constexpr std::chrono::seconds longest_request{20};
   return std::min(end_of_run, std::chrono::steady_clock::now() + longest_request);
 }
 
 // The random part keeps two runs from getting in each other's way again and again.
-bool pause_before(client::Deadline deadline, std::chrono::milliseconds length) {
+bool sleep_with_jitter(client::Deadline deadline, std::chrono::milliseconds length) {
   std::random_device random;
   length += length * std::uniform_int_distribution(0, 50)(random) / 100;
   if (std::chrono::steady_clock::now() + length >= deadline) return false;
@@ -65,7 +65,7 @@ Result<provision::Send> open_admin_api(const ProvisionCommand& command, client::
   return [server = std::make_shared<client::HttpClient>(*std::move(http)), header = login.take(),
           deadline](client::Request request) {
     request.headers.push_back({"Authorization", header});
-    return server->send(request, end_of_request(deadline));
+    return server->send(request, request_deadline(deadline));
   };
 }
 
@@ -105,7 +105,7 @@ Result<provision::Proposal> read_proposal(const std::string& file,
                  "; render one release, with its name and --namespace");
 }
 
-void note_waiting(const provision::Problem& problem) {
+void print_waiting_note(const provision::Problem& problem) {
   print_notes({"waiting: " + problem_text(problem)});
 }
 
@@ -121,13 +121,13 @@ int exit_code_of(const provision::Outcome& outcome, const ProvisionCommand& comm
   return outcome.problems.empty() ? exit_ok : exit_findings;
 }
 
-int run_with(const ProvisionCommand& command, const policy::Policy& policy,
-             const provision::Proposal* proposal) {
+int run_with_policy(const ProvisionCommand& command, const policy::Policy& policy,
+                    const provision::Proposal* proposal) {
   const client::Deadline deadline = std::chrono::steady_clock::now() + command.timeout;
   auto admin_api = open_admin_api(command, deadline);
   if (!admin_api) return report_failure(admin_api.error());
   client::ClusterAccess access = command.cluster;
-  const auto kubectl = prepare_access(
+  const auto kubectl = prepare_cluster_access(
       access, command.applies ? CurrentContext::refused : CurrentContext::used, command.timeout);
   auto cluster = kubectl ? client::ApiServer::open(access) : tl::unexpected(kubectl.error());
   if (!cluster) return report_failure(cluster.error());
@@ -135,14 +135,15 @@ int run_with(const ProvisionCommand& command, const policy::Policy& policy,
   const provision::Dependencies dependencies{
       .kubernetes =
           [&](client::Request request) {
-            return cluster->send(std::move(request), end_of_request(deadline));
+            return cluster->send(std::move(request), request_deadline(deadline));
           },
       .admin_api = *std::move(admin_api),
       .now = now_in_seconds,
-      .pause = [&](std::chrono::milliseconds length) { return pause_before(deadline, length); },
+      .pause =
+          [&](std::chrono::milliseconds length) { return sleep_with_jitter(deadline, length); },
       .audit = log_action,
-      .waiting = command.applies ? log_waiting : note_waiting,
-      .announce = log_announcement};
+      .on_read_retry = command.applies ? log_waiting : print_waiting_note,
+      .announce_revocation = log_upcoming_revocation};
   const auto outcome = command.applies
                            ? provision::apply(command.settings, policy, dependencies)
                            : provision::plan(command.settings, policy, dependencies, proposal);
@@ -164,7 +165,7 @@ int run(const ProvisionCommand& given) {
     return report_failure(
         Error{"--declaration cannot be used with --apply: that would bypass the webhook"});
   if (command.settings.backend == provision::Backend::gateway)
-    if (const auto offered = crypto::check_password_hash(); !offered)
+    if (const auto offered = crypto::check_password_hash_support(); !offered)
       return report_failure(offered.error());
   const auto proposal = command.declaration ? read_proposal(*command.declaration, command.settings)
                                             : provision::Proposal();
@@ -175,13 +176,13 @@ int run(const ProvisionCommand& given) {
   const auto loaded = load_chosen_policy(command.policy, command.cluster);
   if (loaded) {
     print_warnings(loaded->warnings);
-    return run_with(command, loaded->policy, command.declaration ? &*proposal : nullptr);
+    return run_with_policy(command, loaded->policy, command.declaration ? &*proposal : nullptr);
   }
   // Taking access away needs no policy, so a broken one does not stop it.
   if (const auto built_in = load_chosen_policy({}); built_in && command.applies) {
     ProvisionCommand revoking = command;
-    revoking.settings.only_revokes = true;
-    run_with(revoking, built_in->policy, nullptr);
+    revoking.settings.is_revoke_only = true;
+    run_with_policy(revoking, built_in->policy, nullptr);
   }
   return report_failure(loaded.error());
 }

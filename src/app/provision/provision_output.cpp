@@ -29,13 +29,13 @@ std::string finding_text(const policy::Finding& finding) {
   return problem.message + (problem.hint.empty() ? "" : "; " + problem.hint);
 }
 
-struct LastLine {
+struct SummaryLine {
   LogLevel level;
   std::string_view message;
   std::string_view hint = {};
 };
 
-LastLine last_line_of(const provision::Outcome& outcome) {
+SummaryLine summarize_outcome(const provision::Outcome& outcome) {
   if (!outcome.problems.empty())
     return {.level = LogLevel::error, .message = "not everything is as declared"};
   if (!outcome.expired.empty()) return {.level = LogLevel::warn, .message = "tokens have expired"};
@@ -120,7 +120,7 @@ void print_plan_text(const provision::Outcome& outcome, const std::string& next_
     print_line(action.verb + ' ' + action.subject.text() +
                (action.detail.empty() ? "" : " (" + action.detail + ')'));
   for (const Problem& problem : outcome.problems) print_line("error: " + problem_text(problem));
-  const LastLine last = last_line_of(outcome);
+  const SummaryLine last = summarize_outcome(outcome);
   if (!outcome.actions.empty())
     print_line("nothing was written; " + next_step + " to carry this out");
   else if (outcome.problems.empty())
@@ -147,7 +147,7 @@ void log_action(const Action& action, const std::string& hash, const Problem* pr
   });
 }
 
-void log_announcement(const Action& action, const std::string& hash) {
+void log_upcoming_revocation(const Action& action, const std::string& hash) {
   log_item(LogLevel::info, "taking access away", hash, action);
 }
 
@@ -155,7 +155,7 @@ void log_waiting(const Problem& problem) {
   log_item(LogLevel::warn, "waiting", {}, problem);
 }
 
-void log_unwritten_event(const std::string& why) {
+void log_event_write_failure(const std::string& why) {
   log_line(LogLevel::warn, "cannot write an Event", {},
            [&](JsonWriter& json) { json.text("error", why, explanation_limit_bytes); });
 }
@@ -169,7 +169,7 @@ void log_outcome(const provision::Outcome& outcome) {
   if (!outcome.replaced_passwords.empty()) log_replaced_passwords(outcome);
   for (const Problem& problem : outcome.problems)
     log_item(LogLevel::error, "problem", outcome.hash, problem);
-  const LastLine last = last_line_of(outcome);
+  const SummaryLine last = summarize_outcome(outcome);
   log_line(last.level, last.message, outcome.hash, [&](JsonWriter& json) {
     json.number("problems", outcome.problems.size());
     if (!last.hint.empty()) json.text("hint", last.hint, explanation_limit_bytes);

@@ -20,9 +20,9 @@ void print_plan_json(const provision::Outcome& outcome);
 // Each line is written before the call returns, so a run that is killed has logged what it did.
 void log_action(const provision::Action& action, const std::string& hash,
                 const provision::Problem* problem);
-void log_announcement(const provision::Action& action, const std::string& hash);
+void log_upcoming_revocation(const provision::Action& action, const std::string& hash);
 void log_waiting(const provision::Problem& problem);
-void log_unwritten_event(const std::string& why);
+void log_event_write_failure(const std::string& why);
 // Ends with the problems, and one line that sums up the run.
 void log_outcome(const provision::Outcome& outcome);
 

@@ -44,19 +44,19 @@ struct ClusterReport {
   std::optional<RecentWrites> recent_writes = {};  // nullopt: they were not asked for
   std::vector<check::BoundedTable> limits = {};    // only for HTML
   std::vector<policy::PolicyException> exceptions = {};
-  bool has_own_exceptions = false;      // beside the namespaces that are always exempt
+  bool has_custom_exceptions = false;   // beside the namespaces that are always exempt
   std::vector<std::string> scope = {};  // the scanned namespaces; empty for the whole cluster
-  bool has_named_policy = true;         // false for a scan without --policy
+  bool has_explicit_policy = true;      // false for a scan without --policy
   std::string annotate_command = {};    // the `scan --annotate` command for the same scope
 
   [[nodiscard]] bool is_partial() const { return !scope.empty(); }
 };
 
-[[nodiscard]] inline bool is_of_whole_cluster(const ScanCommand& command) {
+[[nodiscard]] inline bool scans_whole_cluster(const ScanCommand& command) {
   return command.namespaces.empty() || is_one_of("", command.namespaces);
 }
 
 // The whole output of one scan.
-[[nodiscard]] std::string write_scan(ClusterReport report, const ScanCommand& command);
+[[nodiscard]] std::string format_scan_report(ClusterReport report, const ScanCommand& command);
 
 }  // namespace tempo_admission::app

@@ -38,7 +38,7 @@ class DenialRecap {
 
   // Writes nothing if the whole report fits on a screen. Each line begins with `label`.
   void put(TerminalText& text, std::string_view label) const {
-    if (lines_ <= lines_of_screen) return;
+    if (lines_ <= screen_height_lines) return;
     for (const std::string& denial : named_) text.put(label, Style::red).put(denial).end_line();
     if (denied_ > max_named)
       text.put(label, Style::red).put(std::to_string(denied_ - max_named) + " more").end_line();
@@ -46,7 +46,7 @@ class DenialRecap {
 
  private:
   static constexpr std::size_t max_named = 10;
-  static constexpr std::size_t lines_of_screen = 20;  // The counts and a prompt make it 24.
+  static constexpr std::size_t screen_height_lines = 20;  // The counts and a prompt make it 24.
 
   std::vector<std::string> named_;
   std::size_t denied_ = 0;

@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t max_merged_names = 20;
 
-const std::string& key_as_written(const ReportedFinding& found) {
+const std::string& literal_key(const ReportedFinding& found) {
   return found.written_path.empty() ? found.finding.what.path : found.written_path;
 }
 
@@ -30,7 +30,7 @@ bool is_refused_by_other_version(const ReportedFinding& found) {
 }
 
 // Each finding's own advice is to remove a setting that the running Tempo may need.
-void merge_fields_of_tempo_2(CheckResult& result) {
+void merge_tempo_2_field_warnings(CheckResult& result) {
   const auto tempo_3 = tempo::VersionSet::since(tempo::Version::v3_0);
   if (result.loaded_by.empty() || !(result.loaded_by & tempo_3).empty()) return;
   auto& findings = result.findings;
@@ -41,7 +41,7 @@ void merge_fields_of_tempo_2(CheckResult& result) {
   };
   std::vector<std::string> fields;
   for (const ReportedFinding& found : findings)
-    if (is_alike(found)) add_once(fields, in_quotes(key_as_written(found)));
+    if (is_alike(found)) add_once(fields, in_quotes(literal_key(found)));
   Diagnostic& merged = first->finding.what;
   if (fields.size() > 1)
     merged.message = "this file is for Tempo " + list_of(result.loaded_by) +
@@ -50,7 +50,7 @@ void merge_fields_of_tempo_2(CheckResult& result) {
   findings.erase(std::remove_if(first + 1, findings.end(), is_alike), findings.end());
 }
 
-void merge_tenants(CheckResult& result) {
+void merge_findings_shared_by_tenants(CheckResult& result) {
   std::vector<const policy::Finding*> all;
   all.reserve(result.findings.size());
   for (const ReportedFinding& found : result.findings) all.push_back(&found.finding);
@@ -69,14 +69,14 @@ void merge_tenants(CheckResult& result) {
 
 void merge_causes(CheckResult& result, Listed listed) {
   std::erase_if(result.findings,
-                [](const ReportedFinding& found) { return found.is_told_by_another; });
-  merge_fields_of_tempo_2(result);
-  if (listed == Listed::of_cluster) merge_tenants(result);
+                [](const ReportedFinding& found) { return found.is_covered_by_another; });
+  merge_tempo_2_field_warnings(result);
+  if (listed == Listed::of_cluster) merge_findings_shared_by_tenants(result);
 }
 
 void MinorNote::add(const ReportedFinding& found) {
   std::vector<std::string>& keys = keys_by_code_[found.finding.what.code];
-  if (!key_as_written(found).empty()) add_once(keys, key_as_written(found));
+  if (!literal_key(found).empty()) add_once(keys, literal_key(found));
 }
 
 void MinorNote::take_from(CheckResult& result) {

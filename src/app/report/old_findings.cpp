@@ -30,7 +30,7 @@ void remove_all(std::string_view part, std::string& text) {
 }
 
 // What was not judged has no code, and its reason may name a line or a version.
-std::string identity_of_gap(const NotJudgedObject& gap, std::string_view prefix_of_files) {
+std::string gap_identity(const NotJudgedObject& gap, std::string_view prefix_of_files) {
   std::string reason = gap.reason;
   remove_all(prefix_of_files, reason);
   std::erase_if(reason, is_digit);
@@ -38,8 +38,8 @@ std::string identity_of_gap(const NotJudgedObject& gap, std::string_view prefix_
 }
 
 // The places of the installations that have the finding; one empty place if it belongs to none.
-std::vector<std::string> installations_with(const CheckResult& result,
-                                            const ReportedFinding& found) {
+std::vector<std::string> affected_installations(const CheckResult& result,
+                                                const ReportedFinding& found) {
   if (!found.installations.empty()) return found.installations;
   return {result.tempo_version.empty() ? "" : result.installation};
 }
@@ -68,10 +68,10 @@ std::string OldFindings::name_of(const CheckResult& result, const ReportedFindin
 void OldFindings::add(const CheckReport& of_base) {
   for (const CheckResult& result : of_base.results)
     for (const ReportedFinding& found : result.findings)
-      for (std::string& place : installations_with(result, found))
-        had_[name_of(result, found, Side::base)].insert(std::move(place));
+      for (std::string& place : affected_installations(result, found))
+        base_findings_[name_of(result, found, Side::base)].insert(std::move(place));
   for (const NotJudgedObject& gap : of_base.not_judged)
-    had_[name_of(gap.file, Side::base, {identity_of_gap(gap, tree_.prefix())})].insert("");
+    base_findings_[name_of(gap.file, Side::base, {gap_identity(gap, tree_.prefix())})].insert("");
 }
 
 void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
@@ -82,23 +82,24 @@ void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
   refusals_ = std::move(refusals);
   for (const auto& [before, after] : pairs) {
     if (after == nullptr) continue;
-    std::string& earlier = earlier_place_[after->installation.place.text()];
+    std::string& earlier = base_location_of_[after->installation.place.text()];
     if (before == nullptr) continue;
     earlier = before->installation.place.text();
-    paired_.insert(earlier);
+    paired_base_locations_.insert(earlier);
   }
 }
 
 // A finding that belonged to no installation of today's excuses one of any.
 bool OldFindings::take(const std::string& name, const std::string& installation) {
-  const auto had = had_.find(name);
-  if (had == had_.end()) return false;
+  const auto had = base_findings_.find(name);
+  if (had == base_findings_.end()) return false;
   std::multiset<std::string>& places = had->second;
-  const auto earlier = earlier_place_.find(installation);
-  const bool is_followed = earlier != earlier_place_.end();
+  const auto earlier = base_location_of_.find(installation);
+  const bool is_followed = earlier != base_location_of_.end();
   auto place = is_followed ? places.find(earlier->second) : places.begin();
   if (place == places.end())
-    place = std::ranges::find_if(places, [&](const auto& one) { return !paired_.contains(one); });
+    place = std::ranges::find_if(
+        places, [&](const auto& one) { return !paired_base_locations_.contains(one); });
   if (place == places.end()) return false;
   places.erase(place);
   return true;
@@ -109,13 +110,13 @@ bool OldFindings::is_among(const check::PlacesByError& errors, const Diagnostic&
                            const std::string& installation) const {
   const auto same = errors.find({what.code, what.tenant_name});
   if (same == errors.end() || what.severity != Severity::error) return false;
-  return same->second.contains(installation) || !earlier_place_.contains(installation);
+  return same->second.contains(installation) || !base_location_of_.contains(installation);
 }
 
 // Leaves the finding the installations for which it is new.
 bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
   const std::string name = name_of(result, found, Side::today);
-  std::vector<std::string> places = installations_with(result, found);
+  std::vector<std::string> places = affected_installations(result, found);
   Diagnostic& what = found.finding.what;
   bool is_old_and_blocks = false;
   std::erase_if(places, [&](const std::string& place) {
@@ -137,9 +138,10 @@ bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
 }
 
 // Only a new finding is raised, because pods with an old one cannot have been ready.
-void OldFindings::raise_if_failing_probe(const CheckResult& result, ReportedFinding& found) const {
+void OldFindings::escalate_if_failing_probe(const CheckResult& result,
+                                            ReportedFinding& found) const {
   if (!is_probe_that_must_fail(found.finding.what.detail)) return;
-  for (const std::string& place : installations_with(result, found))
+  for (const std::string& place : affected_installations(result, found))
     if (const auto guarded = probes_.find(place); guarded != probes_.end()) {
       found.finding.what.severity = Severity::error;
       found.finding.mode = guarded->second;
@@ -151,16 +153,16 @@ void OldFindings::leave_out(CheckReport& report) {
     std::vector<ReportedFinding> findings = std::exchange(result.findings, {});
     for (ReportedFinding& found : findings)
       if (!is_old(result, found)) result.findings.push_back(std::move(found));
-    for (ReportedFinding& found : result.findings) raise_if_failing_probe(result, found);
+    for (ReportedFinding& found : result.findings) escalate_if_failing_probe(result, found);
     count_ += findings.size() - result.findings.size();
     if (findings.empty() || !result.findings.empty()) report.results.push_back(std::move(result));
   }
   if (summarize(report).errors == 0)
-    for (CheckResult& result : report.results) result.shares_denial = false;
+    for (CheckResult& result : report.results) result.has_denial_listed_elsewhere = false;
   report.unselected.clear();  // a review of a change is about what it breaks
   if (gaps_ == Gaps::kept) return;
   count_ += std::erase_if(report.not_judged, [this](const NotJudgedObject& gap) {
-    return take(name_of(gap.file, Side::today, {identity_of_gap(gap, tree_.prefix())}), "");
+    return take(name_of(gap.file, Side::today, {gap_identity(gap, tree_.prefix())}), "");
   });
 }
 

@@ -47,15 +47,15 @@ class OldFindings {
                                     Side side) const;
   [[nodiscard]] bool take(const std::string& name, const std::string& installation);
   [[nodiscard]] bool is_old(const CheckResult& result, ReportedFinding& found);
-  void raise_if_failing_probe(const CheckResult& result, ReportedFinding& found) const;
+  void escalate_if_failing_probe(const CheckResult& result, ReportedFinding& found) const;
 
   const BaseTree& tree_;
   Gaps gaps_;
   // By the name of a finding, the places of the installations that had it; "" for none.
-  std::map<std::string, std::multiset<std::string>> had_;
+  std::map<std::string, std::multiset<std::string>> base_findings_;
   // By the place of one of today's installations, that of the base; "" if it is new.
-  std::map<std::string, std::string> earlier_place_;
-  std::set<std::string> paired_;  // places in the base
+  std::map<std::string, std::string> base_location_of_;
+  std::set<std::string> paired_base_locations_;  // places in the base
   check::PlacesByError improvements_;
   check::PlacesByError refusals_;
   check::GuardedProbes probes_;

@@ -20,7 +20,8 @@ namespace tempo_admission::app {
 namespace {
 
 // Writes a list after `start`. A line that would be too long ends after one of the list's commas.
-void put_list(TerminalText& text, std::string_view start, std::string_view list, Style style) {
+void write_wrapped_list(TerminalText& text, std::string_view start, std::string_view list,
+                        Style style) {
   constexpr std::size_t terminal_columns = 120;
   constexpr std::string_view separator = ", ";
   const std::size_t room = terminal_columns - start.size();
@@ -79,10 +80,10 @@ std::string PendingAnnotations::heading(const std::string& scope) const {
          (codes_.empty() ? "" : " [" + joined(codes_) + ']');
 }
 
-void PendingAnnotations::put_groups(TerminalText& text) const {
+void PendingAnnotations::write_groups(TerminalText& text) const {
   for (const auto& [annotations, names] : names_by_annotations_) {
-    put_list(text, "  + ", annotations, Style::green);
-    put_list(text, "    on ", joined(names), Style::plain);
+    write_wrapped_list(text, "  + ", annotations, Style::green);
+    write_wrapped_list(text, "    on ", joined(names), Style::plain);
   }
 }
 
@@ -106,7 +107,7 @@ std::string take_pending_services(std::vector<check::CheckResult>& results, Colo
   TerminalText text(colour);
   for (const auto& [namespace_name, services] : by_namespace) {
     text.put(services.heading("in " + namespace_name), Style::bold).put(":").end_line();
-    services.put_groups(text);
+    services.write_groups(text);
   }
   text.put(is_fixable ? "  the webhook would add these; without it, check --fix writes them"
                       : "  the webhook would add these",

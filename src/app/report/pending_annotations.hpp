@@ -37,7 +37,7 @@ class PendingAnnotations {
   [[nodiscard]] std::string heading(const std::string& scope) const;
 
   // Writes each set of annotations with its Services, in lines that fit a terminal.
-  void put_groups(TerminalText& text) const;
+  void write_groups(TerminalText& text) const;
   [[nodiscard]] Table table() const;
 
  private:

@@ -18,15 +18,15 @@
 namespace tempo_admission::app {
 namespace {
 
-constexpr std::size_t max_idle_rules_in_verdict = 5;
+constexpr std::size_t max_unmatched_rules_in_verdict = 5;
 
 // An incomplete scan may have missed the very objects of a rule.
-std::string where_scanned(const ClusterReport& report) {
+std::string scan_scope_suffix(const ClusterReport& report) {
   if (!report.scan.failures.empty()) return " in what could be scanned";
   return report.is_partial() ? " in the scanned namespaces" : "";
 }
 
-std::string counts_of_reach(const policy::Reach& reach) {
+std::string format_reach_counts(const policy::Reach& reach) {
   Lines parts;
   if (reach.services > 0) parts.push_back(counted(reach.services, "Service"));
   if (reach.config_maps > 0)
@@ -39,7 +39,7 @@ std::string counts_of_reach(const policy::Reach& reach) {
 
 std::set<std::string> exempt_namespaces_in_scan(const ReadyPolicy& ready,
                                                 const ScanCommand& command) {
-  if (is_of_whole_cluster(command))
+  if (scans_whole_cluster(command))
     return {ready.exempt_namespaces.begin(), ready.exempt_namespaces.end()};
   std::set<std::string> names;
   for (const std::string& name : command.namespaces)
@@ -49,7 +49,8 @@ std::set<std::string> exempt_namespaces_in_scan(const ReadyPolicy& ready,
 
 }  // namespace
 
-void list_exceptions(const ReadyPolicy& ready, const ScanCommand& command, ClusterReport& report) {
+void record_policy_exceptions(const ReadyPolicy& ready, const ScanCommand& command,
+                              ClusterReport& report) {
   std::erase_if(report.scan.reach, [&](const policy::Reach& reach) {
     return report.is_partial() && reach.exception && reach.is_empty();
   });
@@ -60,10 +61,10 @@ void list_exceptions(const ReadyPolicy& ready, const ScanCommand& command, Clust
     if (reach.exception) exceptions.push_back(*reach.exception);
   exceptions.insert(exceptions.end(), report.scan.suppressions.begin(),
                     report.scan.suppressions.end());
-  report.has_own_exceptions = !exceptions.empty();
+  report.has_custom_exceptions = !exceptions.empty();
   for (const std::string& name : exempt_namespaces_in_scan(ready, command)) {
     exceptions.push_back({"exempt namespace", name});
-    report.has_own_exceptions |=
+    report.has_custom_exceptions |=
         !is_one_of(name, {"kube-system", "kube-node-lease", command.policy.own_namespace});
   }
   for (policy::PolicyException& exception : exceptions) tempo::redact_urls(exception.reason);
@@ -79,29 +80,29 @@ Table exceptions_table(const ClusterReport& report) {
 
 // The verdict has the reasons of the first ones that reach nothing.
 Table reach_table(const ClusterReport& report) {
-  Table rows{{"your rule or limit", "reaches" + where_scanned(report)}};
+  Table rows{{"your rule or limit", "reaches" + scan_scope_suffix(report)}};
   std::size_t idle = 0;
   for (const policy::Reach& reach : report.scan.reach) {
-    std::string cell = counts_of_reach(reach);
+    std::string cell = format_reach_counts(reach);
     if (cell.empty()) cell = "nothing";
-    if (!reach.why_nothing.empty() && ++idle > max_idle_rules_in_verdict)
-      cell += ": " + reach.why_nothing;
+    if (!reach.no_match_reason.empty() && ++idle > max_unmatched_rules_in_verdict)
+      cell += ": " + reach.no_match_reason;
     rows.push_back({reach.rule + (reach.limit.empty() ? "" : ": " + reach.limit), cell});
   }
   return rows;
 }
 
-Lines lines_of_idle_rules(const ClusterReport& report) {
+Lines describe_unmatched_rules(const ClusterReport& report) {
   Lines lines;
   if (report.scan.namespaces.empty()) return lines;  // The verdict says that there is no Tempo.
   std::size_t idle = 0;
   for (const policy::Reach& reach : report.scan.reach) {
-    if (reach.why_nothing.empty() || ++idle > max_idle_rules_in_verdict) continue;
+    if (reach.no_match_reason.empty() || ++idle > max_unmatched_rules_in_verdict) continue;
     lines.push_back(
         (reach.limit.empty() ? "The rule " + reach.rule : "The limit " + in_quotes(reach.limit)) +
         (reach.is_empty() ? " reaches nothing" : " reaches only the defaults") +
-        where_scanned(report) + ": " + reach.why_nothing +
-        (reach.why_nothing.ends_with('?') ? "" : "."));
+        scan_scope_suffix(report) + ": " + reach.no_match_reason +
+        (reach.no_match_reason.ends_with('?') ? "" : "."));
   }
   if (idle > lines.size())
     lines.push_back("The table of your rules has " + std::to_string(idle - lines.size()) +

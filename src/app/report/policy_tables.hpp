@@ -10,7 +10,8 @@ namespace tempo_admission::app {
 
 // Sets the report's exceptions. A partial scan keeps only those of its namespaces, also in its
 // reach.
-void list_exceptions(const ReadyPolicy& ready, const ScanCommand& command, ClusterReport& report);
+void record_policy_exceptions(const ReadyPolicy& ready, const ScanCommand& command,
+                              ClusterReport& report);
 
 [[nodiscard]] Table exceptions_table(const ClusterReport& report);
 
@@ -18,6 +19,6 @@ void list_exceptions(const ReadyPolicy& ready, const ScanCommand& command, Clust
 [[nodiscard]] Table reach_table(const ClusterReport& report);
 
 // The sentences for the verdict about those that reach nothing.
-[[nodiscard]] Lines lines_of_idle_rules(const ClusterReport& report);
+[[nodiscard]] Lines describe_unmatched_rules(const ClusterReport& report);
 
 }  // namespace tempo_admission::app

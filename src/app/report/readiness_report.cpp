@@ -31,15 +31,15 @@
 namespace tempo_admission::app {
 namespace {
 
-std::string first_and_more(const std::set<std::string>& objects) {
+std::string format_first_and_count(const std::set<std::string>& objects) {
   if (objects.empty()) return "none";
   return *objects.begin() +
          (objects.size() == 1 ? "" : " and " + std::to_string(objects.size() - 1) + " more");
 }
 
-std::string names_of_refused(const check::RefusedEdits& edits, Tenants tenants) {
+std::string format_refused_edits(const check::RefusedEdits& edits, Tenants tenants) {
   Lines parts;
-  if (!edits.objects.empty()) parts.push_back(first_and_more(edits.objects));
+  if (!edits.objects.empty()) parts.push_back(format_first_and_count(edits.objects));
   if (!edits.tenants.empty())
     parts.push_back(tenants == Tenants::counted
                         ? counted(edits.tenants.size(), "tenant")
@@ -53,8 +53,8 @@ std::string refused_cell(const check::NamespaceReadiness& row, Tenants tenants) 
   for (const std::string& object : row.blocked.objects) audited.objects.erase(object);
   for (const std::string& tenant : row.blocked.tenants) audited.tenants.erase(tenant);
   Lines parts;
-  if (!row.blocked.empty()) parts.push_back(names_of_refused(row.blocked, tenants));
-  if (!audited.empty()) parts.push_back("audited: " + names_of_refused(audited, tenants));
+  if (!row.blocked.empty()) parts.push_back(format_refused_edits(row.blocked, tenants));
+  if (!audited.empty()) parts.push_back("audited: " + format_refused_edits(audited, tenants));
   return parts.empty() ? "none" : joined(parts, "; ");
 }
 
@@ -82,7 +82,7 @@ struct WriteRow {
 
 // A workload is refused because its ConfigMap was, so it joins the row that is nearest in time
 // among its writer's ConfigMaps. If that Event has expired, the workloads share a row.
-std::vector<WriteRow> rows_by_cause(const RecentWrites& writes) {
+std::vector<WriteRow> group_writes_by_cause(const RecentWrites& writes) {
   const auto waits = [](const RecentWrites::Group& group) {
     return group.code == code::manifest_config_not_stored.code;
   };
@@ -114,12 +114,12 @@ std::vector<WriteRow> rows_by_cause(const RecentWrites& writes) {
 
 }  // namespace
 
-bool has_readiness(ReportFormat format) {
+bool shows_readiness(ReportFormat format) {
   return format == ReportFormat::text || format == ReportFormat::markdown ||
          format == ReportFormat::json || format == ReportFormat::html;
 }
 
-std::string policy_line(const check::UsedPolicy& used) {
+std::string describe_used_policy(const check::UsedPolicy& used) {
   constexpr std::array endings{
       "; it was not compared with the installed one: ",
       "; no webhook is registered, so writes pass unchecked.", ", as installed.",
@@ -131,7 +131,7 @@ std::string policy_line(const check::UsedPolicy& used) {
          ". Upgrade the release without a value 'webhooks', or print the webhooks again.";
 }
 
-std::string note_of_unlisted(const check::StoredReport& scan) {
+std::string describe_unlisted_kinds(const check::StoredReport& scan) {
   if (scan.unlisted_kinds.empty()) return {};
   std::vector<std::string> resources;
   std::set<std::string> values;
@@ -144,22 +144,22 @@ std::string note_of_unlisted(const check::StoredReport& scan) {
          joined(resources) + ", or set the chart's " + joined(values, " and ");
 }
 
-std::string time_for_people(std::chrono::sys_seconds time) {
+std::string format_readable_time(std::chrono::sys_seconds time) {
   std::string text = rfc3339_text(time);
   std::ranges::replace(text, 'T', ' ');
   return text.substr(0, text.rfind(':')) + " UTC";
 }
 
-std::string scope_line(const ClusterReport& report, const ScanCommand& command) {
+std::string describe_scan_scope(const ClusterReport& report, const ScanCommand& command) {
   return "Cluster " + report.cluster + ", " +
-         (is_of_whole_cluster(command) ? "all namespaces" : "only " + joined(command.namespaces)) +
-         ", scanned on " + time_for_people(report.time) + '.';
+         (scans_whole_cluster(command) ? "all namespaces" : "only " + joined(command.namespaces)) +
+         ", scanned on " + format_readable_time(report.time) + '.';
 }
 
 Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
   const check::StoredReport& scan = report.scan;
   Lines lines = report.webhook ? status_lines(*report.webhook) : Lines();
-  lines.push_back(policy_line(scan.policy));
+  lines.push_back(describe_used_policy(scan.policy));
   if (scan.namespaces.empty()) return lines;
   if (!command.webhook.mode && scan.policy.installed == check::UsedPolicy::Installed::unknown)
     lines.emplace_back(
@@ -181,11 +181,11 @@ Table readiness_table(const ClusterReport& report, Tenants tenants) {
                     at_least_if(row.is_cut) + std::to_string(row.errors),
                     refused_cell(row, tenants),
                     row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
-                    first_and_more(row.unguarded), readiness_cell(row)});
+                    format_first_and_count(row.unguarded), readiness_cell(row)});
   return rows;
 }
 
-Table blocked_table(const check::CheckReport& report) {
+Table blocked_edits_table(const check::CheckReport& report) {
   Table rows{{"refused", "object", "why", "code"}};
   for (const CheckResult& result : report.results) {
     const auto add = [&](const check::BlockedEdit& edit, const char* mark) {
@@ -198,7 +198,7 @@ Table blocked_table(const check::CheckReport& report) {
   return rows;
 }
 
-std::string blocked_line(const check::StoredReport& scan) {
+std::string explain_blocked_edits(const check::StoredReport& scan) {
   const auto has_any = [&](check::RefusedEdits check::NamespaceReadiness::* edits) {
     return std::ranges::any_of(scan.namespaces,
                                [&](const auto& entry) { return !(entry.second.*edits).empty(); });
@@ -216,7 +216,7 @@ std::string blocked_line(const check::StoredReport& scan) {
 
 Table recent_writes_table(const RecentWrites& writes) {
   const auto or_dash = [](const std::string& text) { return text.empty() ? "-" : text; };
-  std::vector<WriteRow> groups = rows_by_cause(writes);
+  std::vector<WriteRow> groups = group_writes_by_cause(writes);
   std::ranges::stable_sort(groups, std::greater(),
                            [](const WriteRow& row) { return row.tally.last; });
   Table rows{{"object", "tenant", "code", "user", "outcome", "events", "last seen"}};
@@ -225,17 +225,17 @@ Table recent_writes_table(const RecentWrites& writes) {
                         (waiting == 0 ? "" : " and " + counted(waiting, "workload")),
                     or_dash(group.tenant), or_dash(group.code), or_dash(group.user),
                     group.reason == refusal_event::refused ? "refused" : "would refuse",
-                    std::to_string(tally.events), time_for_people(tally.last)});
+                    std::to_string(tally.events), format_readable_time(tally.last)});
   return rows;
 }
 
-std::string recent_writes_line(const RecentWrites& writes) {
+std::string recent_writes_caption(const RecentWrites& writes) {
   if (!writes.why_unknown.empty())
     return "Recent writes are not known: " + writes.why_unknown + '.';
   if (!writes.oldest)
     return "No Event records a write that was refused, or would be. Events usually expire after an "
            "hour.";
-  return "Writes that were refused, or would be, since " + time_for_people(*writes.oldest) +
+  return "Writes that were refused, or would be, since " + format_readable_time(*writes.oldest) +
          " (from Events, which expire and can be forged):";
 }
 

@@ -57,7 +57,7 @@ nlohmann::ordered_json reach_json(const ClusterReport& report) {
                     {"secrets", reach.secrets},
                     {"tenants", reach.tenants},
                     {"defaults", reach.defaults},
-                    {"whyNothing", or_null(reach.why_nothing)}});
+                    {"whyNothing", or_null(reach.no_match_reason)}});
   return {{"partial", report.is_partial() || !report.scan.failures.empty()}, {"rules", rows}};
 }
 
@@ -85,7 +85,7 @@ nlohmann::ordered_json edits_json(const check::CheckReport& report,
 
 nlohmann::ordered_json verdict_json(const Verdict& verdict) {
   return {{"question", verdict.question},
-          {"answer", lower_case(verdict.answer_in_words())},
+          {"answer", lower_case(verdict.answer_label())},
           {"reasons", verdict.reasons}};
 }
 
@@ -104,12 +104,12 @@ nlohmann::ordered_json webhook_state_json(const WebhookState& webhook) {
   return {{"name", webhook.deployment},
           {"mode", to_string(webhook.mode)},
           {"failurePolicy", webhook.failure_policy()},
-          {"registered", !webhook.unsent.lacks_mutating},
+          {"registered", !webhook.unsent.lacks_mutating_configuration},
           {"replicas", webhook.replicas.desired},
           {"readyReplicas", webhook.replicas.ready},
           {"probe", probe_json(webhook.probe)},
           {"rolloutUnfinished", webhook.replicas.is_rollout_unfinished},
-          {"caBundleProblem", or_null(webhook.unsent.ca_fault)}};
+          {"caBundleProblem", or_null(webhook.unsent.ca_bundle_problem)}};
 }
 
 nlohmann::ordered_json recent_writes_json(const RecentWrites& writes) {

@@ -40,7 +40,7 @@ bool is_told_by_release(const ReportedFinding& found) {
 namespace {
 
 // Gives one command for all Services of a release that have the same leftover annotations.
-void group_leftovers(check::StoredReport& scan, const ScanCommand& command) {
+void group_leftover_annotations(check::StoredReport& scan, const ScanCommand& command) {
   struct Services {
     Diagnostic* first = nullptr;
     std::vector<std::string> names;
@@ -53,7 +53,7 @@ void group_leftovers(check::StoredReport& scan, const ScanCommand& command) {
       Services& services = groups[{result.namespace_name, scan.references.at(result.file).release,
                                    found.finding.keys_to_remove}];
       services.names.push_back(result.name);
-      found.is_told_by_another = services.first != nullptr;
+      found.is_covered_by_another = services.first != nullptr;
       if (services.first == nullptr) services.first = &found.finding.what;
     }
   for (const auto& [group, services] : groups) {
@@ -61,8 +61,8 @@ void group_leftovers(check::StoredReport& scan, const ScanCommand& command) {
     const auto& [namespace_name, release, keys] = group;
     services.first->hint =
         "remove them from all " + counted(services.names.size(), "Service") + " with:\n" +
-        check::removal_of_annotations(kubectl_for(command.cluster).add({"-n", namespace_name}),
-                                      services.names, keys)
+        check::annotation_removal_command(
+            kubectl_command_for(command.cluster).add({"-n", namespace_name}), services.names, keys)
             .text();
   }
 }
@@ -76,7 +76,7 @@ void refer_to_common_command(CheckReport& report) {
 }
 
 // Returns a lower number for a more urgent finding.
-int rank_of(const ReportedFinding& found) {
+int urgency_rank(const ReportedFinding& found) {
   if (check::fails_new_pods(found)) return 0;
   if (found.finding.what.severity == Severity::error) return 1;
   return found.finding.what.impact == Impact::outage ? 2 : 3;
@@ -90,7 +90,7 @@ void put_errors_first(CheckReport& report) {
     });
   std::ranges::stable_sort(report.results, {}, [](const CheckResult& result) {
     int rank = std::numeric_limits<int>::max();
-    for (const ReportedFinding& found : result.findings) rank = std::min(rank, rank_of(found));
+    for (const ReportedFinding& found : result.findings) rank = std::min(rank, urgency_rank(found));
     return rank;
   });
 }
@@ -112,11 +112,11 @@ std::string summary_as_text(const ClusterReport& report, const ScanCommand& comm
   for (const check::ListedInstallation& tempo : report.scan.report.installations)
     text += installation_line(tempo);
   text += '\n';
-  if (report.has_own_exceptions) text += table_as_text(exceptions_table(report)) + '\n';
+  if (report.has_custom_exceptions) text += table_as_text(exceptions_table(report)) + '\n';
   if (const Table rows = reach_table(report); has_rows(rows))
     text += table_as_text(rows, half_a_line) + '\n';
   if (report.recent_writes) {
-    text += one_terminal_line(recent_writes_line(*report.recent_writes)) + '\n';
+    text += one_terminal_line(recent_writes_caption(*report.recent_writes)) + '\n';
     if (const Table rows = recent_writes_table(*report.recent_writes); has_rows(rows))
       text += table_as_text(rows);
     text += '\n';
@@ -136,7 +136,7 @@ std::string markdown_section(const std::string& title, const std::string& body) 
   return body.empty() ? "" : "## " + title + "\n\n" + body;
 }
 
-std::string introduced_table(const std::string& introduction, const Table& rows) {
+std::string markdown_table_with_caption(const std::string& introduction, const Table& rows) {
   return markdown_text(introduction) + "\n\n" +
          (has_rows(rows) ? table_as_markdown(rows) + '\n' : "");
 }
@@ -145,30 +145,31 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
   const check::StoredReport& scan = report.scan;
   const Verdict verdict = verdict_of(report);
   std::string text = std::string("# ") + report_title + "\n\n" +
-                     markdown_text(scope_line(report, command)) + "\n\n";
+                     markdown_text(describe_scan_scope(report, command)) + "\n\n";
   text += "**" + verdict.headline() + "**\n\n";
   for (const std::string& reason : verdict.reasons) text += "- " + markdown_text(reason) + '\n';
-  text +=
-      '\n' + introduced_table(joined(status_lines(report, command), " "), readiness_table(report));
-  if (const Table blocked = blocked_table(scan.report); has_rows(blocked))
+  text += '\n' + markdown_table_with_caption(joined(status_lines(report, command), " "),
+                                             readiness_table(report));
+  if (const Table blocked = blocked_edits_table(scan.report); has_rows(blocked))
     text += markdown_section(
         enforces_everything(report) ? "Whose edits are refused" : "Whose edits would be refused",
-        introduced_table(blocked_line(scan), blocked));
+        markdown_table_with_caption(explain_blocked_edits(scan), blocked));
   if (const auto& writes = report.recent_writes)
-    text += markdown_section("Recent writes", introduced_table(recent_writes_line(*writes),
-                                                               recent_writes_table(*writes)));
+    text += markdown_section(
+        "Recent writes",
+        markdown_table_with_caption(recent_writes_caption(*writes), recent_writes_table(*writes)));
   if (const Table rows = reach_table(report); has_rows(rows))
     text += markdown_section("Your rules", table_as_markdown(rows) + '\n');
-  if (report.has_own_exceptions)
+  if (report.has_custom_exceptions)
     text += "<details><summary>" + counted(report.exceptions.size(), "exception") +
             "</summary>\n\n" + table_as_markdown(exceptions_table(report)) + "\n</details>\n\n";
   return text + markdown_section("Services that lack annotations",
-                                 unannotated_as_markdown(report, command));
+                                 unannotated_services_as_markdown(report, command));
 }
 
 // What `check` would print of these objects, with `before_counts` in front of its last part.
-std::string findings_report(check::StoredReport scan, const ScanCommand& command,
-                            const std::string& before_counts = {}) {
+std::string format_findings_report(check::StoredReport scan, const ScanCommand& command,
+                                   const std::string& before_counts = {}) {
   const auto writer = writer_of(command, Listed::of_cluster);
   for (std::string& message : scan.failures)
     writer->add_failure({.file = {}, .message = std::move(message)});
@@ -178,30 +179,30 @@ std::string findings_report(check::StoredReport scan, const ScanCommand& command
 
 }  // namespace
 
-std::string write_scan(ClusterReport report, const ScanCommand& command) {
+std::string format_scan_report(ClusterReport report, const ScanCommand& command) {
   check::StoredReport& scan = report.scan;
   if (command.format != ReportFormat::json)  // Their findings say what Services would get.
     for (CheckResult& result : scan.report.results) result.patch.clear();
   for (std::string& message : scan.failures) tempo::redact_urls(message);
   NewerNotices().drop_repeats(scan.report);
-  if (command.plans_upgrade || !has_readiness(command.format))
-    return findings_report(std::move(scan), command);
+  if (command.plans_upgrade || !shows_readiness(command.format))
+    return format_findings_report(std::move(scan), command);
   if (command.format == ReportFormat::text) put_errors_first(scan.report);
-  if (command.format != ReportFormat::json) group_leftovers(scan, command);
+  if (command.format != ReportFormat::json) group_leftover_annotations(scan, command);
   if (command.format == ReportFormat::html) return scan_as_html(report, command);
   if (command.format == ReportFormat::json) {
     const std::string members = scan_members_as_json(report);
-    std::string json = findings_report(std::move(scan), command);
+    std::string json = format_findings_report(std::move(scan), command);
     return json.insert(json.rfind("\n}"), members);
   }
   refer_to_common_command(scan.report);
   if (command.format == ReportFormat::markdown) {
     const std::string summary = summary_as_markdown(report, command);
-    return summary + markdown_section("Findings", findings_report(std::move(scan), command));
+    return summary + markdown_section("Findings", format_findings_report(std::move(scan), command));
   }
-  const std::string services = unannotated_as_text(report, command);
+  const std::string services = unannotated_services_as_text(report, command);
   const std::string summary = summary_as_text(report, command);
-  return findings_report(std::move(scan), command, services) + summary;
+  return format_findings_report(std::move(scan), command, services) + summary;
 }
 
 }  // namespace tempo_admission::app

@@ -14,12 +14,12 @@ namespace tempo_admission::app {
 namespace {
 
 // "Tempo 2.8 to 3.0 load it".
-std::string loaders_of(const CheckResult& result) {
+std::string describe_loading_versions(const CheckResult& result) {
   const auto list = list_of(result.loaded_by);
   return "Tempo " + list + (list.find(' ') == list.npos ? " loads it" : " load it");
 }
 
-std::string open_verdict(const CheckResult& result) {
+std::string explain_missing_verdict(const CheckResult& result) {
   const auto has = [&result](const auto&... kinds) {
     return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
       return ((found.finding.what.code == kinds.code) || ...);
@@ -35,7 +35,7 @@ std::string open_verdict(const CheckResult& result) {
   if (has(code::overrides_newer_field, code::config_newer_field, code::config_leaving_field))
     return "no verdict: this Tempo may have fields that are not known here";
   if (result.tempo_version_from == policy::VersionSource::unknown && only_some_load(result))
-    return "not every version of Tempo loads it; " + loaders_of(result);
+    return "not every version of Tempo loads it; " + describe_loading_versions(result);
   return "cannot tell whether Tempo loads it";
 }
 
@@ -46,9 +46,10 @@ bool only_some_load(const CheckResult& result) {
 }
 
 std::string tempo_verdict(const CheckResult& result) {
-  if (!result.tempo_accepts) return open_verdict(result);
+  if (!result.tempo_accepts) return explain_missing_verdict(result);
   if (only_some_load(result))
-    return loaders_of(result) + (result.tempo_runs == false ? ", but none runs with it" : "");
+    return describe_loading_versions(result) +
+           (result.tempo_runs == false ? ", but none runs with it" : "");
   const std::string& version = result.judged_as.empty() ? result.tempo_version : result.judged_as;
   const bool is_from_chart =
       result.tempo_version_from == policy::VersionSource::label && !result.becomes.empty();

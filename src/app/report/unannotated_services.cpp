@@ -51,7 +51,7 @@ struct Advice {
   std::string command = {};
 };
 
-Method method_for(const CheckResult& service, const ClusterReport& report) {
+Method choose_annotation_method(const CheckResult& service, const ClusterReport& report) {
   if (service.is_unguarded) return Method::none;
   if (report.scan.policy.installed == Installed::unknown) return Method::kubectl;
   return service.lacks_tempo_labels ? Method::kubectl_without_labels : Method::scan;
@@ -73,7 +73,7 @@ Groups groups_of(const ClusterReport& report, const ScanCommand& command) {
     if (std::ranges::none_of(result.findings, is_fixed_by_patch)) continue;
     groups[{.namespace_name = result.namespace_name,
             .release = report.scan.references.at(result.file).release,
-            .method = method_for(result, report),
+            .method = choose_annotation_method(result, report),
             .is_enforced = is_webhook_enforcing(report, command) &&
                            std::ranges::all_of(result.findings, has_enforced_rule)}]
         .add(result);
@@ -86,14 +86,14 @@ std::string heading_of(const GroupKey& key, const PendingAnnotations& services) 
                                               : "of " + key.namespace_name + '/' + key.release);
 }
 
-std::string advice_to_run(bool is_enforced) {
+std::string command_introduction(bool is_enforced) {
   return is_enforced ? "To add them, run:" : "To add them once this policy enforces, run:";
 }
 
 std::string empty_patch_command(const GroupKey& key, const PendingAnnotations& services,
                                 const ScanCommand& command) {
   ShellCommand patch =
-      kubectl_for(command.cluster).add({"-n", key.namespace_name, "patch", "service"});
+      kubectl_command_for(command.cluster).add({"-n", key.namespace_name, "patch", "service"});
   for (const std::string& name : services.names()) patch.add({name});
   return patch.add({"--type=json"}).add_assignment("--patch", "[]").text();
 }
@@ -112,21 +112,22 @@ std::optional<Advice> common_advice(const Groups& groups, bool annotates_today,
     return group.first.method == Method::scan;
   };
   if (std::ranges::none_of(groups, is_for_scan)) return std::nullopt;
-  return Advice{advice_to_run(annotates_today), report.annotate_command};
+  return Advice{command_introduction(annotates_today), report.annotate_command};
 }
 
 // Returns what the common advice does not say about this group.
-std::optional<Advice> own_advice(const Groups::value_type& group, bool annotates_today,
-                                 const ScanCommand& command) {
+std::optional<Advice> group_specific_advice(const Groups::value_type& group, bool annotates_today,
+                                            const ScanCommand& command) {
   const auto& [key, services] = group;
   switch (key.method) {
     case Method::none:
       return Advice{"No command adds them, because the webhook's selectors leave these out."};
     case Method::kubectl:
-      return Advice{advice_to_run(key.is_enforced), empty_patch_command(key, services, command)};
+      return Advice{command_introduction(key.is_enforced),
+                    empty_patch_command(key, services, command)};
     case Method::kubectl_without_labels:
       return Advice{"--annotate skips a Service without Tempo's name or chart label. " +
-                        advice_to_run(key.is_enforced),
+                        command_introduction(key.is_enforced),
                     empty_patch_command(key, services, command)};
     case Method::scan:
       break;
@@ -135,7 +136,7 @@ std::optional<Advice> own_advice(const Groups::value_type& group, bool annotates
   return Advice{"--annotate adds these only once this policy enforces them."};
 }
 
-void put_advice(TerminalText& text, const Advice& advice, const std::string& indent) {
+void write_advice(TerminalText& text, const Advice& advice, const std::string& indent) {
   text.put(indent + advice.sentence).end_line();
   if (!advice.command.empty()) text.put(indent + "  " + advice.command).end_line();
 }
@@ -149,30 +150,31 @@ std::string advice_as_markdown(const std::optional<Advice>& advice) {
 
 }  // namespace
 
-std::string unannotated_as_text(const ClusterReport& report, const ScanCommand& command) {
+std::string unannotated_services_as_text(const ClusterReport& report, const ScanCommand& command) {
   const Groups groups = groups_of(report, command);
   const bool annotates_today = would_annotate_today(groups);
   TerminalText text(command.colour.value_or(colour_for_standard_output()));
   for (const auto& group : groups) {
     text.put(heading_of(group.first, group.second), Style::bold).put(":").end_line();
-    group.second.put_groups(text);
-    if (const auto advice = own_advice(group, annotates_today, command))
-      put_advice(text, *advice, "  ");
+    group.second.write_groups(text);
+    if (const auto advice = group_specific_advice(group, annotates_today, command))
+      write_advice(text, *advice, "  ");
   }
   if (const auto advice = common_advice(groups, annotates_today, report))
-    put_advice(text, *advice, "");
+    write_advice(text, *advice, "");
   if (!groups.empty()) text.end_line();
   return text.take();
 }
 
-std::string unannotated_as_markdown(const ClusterReport& report, const ScanCommand& command) {
+std::string unannotated_services_as_markdown(const ClusterReport& report,
+                                             const ScanCommand& command) {
   const Groups groups = groups_of(report, command);
   const bool annotates_today = would_annotate_today(groups);
   std::string text;
   for (const auto& group : groups) {
     text += markdown_text(heading_of(group.first, group.second)) + ":\n\n";
     text += table_as_markdown(group.second.table()) + '\n';
-    text += advice_as_markdown(own_advice(group, annotates_today, command));
+    text += advice_as_markdown(group_specific_advice(group, annotates_today, command));
   }
   return text + advice_as_markdown(common_advice(groups, annotates_today, report));
 }

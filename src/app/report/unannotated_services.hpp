@@ -10,9 +10,9 @@
 namespace tempo_admission::app {
 
 // Both return "" if no annotation is pending.
-[[nodiscard]] std::string unannotated_as_text(const ClusterReport& report,
-                                              const ScanCommand& command);
-[[nodiscard]] std::string unannotated_as_markdown(const ClusterReport& report,
-                                                  const ScanCommand& command);
+[[nodiscard]] std::string unannotated_services_as_text(const ClusterReport& report,
+                                                       const ScanCommand& command);
+[[nodiscard]] std::string unannotated_services_as_markdown(const ClusterReport& report,
+                                                           const ScanCommand& command);
 
 }  // namespace tempo_admission::app

@@ -29,7 +29,7 @@ namespace {
 constexpr std::size_t max_names_in_reason = 3;
 
 // The reasons of a verdict, by what they mean for it.
-struct Observations {
+struct VerdictReasons {
   Lines faults;
   Lines outages;
   Lines unknowns;
@@ -37,7 +37,7 @@ struct Observations {
 };
 
 // What is wrong in the namespace itself, apart from the state of the webhook and of the scan.
-std::string fault_in(const check::NamespaceReadiness& row) {
+std::string find_namespace_problem(const check::NamespaceReadiness& row) {
   if (row.is_exempt) return {};
   if (row.cannot_restart) return "Tempo cannot restart";
   if (row.runs_webhook) return "the webhook does not check its own namespace";
@@ -58,17 +58,17 @@ bool is_preview(const ClusterReport& report) {
 
 // A policy that is not installed is no fault, but leaves open how the webhook answers. Some rules
 // depend on the edit, so this speaks only of what is stored.
-void observe_preview(const ClusterReport& report, Observations& seen) {
+void add_preview_reason(const ClusterReport& report, VerdictReasons& seen) {
   std::string reason =
       "The scan used the default policy, but another one is installed. Scan with "
       "--policy installed.";
-  if (report.has_named_policy)
+  if (report.has_explicit_policy)
     reason = seen.faults.empty() ? "Nothing stored violates this policy. It is not installed yet."
                                  : "This policy is not installed yet.";
   seen.unknowns.insert(seen.unknowns.begin(), std::move(reason));
 }
 
-void observe_webhook(const ClusterReport& report, Observations& seen) {
+void add_webhook_reasons(const ClusterReport& report, VerdictReasons& seen) {
   if (report.scan.policy.installed == check::UsedPolicy::Installed::none) {
     seen.faults.emplace_back("No webhook is registered. Install or upgrade its release.");
     return;
@@ -88,7 +88,7 @@ void observe_webhook(const ClusterReport& report, Observations& seen) {
       break;
     case ProbeResult::Is::not_tested:
       // Without a named policy, the reason of the preview gives the same advice.
-      if (!is_preview(report) || report.has_named_policy)
+      if (!is_preview(report) || report.has_explicit_policy)
         seen.unknowns.push_back(probe_line(webhook));
   }
   std::ranges::move(problems_of(webhook), std::back_inserter(seen.faults));
@@ -99,10 +99,11 @@ void observe_webhook(const ClusterReport& report, Observations& seen) {
         "A webhook configuration cannot be listed, so some writes may bypass the webhook.");
 }
 
-void observe_faults_of_namespaces(const check::StoredReport& scan, Observations& seen) {
+void add_namespace_problems(const check::StoredReport& scan, VerdictReasons& seen) {
   std::map<std::string, Lines> by_fault;
   for (const auto& [name, row] : scan.namespaces)
-    if (const std::string fault = fault_in(row); !fault.empty() && !row.cannot_restart)
+    if (const std::string fault = find_namespace_problem(row);
+        !fault.empty() && !row.cannot_restart)
       by_fault[fault].push_back(name);
   std::size_t named = 0;
   std::size_t others = 0;
@@ -117,7 +118,7 @@ void observe_faults_of_namespaces(const check::StoredReport& scan, Observations&
 }
 
 // These may be intended, so they change no answer.
-Lines what_was_not_seen(const ClusterReport& report) {
+Lines describe_coverage_gaps(const ClusterReport& report) {
   Lines lines;
   if (report.is_partial())
     lines.push_back("Only " + first_few(report.scope, 2 * max_names_in_reason) +
@@ -130,13 +131,13 @@ Lines what_was_not_seen(const ClusterReport& report) {
   return lines;
 }
 
-std::string name_of_source(const CheckResult& result, const ReportedFinding& found) {
+std::string object_title_or_file(const CheckResult& result, const ReportedFinding& found) {
   return result.written == Written::object ? title_of(result) : file_of(result, found);
 }
 
-void observe_namespaces(const ClusterReport& report, Observations& seen) {
+void add_namespace_reasons(const ClusterReport& report, VerdictReasons& seen) {
   const check::StoredReport& scan = report.scan;
-  observe_faults_of_namespaces(scan, seen);
+  add_namespace_problems(scan, seen);
   bool are_all_ready = true;
   bool is_any_exempt = false;
   std::size_t unread_secrets = 0;
@@ -169,25 +170,25 @@ bool enforces_everything(const ClusterReport& report) {
          std::ranges::all_of(report.scan.namespaces, is_enforced);
 }
 
-std::string_view Verdict::answer_in_words() const {
+std::string_view Verdict::answer_label() const {
   if (answer == Answer::unknown) return "Not known";
   return answer == Answer::yes ? "Yes" : "No";
 }
 
 Verdict verdict_of(const ClusterReport& report) {
-  Observations seen;
+  VerdictReasons seen;
   if (const Lines obstacles = obstacles_to_restart(report.scan.report); !obstacles.empty())
     seen.faults.push_back(cannot_restart_line(obstacles));
-  observe_webhook(report, seen);
+  add_webhook_reasons(report, seen);
   Outages outages;
   outages.add(report.scan.report);
   seen.outages = outages.lines();
-  observe_namespaces(report, seen);
-  if (is_preview(report)) observe_preview(report, seen);
-  Lines unseen = what_was_not_seen(report);
+  add_namespace_reasons(report, seen);
+  if (is_preview(report)) add_preview_reason(report, seen);
+  Lines unseen = describe_coverage_gaps(report);
 
   // Clusters share policies, so a rule that reaches nothing here changes no answer.
-  Lines idle_rules = lines_of_idle_rules(report);
+  Lines idle_rules = describe_unmatched_rules(report);
 
   const bool is_enforcing = enforces_everything(report);
   Verdict verdict{is_enforcing ? "Is all well?" : "May I enforce?"};
@@ -202,8 +203,9 @@ Verdict verdict_of(const ClusterReport& report) {
 }
 
 std::string why_not_ready(const check::NamespaceReadiness& row) {
-  if (std::string fault = fault_in(row); !fault.empty() || row.is_exempt) return fault;
-  if (row.lacks_answer) return "the webhook does not answer";
+  if (std::string fault = find_namespace_problem(row); !fault.empty() || row.is_exempt)
+    return fault;
+  if (row.is_webhook_unresponsive) return "the webhook does not answer";
   if (row.has_other_policy) return "another policy is installed";
   return row.is_complete ? "" : "the scan is incomplete";
 }
@@ -213,7 +215,7 @@ Lines obstacles_to_restart(const check::CheckReport& report) {
   for (const CheckResult& result : report.results) {
     const auto found = std::ranges::find_if(result.findings, check::fails_new_pods);
     if (found == result.findings.end()) continue;
-    std::string name = name_of_source(result, *found);
+    std::string name = object_title_or_file(result, *found);
     if (obstacles.empty() || obstacles.back() != name) obstacles.push_back(std::move(name));
   }
   return obstacles;
@@ -231,7 +233,7 @@ void Outages::add(const check::CheckReport& report) {
           !unloaded_keys.contains(found.finding.key))
         by_code[found.finding.what.code].push_back(&found);
     for (const auto& [finding_code, alike] : by_code)
-      causes_.push_back("Outage in " + name_of_source(result, *alike.front()) + ": " +
+      causes_.push_back("Outage in " + object_title_or_file(result, *alike.front()) + ": " +
                         policy::message_with_tenant(alike.front()->finding.what) +
                         (alike.size() > 1
                              ? " (and " + std::to_string(alike.size() - 1) + " more like it)."

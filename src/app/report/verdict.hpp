@@ -20,9 +20,9 @@ struct Verdict {
   Answer answer = Answer::unknown;
   Lines reasons = {};  // in sentences, the most urgent first
 
-  [[nodiscard]] std::string_view answer_in_words() const;
+  [[nodiscard]] std::string_view answer_label() const;
   [[nodiscard]] std::string headline() const {
-    return question + ' ' + std::string(answer_in_words()) + '.';
+    return question + ' ' + std::string(answer_label()) + '.';
   }
 };
 

@@ -25,8 +25,8 @@ namespace {
 
 // Without its definition, a custom resource has no objects. The API server authorizes before it
 // routes, so after a 403 only discovery, which all users may read, says whether there is one.
-bool is_whole_list(const check::StoredKind& kind, unsigned status, client::ApiServer& api,
-                   client::Deadline deadline) {
+bool is_list_complete(const check::StoredKind& kind, unsigned status, client::ApiServer& api,
+                      client::Deadline deadline) {
   if (status == 200 || kind.group.find('.') == std::string_view::npos) return status == 200;
   return status == 404 || (status == 403 && serves(api, kind, deadline) == false);
 }
@@ -37,13 +37,14 @@ constexpr const char* whole_cluster = "";
 bool is_needed(const check::StoredKind& kind, const ScanCommand& command,
                const check::StoredObjects& objects) {
   if (kind.kind.ends_with("Monitor") && command.skips_service_monitors) return false;
-  if (kind.is_of_network() && !objects.has_tokens()) return false;
-  if (kind.is_optional() && (command.plans_upgrade || command.options.wants_parts)) return false;
+  if (kind.is_network_kind() && !objects.has_tokens()) return false;
+  if (kind.is_optional() && (command.plans_upgrade || command.options.include_installation_parts))
+    return false;
   return kind.kind != "Namespace" || !command.webhook.namespaces.requirements.empty();
 }
 
-std::set<std::string> namespaces_for(const check::StoredKind& kind, const ScanCommand& command,
-                                     const check::StoredObjects& objects) {
+std::set<std::string> namespaces_to_list(const check::StoredKind& kind, const ScanCommand& command,
+                                         const check::StoredObjects& objects) {
   if (!is_needed(kind, command, objects)) return {};
   if (kind.kind == "Namespace") return {whole_cluster};
   return scanned_namespaces(command);
@@ -51,14 +52,14 @@ std::set<std::string> namespaces_for(const check::StoredKind& kind, const ScanCo
 
 // Returns why objects could not be listed. The roles of earlier releases lack some kinds, which is
 // no failure.
-Lines list_all(client::ApiServer& api, const ScanCommand& command, check::StoredObjects& objects,
-               Progress& progress) {
+Lines list_all_objects(client::ApiServer& api, const ScanCommand& command,
+                       check::StoredObjects& objects, Progress& progress) {
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
   std::set<std::string> without_objects = scanned_namespaces(command);
   without_objects.erase(whole_cluster);
   Lines failures;
   for (const check::StoredKind& kind : check::stored_kinds) {
-    for (const std::string& name : namespaces_for(kind, command, objects)) {
+    for (const std::string& name : namespaces_to_list(kind, command, objects)) {
       const auto visit = [&](std::string_view json) {
         without_objects.erase(name);
         progress.add(1);
@@ -66,11 +67,11 @@ Lines list_all(client::ApiServer& api, const ScanCommand& command, check::Stored
       };
       const auto last = api.list(collection_path(kind, name), visit, deadline);
       const unsigned status = last ? last->status : 0;
-      if (is_whole_list(kind, status, api, deadline)) continue;
+      if (is_list_complete(kind, status, api, deadline)) continue;
       if (status == 403 && kind.is_optional())
         objects.skip(kind);
       else
-        failures.push_back(list_failure(kind, last, deadline));
+        failures.push_back(describe_list_failure(kind, last, deadline));
       if (status != 403) return failures;  // the other lists would fail alike
     }
   }
@@ -100,22 +101,22 @@ std::optional<bool> serves(client::ApiServer& api, const check::StoredKind& kind
   return group->body.find(in_quotes(kind.resource, '"')) != std::string::npos;
 }
 
-check::CheckOptions options_of_scan(const ScanCommand& command, const ReadyPolicy& policy) {
+check::CheckOptions build_check_options(const ScanCommand& command, const ReadyPolicy& policy) {
   check::CheckOptions options = command.options;
   options.ceiling = command.policy.ceiling;
   options.now = now_in_seconds();
   options.tempo.version = command.policy.tempo_version;
   options.file_of_value = policy.file_of_value;
-  options.tempo.kubectl = kubectl_for(command.cluster);
+  options.tempo.kubectl = kubectl_command_for(command.cluster);
   return options;
 }
 
 check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
                                  const ReadyPolicy& policy) {
-  check::StoredObjects objects(policy.policy, options_of_scan(command, policy), command.webhook,
+  check::StoredObjects objects(policy.policy, build_check_options(command, policy), command.webhook,
                                admission::decide_any_kind);
   Progress progress(0);
-  Lines failures = list_all(api, command, objects, progress);
+  Lines failures = list_all_objects(api, command, objects, progress);
   progress.show("; judging those of Tempo");
   check::StoredReport stored = std::move(objects).judge(std::move(failures));
 

@@ -21,8 +21,8 @@ namespace tempo_admission::app {
                                          client::Deadline deadline);
 
 // The command's options, with what the policy and the clock say.
-[[nodiscard]] check::CheckOptions options_of_scan(const ScanCommand& command,
-                                                  const ReadyPolicy& policy);
+[[nodiscard]] check::CheckOptions build_check_options(const ScanCommand& command,
+                                                      const ReadyPolicy& policy);
 
 // The failures of the report also say what could not be listed. With any, it is incomplete.
 [[nodiscard]] check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,

@@ -12,7 +12,7 @@
 
 namespace tempo_admission::app {
 
-std::optional<std::string> ClusterWriter::write(WrittenKind kind, const std::string& action,
+std::optional<std::string> ClusterWriter::write(WriteTarget kind, const std::string& action,
                                                 client::Request request) {
   if (has_given_up_) {
     counters_.count(kind, WriteResult::dropped);
@@ -20,20 +20,20 @@ std::optional<std::string> ClusterWriter::write(WrittenKind kind, const std::str
     return std::nullopt;
   }
   const bool needs_object = request.method != "POST";
-  ApiAnswer answer = api_.send(std::move(request), deadline_);
+  ApiResponse answer = api_.send(std::move(request), deadline_);
   const bool is_deleted_since = needs_object && answer && answer->status == 404;
   if (is_deleted_since || is_namespace_terminating(answer)) return std::nullopt;
-  const WriteResult result = result_of_write(answer);
+  const WriteResult result = classify_write_response(answer);
   if (result == WriteResult::written) {
     counters_.count(kind, result);
     return std::move(answer->body);
   }
   has_given_up_ = !answer || result == WriteResult::throttled;
-  note_failure(kind, result, "cannot " + action + ": " + why_not_written(answer));
+  record_failure(kind, result, "cannot " + action + ": " + describe_api_failure(answer));
   return std::nullopt;
 }
 
-void ClusterWriter::note_failure(WrittenKind kind, WriteResult result, std::string message) {
+void ClusterWriter::record_failure(WriteTarget kind, WriteResult result, std::string message) {
   constexpr std::size_t max_listed = 10;
   counters_.count(kind, result);
   if (failures_.size() < max_listed)

@@ -23,9 +23,9 @@ class ClusterWriter {
 
   // Returns the stored object, or nullopt after a failure. `action` continues "cannot ". Once the
   // API server throttles or does not answer, the remaining writes are dropped.
-  std::optional<std::string> write(WrittenKind kind, const std::string& action,
+  std::optional<std::string> write(WriteTarget kind, const std::string& action,
                                    client::Request request);
-  void note_failure(WrittenKind kind, WriteResult result, std::string message);
+  void record_failure(WriteTarget kind, WriteResult result, std::string message);
 
   // The first ten, and the number of the others.
   [[nodiscard]] std::vector<std::string> failures() const;

@@ -69,8 +69,8 @@ bool deserves_warning(const check::CheckResult& result) {
   });
 }
 
-client::Request event_creation(const check::CheckResult& result,
-                               const check::ObjectReference& object, const char* reason) {
+client::Request finding_event_request(const check::CheckResult& result,
+                                      const check::ObjectReference& object, const char* reason) {
   return event_request({.component = "tempo-admission-scan",
                         .type = deserves_warning(result) ? "Warning" : "Normal",
                         .reason = result.findings.empty() ? "FindingsResolved" : reason,
@@ -82,22 +82,22 @@ client::Request event_creation(const check::CheckResult& result,
                         .uid = object.uid});
 }
 
-enum class Occasion : bool { change, renewal };
+enum class EventTrigger : bool { change, renewal };
 
 // Logs why if the API server has not taken the Event.
 WriteResult send_event(const check::CheckResult& result, const check::ObjectReference& object,
-                       Occasion occasion, client::ApiServer& api, client::Deadline deadline,
+                       EventTrigger occasion, client::ApiServer& api, client::Deadline deadline,
                        Log& log) {
-  const bool is_change = occasion == Occasion::change;
+  const bool is_change = occasion == EventTrigger::change;
   if (is_change)
     log.say(LogLevel::info, "findings changed", result.file + ": " + event_message(result));
   const char* reason = is_change ? "FindingsChanged" : "FindingsRemain";
-  const auto response = api.send(event_creation(result, object, reason), deadline);
+  const auto response = api.send(finding_event_request(result, object, reason), deadline);
   if (is_namespace_terminating(response)) return WriteResult::dropped;
-  const WriteResult outcome = result_of_write(response);
+  const WriteResult outcome = classify_write_response(response);
   if (outcome != WriteResult::written)
     log.say(LogLevel::warn, "cannot write an Event",
-            result.file + ": " + why_not_written(response));
+            result.file + ": " + describe_api_failure(response));
   return outcome;
 }
 
@@ -117,15 +117,15 @@ void FindingEvents::write(const check::StoredReport& complete, client::ApiServer
       due.emplace(is_news ? client::Deadline::min() : time, &result);
   }
   for (const auto& [time, result] : due) {
-    const client::Deadline turn = pace_.next_turn();
+    const client::Deadline turn = pace_.reserve_send_time();
     if (std::max(turn, client::Deadline::clock::now()) >= deadline)
       return log.say(LogLevel::warn, "cannot write an Event", "the rest wait for the next scan");
     std::this_thread::sleep_until(turn);
     const check::ObjectReference& object = complete.references.at(result->file);
-    const Occasion occasion =
-        time == client::Deadline::min() ? Occasion::change : Occasion::renewal;
+    const EventTrigger occasion =
+        time == client::Deadline::min() ? EventTrigger::change : EventTrigger::renewal;
     const WriteResult outcome = send_event(*result, object, occasion, api, deadline, log);
-    counters_.count(WrittenKind::event, outcome);
+    counters_.count(WriteTarget::event, outcome);
     if (outcome == WriteResult::written) written_[object.uid] = {findings_digest(*result), now};
   }
 }

@@ -24,8 +24,8 @@ constexpr std::size_t max_report_results = 100;
 constexpr std::size_t max_report_message_bytes = 1024;
 constexpr std::size_t max_report_property_bytes = 256;
 
-nlohmann::json report_result(const char* outcome, const std::string& policy,
-                             const std::string& message) {
+nlohmann::json build_report_result(const char* outcome, const std::string& policy,
+                                   const std::string& message) {
   return {
       {"source", report_source}, {"category", "Tempo"},
       {"scored", true},          {"result", outcome},
@@ -41,7 +41,7 @@ class ReportResults {
     finding.rule_to_add.clear();
     const Diagnostic& what = finding.what;
     nlohmann::json& one =
-        results_.emplace_back(report_result(outcome, finding.rule, with_hint(finding)));
+        results_.emplace_back(build_report_result(outcome, finding.rule, with_hint(finding)));
     one["rule"] = what.code;
     one["severity"] = what.severity == Severity::error ? "high" : "low";
     nlohmann::json& properties = one["properties"];
@@ -70,7 +70,7 @@ class ReportResults {
 };
 
 // In these APIs `error` means that an object could not be judged, so our error is `fail`.
-nlohmann::json report_results_of(const CheckResult& result, const std::string& uid) {
+nlohmann::json build_report_results(const CheckResult& result, const std::string& uid) {
   ReportResults results(uid);
   // The summary has only numbers, so the first result says if they are minimums.
   const auto is_cut = [](const ReportedFinding& found) {
@@ -93,7 +93,8 @@ nlohmann::json report_results_of(const CheckResult& result, const std::string& u
 }  // namespace
 
 // Kyverno names its report by the bare UID. The owner lets the garbage collector remove ours.
-nlohmann::json policy_report_of(const CheckResult& result, const check::ObjectReference& object) {
+nlohmann::json build_policy_report(const CheckResult& result,
+                                   const check::ObjectReference& object) {
   const nlohmann::json owner{{"apiVersion", object.api_version},
                              {"kind", result.kind},
                              {"name", result.name},
@@ -106,10 +107,11 @@ nlohmann::json policy_report_of(const CheckResult& result, const check::ObjectRe
                           {"labels", {{report_label, report_source}}},
                           {"ownerReferences", nlohmann::json::array({owner})}}},
                         {"scope", owner},
-                        {"results", report_results_of(result, object.uid)}};
+                        {"results", build_report_results(result, object.uid)}};
   report["scope"]["namespace"] = result.namespace_name;
   const bool passes = report["results"].empty();
-  if (passes) report["results"].push_back(report_result("pass", report_source, "no findings"));
+  if (passes)
+    report["results"].push_back(build_report_result("pass", report_source, "no findings"));
   report["summary"] = {{"pass", passes ? 1 : 0},
                        {"fail", counts.errors},
                        {"warn", counts.warnings},
@@ -118,15 +120,15 @@ nlohmann::json policy_report_of(const CheckResult& result, const check::ObjectRe
   return report;
 }
 
-std::string text_of_report(const nlohmann::json& report) {
+std::string serialize_policy_report(const nlohmann::json& report) {
   return report.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
-std::string digest_of_report(nlohmann::json report) {
+std::string policy_report_digest(nlohmann::json report) {
   if (!report.is_object()) return {};
   for (nlohmann::json& result : report["results"])
     if (result.is_object()) result.erase("timestamp");
-  return crypto::sha256_hex(text_of_report(
+  return crypto::sha256_hex(serialize_policy_report(
       nlohmann::json::array({report["scope"], report["summary"], report["results"]})));
 }
 

@@ -15,12 +15,12 @@ inline constexpr const char* report_source = "tempo-admission";
 
 // Has no apiVersion, kind or timestamps, so equal findings give equal reports. It lists at most 100
 // results, errors first, and its summary counts all.
-[[nodiscard]] nlohmann::json policy_report_of(const check::CheckResult& result,
-                                              const check::ObjectReference& object);
+[[nodiscard]] nlohmann::json build_policy_report(const check::CheckResult& result,
+                                                 const check::ObjectReference& object);
 
-[[nodiscard]] std::string text_of_report(const nlohmann::json& report);
+[[nodiscard]] std::string serialize_policy_report(const nlohmann::json& report);
 
 // Equal for a new and a stored report if nothing has to be written.
-[[nodiscard]] std::string digest_of_report(nlohmann::json report);
+[[nodiscard]] std::string policy_report_digest(nlohmann::json report);
 
 }  // namespace tempo_admission::app

@@ -25,20 +25,20 @@
 namespace tempo_admission::app {
 namespace {
 
-bool is_about_refusal(const kube::Object& event) {
+bool is_refusal_event(const kube::Object& event) {
   return event.json()["source"]["component"].string() == refusal_event::component &&
          is_one_of(event.json()["reason"].string_or_empty(),
                    {refusal_event::refused, refusal_event::would_refuse});
 }
 
 // Others can write such an Event, so it adds no more than one of the webhook's can.
-std::set<RecentWrites::Group> groups_of_event(const kube::Object& event) {
+std::set<RecentWrites::Group> parse_event_groups(const kube::Object& event) {
   const kube::JsonValue object = event.json()["involvedObject"];
   RecentWrites::Group group;
   group.namespace_name = event.namespace_name();
-  group.kind = bounded_name(object["kind"].string_or_empty());
-  group.name = bounded_name(object["name"].string_or_empty());
-  group.user = bounded_name(event.annotations().find(refusal_event::user_annotation).value_or(""));
+  group.kind = sanitize_name(object["kind"].string_or_empty());
+  group.name = sanitize_name(object["name"].string_or_empty());
+  group.user = sanitize_name(event.annotations().find(refusal_event::user_annotation).value_or(""));
   group.reason = event.json()["reason"].string_or_empty();
 
   const std::string_view violations =
@@ -46,8 +46,8 @@ std::set<RecentWrites::Group> groups_of_event(const kube::Object& event) {
   kube::JsonReader reader;
   std::set<RecentWrites::Group> groups;
   for (const auto& [i, violation] : reader.read({violations}).value_or(kube::JsonValue())) {
-    group.tenant = bounded_name(violation["tenant"].string_or_empty());
-    group.code = bounded_name(violation["code"].string_or_empty());
+    group.tenant = sanitize_name(violation["tenant"].string_or_empty());
+    group.code = sanitize_name(violation["code"].string_or_empty());
     groups.insert(group);
     if (groups.size() == refusal_event::max_violations) break;
   }
@@ -57,9 +57,9 @@ std::set<RecentWrites::Group> groups_of_event(const kube::Object& event) {
 
 void count_event(const kube::Object& event, RecentWrites& writes) {
   const auto time = parse_rfc3339(event.json()["lastTimestamp"].string_or_empty());
-  if (!time || !is_about_refusal(event)) return;
+  if (!time || !is_refusal_event(event)) return;
   writes.oldest = std::min(writes.oldest.value_or(*time), *time);
-  for (const RecentWrites::Group& group : groups_of_event(event)) {
+  for (const RecentWrites::Group& group : parse_event_groups(event)) {
     RecentWrites::Tally& tally = writes.groups[group];
     ++tally.events;
     tally.last = std::max(tally.last, *time);
@@ -85,7 +85,8 @@ RecentWrites list_recent_writes(client::ApiServer& api, const ScanCommand& comma
   };
   for (const std::string& name : scanned_namespaces(command)) {
     const auto last = api.list(collection_path(events, name) + query, visit, deadline);
-    if (!last || !last->is_success()) writes.why_unknown = list_failure(events, last, deadline);
+    if (!last || !last->is_success())
+      writes.why_unknown = describe_list_failure(events, last, deadline);
   }
   if (writes.groups.empty() && writes.why_unknown.empty() && !webhook.records_events)
     writes.why_unknown = "the webhook records no Events; set the chart's events.enabled";

@@ -37,11 +37,11 @@ class ClusterReports {
       : api_(api), writer_(writer) {}
 
   // Returns the answer that ended the last list.
-  ApiAnswer list(const std::set<std::string>& namespaces) {
+  ApiResponse list(const std::set<std::string>& namespaces) {
     const std::string query =
         "?labelSelector=" +
         client::percent_encoded(std::string(report_label) + '=' + report_source);
-    ApiAnswer last;
+    ApiResponse last;
     for (const std::string& name : namespaces) {
       last = writer_.api().list(
           collection_path(api_, name) + query,
@@ -54,31 +54,31 @@ class ClusterReports {
   void put(const check::CheckResult& result, nlohmann::json report) {
     const std::string path =
         path_of(result.namespace_name, report["metadata"]["name"].get<std::string>());
-    const auto old = unclaimed_.extract(path);
-    if (old && old.mapped().digest == digest_of_report(report)) return;
+    const auto old = unmatched_reports_.extract(path);
+    if (old && old.mapped().digest == policy_report_digest(report)) return;
     report["apiVersion"] = api_.api_version();
     report["kind"] = api_.kind;
     if (old) report["metadata"]["resourceVersion"] = old.mapped().version;
     const auto now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
     for (nlohmann::json& one : report["results"])
       one["timestamp"] = {{"seconds", now}, {"nanos", 0}};
-    writer_.write(WrittenKind::report, "write the report of " + result.file,
+    writer_.write(WriteTarget::report, "write the report of " + result.file,
                   {.method = old ? "PUT" : "POST",
                    .target = old ? path : collection_path(api_, result.namespace_name),
                    .headers = {{"Content-Type", "application/json"}},
-                   .body = text_of_report(report)});
+                   .body = serialize_policy_report(report)});
   }
 
   // Removes those that were listed and not put, unless they are about one of these kinds.
-  void remove_rest(const std::set<std::string>& unknown_kinds) {
-    for (const auto& [path, report] : unclaimed_)
-      if (!unknown_kinds.contains(report.kind_of_object))
-        writer_.write(WrittenKind::report, "remove " + path, {.method = "DELETE", .target = path});
+  void delete_stale_reports(const std::set<std::string>& unknown_kinds) {
+    for (const auto& [path, report] : unmatched_reports_)
+      if (!unknown_kinds.contains(report.object_kind))
+        writer_.write(WriteTarget::report, "remove " + path, {.method = "DELETE", .target = path});
   }
 
  private:
   struct ListedReport {
-    std::string version, kind_of_object, digest;
+    std::string version, object_kind, digest;
   };
 
   [[nodiscard]] std::string path_of(std::string_view namespace_name, std::string_view name) const {
@@ -90,17 +90,17 @@ class ClusterReports {
     if (!value) return tl::unexpected(value.error());
     const kube::Object report(*value);
     if (report.labels().find(report_label) != report_source) return {};
-    unclaimed_[path_of(report.namespace_name(), report.name())] = {
+    unmatched_reports_[path_of(report.namespace_name(), report.name())] = {
         .version = std::string(report.metadata()["resourceVersion"].string_or_empty()),
-        .kind_of_object = std::string((*value)["scope"]["kind"].string_or_empty()),
-        .digest = digest_of_report(nlohmann::json::parse(json, nullptr, false))};
+        .object_kind = std::string((*value)["scope"]["kind"].string_or_empty()),
+        .digest = policy_report_digest(nlohmann::json::parse(json, nullptr, false))};
     return {};
   }
 
   const check::StoredKind& api_;
   ClusterWriter& writer_;
   kube::JsonReader reader_;
-  std::map<std::string, ListedReport> unclaimed_;  // by path
+  std::map<std::string, ListedReport> unmatched_reports_;  // by path
 };
 
 Result<const check::StoredKind*> find_report_api(const ClusterWriter& writer) {
@@ -121,20 +121,20 @@ void sync_policy_reports(const check::StoredReport& complete,
                          const std::set<std::string>& namespaces, ClusterWriter& writer) {
   const auto api = find_report_api(writer);
   if (!api)
-    return writer.note_failure(WrittenKind::report, WriteResult::failed,
-                               "cannot write reports: " + api.error().message);
+    return writer.record_failure(WriteTarget::report, WriteResult::failed,
+                                 "cannot write reports: " + api.error().message);
   ClusterReports reports(**api, writer);
-  if (const ApiAnswer last = reports.list(namespaces); !last || !last->is_success())
-    return writer.note_failure(WrittenKind::report, result_of_write(last),
-                               "cannot list reports: " + why_not_written(last));
+  if (const ApiResponse last = reports.list(namespaces); !last || !last->is_success())
+    return writer.record_failure(WriteTarget::report, classify_write_response(last),
+                                 "cannot list reports: " + describe_api_failure(last));
   for (const check::CheckResult& result : complete.report.results)
-    reports.put(result, policy_report_of(result, complete.references.at(result.file)));
-  reports.remove_rest(complete.unlisted_kinds);
+    reports.put(result, build_policy_report(result, complete.references.at(result.file)));
+  reports.delete_stale_reports(complete.unlisted_kinds);
   if (*api == &open_reports_api) return;
   // The cluster may have had only the other API before. Where that cannot be listed, we have no
   // reports.
   ClusterReports earlier(open_reports_api, writer);
-  if (earlier.list(namespaces)) earlier.remove_rest(complete.unlisted_kinds);
+  if (earlier.list(namespaces)) earlier.delete_stale_reports(complete.unlisted_kinds);
 }
 
 }  // namespace tempo_admission::app

@@ -68,29 +68,29 @@ ScanPass scan_and_write(ScanSetup& setup, ServiceAnnotator& annotator, WriteCoun
   }
   if (command.writes_reports && pass.scan.failures.empty())
     sync_policy_reports(pass.scan, scanned_namespaces(command), writer);
-  if (!pass.scan.unlisted_kinds.empty()) pass.notes.push_back(note_of_unlisted(pass.scan));
+  if (!pass.scan.unlisted_kinds.empty()) pass.notes.push_back(describe_unlisted_kinds(pass.scan));
   pass.write_failures = writer.failures();
   return pass;
 }
 
-std::string name_of_cluster(const client::ClusterAccess& access) {
+std::string cluster_display_name(const client::ClusterAccess& access) {
   if (!access.context.empty()) return access.context;
   return access.url.empty() ? "of the scanning pod" : access.url;
 }
 
 // Adds what only the reader of a report needs. The scanner in a cluster asks for none of it.
-ClusterReport report_for_reader(check::StoredReport scan, ScanSetup& setup) {
+ClusterReport build_cluster_report(check::StoredReport scan, ScanSetup& setup) {
   const ScanCommand& command = setup.command;
-  ClusterReport report{std::move(scan), name_of_cluster(command.cluster), now_in_seconds()};
+  ClusterReport report{std::move(scan), cluster_display_name(command.cluster), now_in_seconds()};
   if (command.plans_upgrade) return report;
-  if (!is_of_whole_cluster(command)) report.scope = command.namespaces;
-  list_exceptions(setup.policy, command, report);
+  if (!scans_whole_cluster(command)) report.scope = command.namespaces;
+  record_policy_exceptions(setup.policy, command, report);
   examine_webhook(setup, report);
-  if (report.webhook && has_readiness(command.format))
+  if (report.webhook && shows_readiness(command.format))
     report.recent_writes = list_recent_writes(setup.api, command, *report.webhook);
   if (command.format == ReportFormat::html)
     report.limits = check::bounded_limits(
-        setup.policy.policy, options_of_scan(command, setup.policy), report.scan.tempos);
+        setup.policy.policy, build_check_options(command, setup.policy), report.scan.tempos);
   return report;
 }
 
@@ -101,12 +101,13 @@ int scan_once(ScanSetup& setup, const ScanCommand& given) {
   WriteCounters unexposed;
   auto [scan, notes, write_failures, annotated] = scan_and_write(setup, annotator, unexposed);
   if (command.webhook.annotates && annotated == 0)
-    notes.push_back("annotated 0 Services, because " + why_none_annotated(scan, command.webhook));
-  ClusterReport report = report_for_reader(std::move(scan), setup);
-  report.has_named_policy = given.names_policy;
+    notes.push_back("annotated 0 Services, because " +
+                    explain_why_none_annotated(scan, command.webhook));
+  ClusterReport report = build_cluster_report(std::move(scan), setup);
+  report.has_explicit_policy = given.names_policy;
   report.annotate_command = annotate_command(given, command.cluster.context);
-  if (!has_readiness(command.format)) {
-    notes.push_back(policy_line(report.scan.policy));
+  if (!shows_readiness(command.format)) {
+    notes.push_back(describe_used_policy(report.scan.policy));
     const Verdict verdict = verdict_of(report);
     notes.push_back(verdict.headline() + ' ' + joined(verdict.reasons, " "));
   }
@@ -116,10 +117,10 @@ int scan_once(ScanSetup& setup, const ScanCommand& given) {
     failures.emplace_back("the scan is incomplete");
     // Counts of "0 errors" on a terminal would read as success.
     const bool has_report = summary.errors > 0 || command.format != ReportFormat::text;
-    if (has_report) print_document(write_scan(report, command));
+    if (has_report) print_document(format_scan_report(report, command));
     return report_failure(failures);
   }
-  print_document(write_scan(std::move(report), command));
+  print_document(format_scan_report(std::move(report), command));
   if (!write_failures.empty()) return report_failure(write_failures);
   const bool is_empty_plan = command.plans_upgrade && summary.tempo_verdicts == 0;
   if (is_empty_plan && !command.fail_on.is_never()) return exit_findings;
@@ -141,7 +142,7 @@ Registrations read_registrations(const ScanCommand& command, client::ApiServer& 
     else
       log.say(LogLevel::info, "note",
               "cannot get the " + kind + " webhook configuration: " +
-                  (answer ? client::refusal_text(*answer) : answer.error().message));
+                  (answer ? client::describe_error_response(*answer) : answer.error().message));
   }
   return registrations;
 }
@@ -150,7 +151,7 @@ Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gau
                                      FindingEvents& events, ServiceAnnotator& annotator, Log& log) {
   auto setup = set_up_scan(command);
   if (!setup) return tl::unexpected(setup.error());
-  gauges.show_registrations(read_registrations(command, setup->api, log));
+  gauges.record_registrations(read_registrations(command, setup->api, log));
   const auto [scan, notes, write_failures, annotated] =
       scan_and_write(*setup, annotator, gauges.writes());
   for (const std::string& note : notes) log.say(LogLevel::info, "note", note);
@@ -201,7 +202,7 @@ int scan_repeatedly(const ScanCommand& command) {
     const auto published = scan_and_publish(command, gauges, events, annotator, log);
     pause = published ? command.every : std::min(command.every, longest_pause_after_failure);
     if (published) continue;
-    gauges.show_failure();
+    gauges.record_failed_scan();
     for (const std::string& why : published.error()) log.say(LogLevel::error, "scan failed", why);
   } while (pause_between_scans(signals, pause));
   return exit_ok;
@@ -211,7 +212,8 @@ int scan_repeatedly(const ScanCommand& command) {
 
 int run(const ScanCommand& given) {
   ScanCommand command = given;
-  const auto kubectl = prepare_access(command.cluster, CurrentContext::used, command.timeout);
+  const auto kubectl =
+      prepare_cluster_access(command.cluster, CurrentContext::used, command.timeout);
   if (!kubectl) return report_failed_run(command, {kubectl.error().message});
   auto setup = set_up_scan(command);
   if (!setup) return report_failed_run(command, setup.error());

@@ -96,15 +96,15 @@ void ScanGauges::show(const check::CheckReport& complete) {
       {}, now_in_seconds().time_since_epoch().count());
   const std::lock_guard lock(mutex_);
   is_complete_ = true;
-  of_last_complete_ = page.text();
+  last_complete_scan_metrics_ = page.text();
 }
 
-void ScanGauges::show_failure() {
+void ScanGauges::record_failed_scan() {
   const std::lock_guard lock(mutex_);
   is_complete_ = false;
 }
 
-void ScanGauges::show_registrations(Registrations registrations) {
+void ScanGauges::record_registrations(Registrations registrations) {
   const std::lock_guard lock(mutex_);
   registrations_ = std::move(registrations);
 }
@@ -125,7 +125,7 @@ std::string ScanGauges::metrics() {
   for (const auto& [configuration, exists] : registrations_)
     add(registered, {{"configuration", configuration}}, exists);
   writes_.add_to(page);
-  return of_last_complete_ + page.text();
+  return last_complete_scan_metrics_ + page.text();
 }
 
 }  // namespace tempo_admission::app

@@ -20,8 +20,8 @@ class ScanGauges final : public server::Probes {
  public:
   void show(const check::CheckReport& complete);
   // The findings of the last complete scan stay, so that a failure does not resolve an alert.
-  void show_failure();
-  void show_registrations(Registrations registrations);
+  void record_failed_scan();
+  void record_registrations(Registrations registrations);
   [[nodiscard]] WriteCounters& writes() { return writes_; }
 
   // Ready after the first scan, even one that failed: the gauge that says so must be scraped.
@@ -32,7 +32,7 @@ class ScanGauges final : public server::Probes {
   WriteCounters writes_;
   mutable std::mutex mutex_;
   std::optional<bool> is_complete_;  // nullopt until the first scan has ended
-  std::string of_last_complete_;
+  std::string last_complete_scan_metrics_;
   Registrations registrations_;
 };
 

@@ -27,8 +27,8 @@
 namespace tempo_admission::app {
 namespace {
 
-Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& name,
-                                      client::ApiServer api) {
+Result<ScanSetup, Lines> set_up_with_installed_policy(ScanCommand command, const std::string& name,
+                                                      client::ApiServer api) {
   auto found = require_installed_policy(api, name, command.policy,
                                         client::Deadline::clock::now() + command.timeout);
   if (!found) return tl::unexpected(Lines{found.error().message});
@@ -43,7 +43,7 @@ Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& na
   return ScanSetup{std::move(command), installed.ready, std::move(api), installed};
 }
 
-bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed) {
+bool matches_installed_policy(const ScanSetup& setup, const InstalledPolicy& installed) {
   const check::InstalledWebhook& given = setup.command.webhook;
   return policy::judge_alike(setup.policy.merged, installed.ready.merged) &&
          setup.command.policy.tempo_version == installed.choice.tempo_version &&
@@ -54,10 +54,10 @@ bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed)
 }
 
 // Without the namespace's labels, a selector on them is taken to leave the namespace out.
-Lines unsent_in(const std::string& name, const policy::Policy& installed, const UnsentRules& unsent,
-                ScanSetup& setup) {
-  std::string json = namespace_without_labels(name);
-  if (depends_on_labels(unsent.registered)) {
+Lines fetch_unsent_rules_in_namespace(const std::string& name, const policy::Policy& installed,
+                                      const UnsentRules& unsent, ScanSetup& setup) {
+  std::string json = minimal_namespace_json(name);
+  if (depends_on_namespace_labels(unsent.registered)) {
     const auto answer =
         setup.api.send({.target = "/api/v1/namespaces/" + client::percent_encoded(name)},
                        client::Deadline::clock::now() + setup.command.timeout);
@@ -66,7 +66,7 @@ Lines unsent_in(const std::string& name, const policy::Policy& installed, const 
   }
   kube::JsonReader reader;
   const kube::Object stored(reader.read({json}).value_or(kube::JsonValue()));
-  return unsent_in_namespace(installed, unsent, stored.labels());
+  return unsent_rules_in_namespace(installed, unsent, stored.labels());
 }
 
 // A selector that leaves out some namespaces concerns only their rows.
@@ -75,7 +75,8 @@ void mark_unsent_rules(const policy::Policy& installed, const UnsentRules& unsen
   if (unsent.lines.empty() && unsent.left_out.empty()) return;
   if (scan.namespaces.empty()) scan.policy.unsent = unsent.lines;
   for (auto& [name, row] : scan.namespaces)
-    for (const std::string& line : unsent_in(name, installed, unsent, setup)) {
+    for (const std::string& line :
+         fetch_unsent_rules_in_namespace(name, installed, unsent, setup)) {
       row.has_unsent_rule = true;
       if (!is_one_of(line, scan.policy.unsent)) scan.policy.unsent.push_back(line);
     }
@@ -94,7 +95,7 @@ void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
   }
   scan.policy.installed = none;
   if (!*found) return;
-  scan.policy.installed = is_like_installed(setup, **found) ? same : differs;
+  scan.policy.installed = matches_installed_policy(setup, **found) ? same : differs;
   report.webhook =
       state_of(**found, setup.api, client::Deadline::clock::now() + setup.command.timeout);
   if (scan.policy.installed == same) report.webhook->probe.next_step = "Scan with that flag.";
@@ -109,14 +110,15 @@ void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
 
 // Whoever scans is most likely to have rights where Tempo runs.
 ProbeNamespaces namespaces_to_probe(const ScanCommand& command, const check::StoredReport& scan) {
-  if (!is_of_whole_cluster(command))
+  if (!scans_whole_cluster(command))
     return {.preferred = command.namespaces, .allows_others = false};
   ProbeNamespaces namespaces;
   for (const auto& [name, row] : scan.namespaces) namespaces.preferred.push_back(name);
   return namespaces;
 }
 
-void test_installed(const InstalledPolicy& installed, ScanSetup& setup, ClusterReport& report) {
+void probe_installed_webhook(const InstalledPolicy& installed, ScanSetup& setup,
+                             ClusterReport& report) {
   const client::Deadline deadline = client::Deadline::clock::now() + setup.command.timeout;
   WebhookState& webhook = report.webhook.emplace(state_of(installed, setup.api, deadline));
   webhook.probe = probe_webhook(setup.api, installed, webhook.unsent,
@@ -130,8 +132,8 @@ void test_installed(const InstalledPolicy& installed, ScanSetup& setup, ClusterR
 Result<ScanSetup, Lines> set_up_scan(ScanCommand command) {
   auto api = client::ApiServer::open(command.cluster);
   if (!api) return tl::unexpected(Lines{api.error().message});
-  if (const auto name = registration_named_by(command.policy.source))
-    return as_installed(std::move(command), *name, *std::move(api));
+  if (const auto name = parse_registration_name(command.policy.source))
+    return set_up_with_installed_policy(std::move(command), *name, *std::move(api));
   auto policy = load_chosen_policy(command.policy);
   if (!policy) return tl::unexpected(policy.error());
   return ScanSetup{std::move(command), *std::move(policy), *std::move(api)};
@@ -143,13 +145,13 @@ void examine_webhook(ScanSetup& setup, ClusterReport& report) {
   for (const policy::PolicyEffect& row : effects_of(setup.policy.policy, now_in_seconds()))
     scan.policy.effects.push_back(row.line());
   if (setup.installed)
-    test_installed(*setup.installed, setup, report);
+    probe_installed_webhook(*setup.installed, setup, report);
   else if (scan.failures.empty())
     compare_with_installed(setup, report);
   else
     scan.policy.why_unknown = "the scan is incomplete";
   if (report.webhook && report.webhook->is_known_not_to_answer())
-    for (auto& [name, row] : scan.namespaces) row.lacks_answer = true;
+    for (auto& [name, row] : scan.namespaces) row.is_webhook_unresponsive = true;
 }
 
 }  // namespace tempo_admission::app

@@ -35,7 +35,7 @@ constexpr std::chrono::seconds longest_pause = std::chrono::hours(6);
 bool send_empty_patch(const check::UnannotatedService& service, ClusterWriter& writer) {
   const std::string title = "Service " + service.namespace_name + '/' + service.name;
   const auto stored =
-      writer.write(WrittenKind::service, "patch " + title,
+      writer.write(WriteTarget::service, "patch " + title,
                    {.method = "PATCH",
                     .target = collection_path({"", "Service", "services"}, service.namespace_name) +
                               '/' + client::percent_encoded(service.name),
@@ -51,10 +51,10 @@ bool send_empty_patch(const check::UnannotatedService& service, ClusterWriter& w
            (value && one.second.empty());
   };
   if (std::ranges::all_of(service.annotations, is_there)) return true;
-  writer.note_failure(WrittenKind::service, WriteResult::unpatched,
-                      title +
-                          " still lacks annotations: the webhook is down, does not enforce here, "
-                          "or has another policy");
+  writer.record_failure(WriteTarget::service, WriteResult::unpatched,
+                        title +
+                            " still lacks annotations: the webhook is down, does not enforce here, "
+                            "or has another policy");
   return false;
 }
 
@@ -75,8 +75,8 @@ std::size_t ServiceAnnotator::annotate(const std::vector<check::UnannotatedServi
   return annotated;
 }
 
-std::string why_none_annotated(const check::StoredReport& scan,
-                               const check::InstalledWebhook& webhook) {
+std::string explain_why_none_annotated(const check::StoredReport& scan,
+                                       const check::InstalledWebhook& webhook) {
   if (!scan.failures.empty()) return "the scan is incomplete";
   if (!scan.to_annotate.empty()) return "no patch has succeeded";
   if (webhook.mode && webhook.mode != policy::Mode::enforce)
@@ -92,7 +92,7 @@ std::string why_none_annotated(const check::StoredReport& scan,
 }
 
 std::string annotate_command(const ScanCommand& given, const std::string& context) {
-  const bool names_webhook = registration_named_by(given.policy.source).has_value();
+  const bool names_webhook = parse_registration_name(given.policy.source).has_value();
   ShellCommand command{"tempo-admission", "scan", "--policy",
                        names_webhook ? given.policy.source : "installed", "--annotate"};
   const auto add_flag = [&command](std::string_view flag, const std::string& value) {
@@ -107,7 +107,7 @@ std::string annotate_command(const ScanCommand& given, const std::string& contex
   add_flag("--kube-token-file", access.token_file);
   add_flag("--kube-ca-file", access.ca_file);
   if (access.plain_http == client::PlainHttp::allowed) command.add({"--allow-plain-http"});
-  if (is_of_whole_cluster(given)) return command.text();
+  if (scans_whole_cluster(given)) return command.text();
   for (const std::string& name : given.namespaces) command.add({"-n", name});
   return command.text();
 }

@@ -32,8 +32,8 @@ class ServiceAnnotator {
 };
 
 // Explains why a scan with --annotate has annotated no Service.
-[[nodiscard]] std::string why_none_annotated(const check::StoredReport& scan,
-                                             const check::InstalledWebhook& webhook);
+[[nodiscard]] std::string explain_why_none_annotated(const check::StoredReport& scan,
+                                                     const check::InstalledWebhook& webhook);
 
 // Returns the command that annotates the Services which `given` scans: it has the same cluster,
 // namespaces and installation. `context` is kubectl's context of that scan, or empty.

@@ -8,7 +8,7 @@
 
 namespace tempo_admission::app {
 
-WriteResult result_of_write(const ApiAnswer& answer) {
+WriteResult classify_write_response(const ApiResponse& answer) {
   if (!answer) return WriteResult::failed;
   if (answer->is_success()) return WriteResult::written;
   if (answer->status == 401 || answer->status == 403) return WriteResult::forbidden;
@@ -16,21 +16,21 @@ WriteResult result_of_write(const ApiAnswer& answer) {
 }
 
 // Source: plugin/pkg/admission/namespace/lifecycle of Kubernetes.
-bool is_namespace_terminating(const ApiAnswer& answer) {
+bool is_namespace_terminating(const ApiResponse& answer) {
   return answer && answer->status == 403 &&
          answer->body.find("\"NamespaceTerminating\"") != std::string::npos;
 }
 
-std::string why_not_written(const ApiAnswer& answer) {
-  return answer ? client::refusal_text(*answer) : answer.error().message;
+std::string describe_api_failure(const ApiResponse& answer) {
+  return answer ? client::describe_error_response(*answer) : answer.error().message;
 }
 
 void WriteCounters::add_to(MetricsPage& page) const {
   auto& writes =
       page.counter("tempo_admission_api_writes_total", "Writes to the API server, by result");
-  for (std::size_t kind = 0; kind < written_kind_names.size(); ++kind)
+  for (std::size_t kind = 0; kind < write_target_names.size(); ++kind)
     for (std::size_t result = 0; result < write_result_names.size(); ++result)
-      add(writes, {{"kind", written_kind_names[kind]}, {"result", write_result_names[result]}},
+      add(writes, {{"kind", write_target_names[kind]}, {"result", write_result_names[result]}},
           counts_[kind][result].load());
 }
 

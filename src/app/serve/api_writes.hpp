@@ -15,8 +15,8 @@ namespace tempo_admission::app {
 
 class MetricsPage;
 
-enum class WrittenKind : std::uint8_t { event, report, service };
-inline constexpr auto written_kind_names =
+enum class WriteTarget : std::uint8_t { event, report, service };
+inline constexpr auto write_target_names =
     std::to_array<std::string_view>({"Event", "report", "Service"});
 
 // dropped: it was not sent. unpatched: it passed, but the webhook added nothing.
@@ -24,22 +24,22 @@ enum class WriteResult : std::uint8_t { written, forbidden, throttled, failed, d
 inline constexpr auto write_result_names = std::to_array<std::string_view>(
     {"written", "forbidden", "throttled", "failed", "dropped", "unpatched"});
 
-using ApiAnswer = Result<client::Response, client::Failure>;
-[[nodiscard]] WriteResult result_of_write(const ApiAnswer& answer);
+using ApiResponse = Result<client::Response, client::Failure>;
+[[nodiscard]] WriteResult classify_write_response(const ApiResponse& answer);
 // Nothing can be created in a namespace that is being deleted, and nothing needs to be.
-[[nodiscard]] bool is_namespace_terminating(const ApiAnswer& answer);
-[[nodiscard]] std::string why_not_written(const ApiAnswer& answer);
+[[nodiscard]] bool is_namespace_terminating(const ApiResponse& answer);
+[[nodiscard]] std::string describe_api_failure(const ApiResponse& answer);
 
 class WriteCounters {
  public:
-  void count(WrittenKind kind, WriteResult result) {
+  void count(WriteTarget kind, WriteResult result) {
     ++counts_[static_cast<std::size_t>(kind)][static_cast<std::size_t>(result)];
   }
   void add_to(MetricsPage& page) const;
 
  private:
   using ByResult = std::array<std::atomic<std::uint64_t>, write_result_names.size()>;
-  std::array<ByResult, written_kind_names.size()> counts_{};
+  std::array<ByResult, write_target_names.size()> counts_{};
 };
 
 }  // namespace tempo_admission::app

@@ -17,7 +17,7 @@ namespace {
 
 // A proxy's 404 says nothing about the ConfigMap. A Status without a reason counts by its code, as
 // in IsNotFound() of k8s.io/apimachinery.
-bool says_not_found(const client::Response& response) {
+bool is_not_found_status(const client::Response& response) {
   if (response.status != 404) return false;
   kube::JsonReader reader;
   const kube::JsonValue status = reader.read({response.body}).value_or(kube::JsonValue());
@@ -25,12 +25,12 @@ bool says_not_found(const client::Response& response) {
   return status["kind"].string() == "Status" && status["code"].integer() == response.status;
 }
 
-ConfigMapRead read_of(const client::Response& response, std::string json) {
+ConfigMapRead interpret_get_response(const client::Response& response, std::string json) {
   if (response.status == 200 && !json.empty()) return {ReadResult::read, std::move(json)};
-  if (says_not_found(response)) return {ReadResult::absent};
+  if (is_not_found_status(response)) return {ReadResult::absent};
   const bool is_forbidden = response.status == 401 || response.status == 403;
   return {is_forbidden ? ReadResult::forbidden : ReadResult::failed, "",
-          client::refusal_text(response)};
+          client::describe_error_response(response)};
 }
 
 }  // namespace
@@ -65,10 +65,10 @@ ConfigMapRead ConfigMapClient::get_once(std::string_view namespace_name, std::st
   const auto response =
       api_->send({.target = "/api/v1/namespaces/" + client::percent_encoded(namespace_name) +
                             "/configmaps/" + client::percent_encoded(name),
-                  .answer_limit_bytes = std::size_t{16} << 10,
+                  .max_response_bytes = std::size_t{16} << 10,
                   .receive = receive},
                  deadline);
-  if (response) return read_of(*response, std::move(json));
+  if (response) return interpret_get_response(*response, std::move(json));
   if (is_too_large) return {ReadResult::too_large};
   api_.reset();  // the next request reads the CA again, which may have been replaced
   const bool is_late = client::Deadline::clock::now() >= deadline;

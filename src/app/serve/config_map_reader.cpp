@@ -110,7 +110,7 @@ auto ConfigMapReader::place(const Wanted& wanted, const std::function<void()>& o
     return nullptr;
   }
   waiting_.push_back(order);
-  may_begin_.notify_one();
+  order_can_start_.notify_one();
   return order;
 }
 
@@ -151,7 +151,7 @@ auto ConfigMapReader::next_order(const std::stop_token& stop) -> std::shared_ptr
   const auto can_begin = [this] {
     return !waiting_.empty() && held_bytes_ + max_bytes_per_order <= max_held_bytes;
   };
-  while (may_begin_.wait(lock, stop, can_begin) && !stop.stop_requested()) {
+  while (order_can_start_.wait(lock, stop, can_begin) && !stop.stop_requested()) {
     auto order = waiting_.front().lock();
     waiting_.pop_front();
     if (!order) continue;  // its review has been answered
@@ -164,7 +164,7 @@ auto ConfigMapReader::next_order(const std::stop_token& stop) -> std::shared_ptr
 void ConfigMapReader::give_back(std::size_t bytes) {
   const std::lock_guard lock(mutex_);
   held_bytes_ -= bytes;
-  if (!waiting_.empty()) may_begin_.notify_all();
+  if (!waiting_.empty()) order_can_start_.notify_all();
 }
 
 // At most one line a second, because any pod can cause reads.

@@ -71,7 +71,7 @@ class ConfigMapReader {
   std::size_t held_bytes_ = 0;  // what orders have read, or may still read
   std::deque<std::weak_ptr<Order>> waiting_;
   client::Deadline quiet_until_;
-  std::condition_variable_any may_begin_;
+  std::condition_variable_any order_can_start_;
   std::vector<std::jthread> threads_;  // last, so that they end first
 };
 

@@ -34,15 +34,15 @@
 namespace tempo_admission::app {
 namespace {
 
-constexpr std::chrono::seconds time_for_event{3};
+constexpr std::chrono::seconds event_write_timeout{3};
 constexpr std::chrono::minutes repeat_window{10};
 constexpr int already_exists = 409;
 
 // "UPDATE by alice would be refused [overrides/unknown-field]: overrides.yaml:4: unknown field"
-std::string message_of_refusal(const Refusal& refusal) {
+std::string refusal_message(const Refusal& refusal) {
   const policy::Finding& first = *refusal.first_reason;
   std::string text = std::string(to_string(refusal.request->operation)) + " by " +
-                     bounded_name(refusal.request->username) +
+                     sanitize_name(refusal.request->username) +
                      (refusal.outcome == Outcome::denied ? " was" : " would be") + " refused [" +
                      joined(refusal.codes) + "]: ";
   if (first.what.position.known())
@@ -63,36 +63,35 @@ std::string violations_as_json(const Refusal& refusal) {
   return text.take();
 }
 
-std::size_t digest_of_refusal(const Refusal& refusal) {
+std::size_t refusal_digest(const Refusal& refusal) {
   const kube::AdmissionRequest& request = *refusal.request;
   return std::hash<std::string>()(
-      std::string(request.namespace_name) + '/' + bounded_name(request.kind.kind) + '/' +
-      bounded_name(request.name) + '/' + message_of_refusal(refusal) + violations_as_json(refusal));
+      std::string(request.namespace_name) + '/' + sanitize_name(request.kind.kind) + '/' +
+      sanitize_name(request.name) + '/' + refusal_message(refusal) + violations_as_json(refusal));
 }
 
 // Several webhooks may send one write to several replicas. All give its Event the same name, so the
 // API server stores it once.
-client::Request event_of_refusal(const Refusal& refusal) {
+client::Request refusal_event_request(const Refusal& refusal) {
   const auto window = now_in_seconds().time_since_epoch() / repeat_window;
-  const std::string suffix =
-      std::to_string(digest_of_refusal(refusal)) + '-' + std::to_string(window);
+  const std::string suffix = std::to_string(refusal_digest(refusal)) + '-' + std::to_string(window);
   const kube::AdmissionRequest& request = *refusal.request;
   const kube::Object& object = request.old_object.present() ? request.old_object : request.object;
   const std::string group =
-      request.kind.group.empty() ? "" : bounded_name(request.kind.group) + '/';
+      request.kind.group.empty() ? "" : sanitize_name(request.kind.group) + '/';
   return event_request(
       {.component = refusal_event::component,
        .type = "Warning",
        .reason = refusal.outcome == Outcome::denied ? refusal_event::refused
                                                     : refusal_event::would_refuse,
-       .message = message_of_refusal(refusal),
-       .api_version = group + bounded_name(request.kind.version),
-       .kind = bounded_name(request.kind.kind),
+       .message = refusal_message(refusal),
+       .api_version = group + sanitize_name(request.kind.version),
+       .kind = sanitize_name(request.kind.kind),
        .namespace_name = request.namespace_name,
-       .name = name_of_refused(request),
-       .uid = bounded_name(object.metadata()["uid"].string_or_empty()),
+       .name = refused_object_name(request),
+       .uid = sanitize_name(object.metadata()["uid"].string_or_empty()),
        .name_suffix = suffix,
-       .annotations = {{refusal_event::user_annotation, bounded_name(request.username)},
+       .annotations = {{refusal_event::user_annotation, sanitize_name(request.username)},
                        {refusal_event::violations_annotation, violations_as_json(refusal)}}});
 }
 
@@ -105,14 +104,14 @@ RefusalEvents::RefusalEvents(client::ClusterAccess access, WriteCounters& counte
       thread_([this](const std::stop_token& stop) { work(stop); }) {}
 
 void RefusalEvents::record(const Refusal& refusal) {
-  if (refusal.request->dry_run || !is_namespace_name(refusal.request->namespace_name)) return;
-  Event event{event_of_refusal(refusal), digest_of_refusal(refusal)};
+  if (refusal.request->dry_run || !is_valid_namespace_name(refusal.request->namespace_name)) return;
+  Event event{refusal_event_request(refusal), refusal_digest(refusal)};
   if (const std::lock_guard lock(mutex_); waiting_.size() < max_waiting) {
     waiting_.push_back(std::move(event));
     recorded_.notify_one();
     return;
   }
-  note_failure(WriteResult::dropped, "too many Events are waiting");
+  record_failure(WriteResult::dropped, "too many Events are waiting");
 }
 
 // To count repeats in one Event would need the right to patch Events. The metric counts them.
@@ -127,15 +126,15 @@ bool RefusalEvents::is_repeat(const Event& event) {
 void RefusalEvents::work(const std::stop_token& stop) {
   leave_signals_to_main_thread();
   while (auto event = next_event(stop)) {
-    const ApiAnswer answer = send(std::move(event->request));
-    const WriteResult result = result_of_write(answer);
+    const ApiResponse answer = send(std::move(event->request));
+    const WriteResult result = classify_write_response(answer);
     if (result == WriteResult::written) {
-      counters_.count(WrittenKind::event, result);
+      counters_.count(WriteTarget::event, result);
       written_.insert(event->digest);
     } else if (answer && answer->status == already_exists) {
       written_.insert(event->digest);
     } else if (!is_namespace_terminating(answer)) {
-      note_failure(result, why_not_written(answer));
+      record_failure(result, describe_api_failure(answer));
     }
   }
 }
@@ -147,7 +146,7 @@ std::optional<RefusalEvents::Event> RefusalEvents::next_event(const std::stop_to
     while (!waiting_.empty() && is_repeat(waiting_.front())) waiting_.pop_front();
     return !waiting_.empty();
   });
-  recorded_.wait_until(lock, stop, pace_.next_turn(), [] { return false; });
+  recorded_.wait_until(lock, stop, pace_.reserve_send_time(), [] { return false; });
   if (stop.stop_requested()) return std::nullopt;
   Event event = std::move(waiting_.front());
   waiting_.pop_front();
@@ -156,15 +155,15 @@ std::optional<RefusalEvents::Event> RefusalEvents::next_event(const std::stop_to
 
 // Events are rare, and a POST is not repeated on a connection that has died meanwhile. So each gets
 // a new one, which also reads the CA again.
-ApiAnswer RefusalEvents::send(client::Request event) const {
+ApiResponse RefusalEvents::send(client::Request event) const {
   auto api = client::ApiServer::open(access_);
   if (!api) return tl::unexpected(client::Failure{.message = api.error().message});
-  return api->send(std::move(event), client::Deadline::clock::now() + time_for_event);
+  return api->send(std::move(event), client::Deadline::clock::now() + event_write_timeout);
 }
 
 // At most one line a second, because any pod can cause Events.
-void RefusalEvents::note_failure(WriteResult result, const std::string& why) {
-  counters_.count(WrittenKind::event, result);
+void RefusalEvents::record_failure(WriteResult result, const std::string& why) {
+  counters_.count(WriteTarget::event, result);
   const std::lock_guard lock(mutex_);
   const client::Deadline now = client::Deadline::clock::now();
   if (now < quiet_until_) return;

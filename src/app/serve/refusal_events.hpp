@@ -39,8 +39,8 @@ class RefusalEvents {
   [[nodiscard]] bool is_repeat(const Event& event);
   void work(const std::stop_token& stop);
   [[nodiscard]] std::optional<Event> next_event(const std::stop_token& stop);
-  [[nodiscard]] ApiAnswer send(client::Request event) const;
-  void note_failure(WriteResult result, const std::string& why);
+  [[nodiscard]] ApiResponse send(client::Request event) const;
+  void record_failure(WriteResult result, const std::string& why);
 
   const client::ClusterAccess access_;
   WriteCounters& counters_;

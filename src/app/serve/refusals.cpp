@@ -21,12 +21,12 @@
 namespace tempo_admission::app {
 namespace {
 
-constexpr const char* other_names = "_other";
+constexpr const char* overflow_label_value = "_other";
 
 void add_violations(const policy::Finding& reason, Refusal& refusal) {
   const auto add_for = [&](std::string_view name) {
     if (refusal.violations.size() >= refusal_event::max_violations) return;
-    std::string tenant = refusal.request->is_core("Secret") ? "" : bounded_name(name);
+    std::string tenant = refusal.request->is_core("Secret") ? "" : sanitize_name(name);
     tempo::redact(tenant);
     refusal.violations.insert({std::move(tenant), reason.what.code});
   };
@@ -36,7 +36,7 @@ void add_violations(const policy::Finding& reason, Refusal& refusal) {
 
 // One code stands for all of a tenant's, so that the sum over the series is the number of writes.
 // For the same reason, the empty name is there only if no tenant is.
-std::map<std::string, std::string> code_of_each_tenant(const Refusal& refusal) {
+std::map<std::string, std::string> first_code_by_tenant(const Refusal& refusal) {
   std::map<std::string, std::string> codes;
   for (const Violation& violation : refusal.violations)
     codes.emplace(violation.tenant, violation.code);
@@ -45,8 +45,8 @@ std::map<std::string, std::string> code_of_each_tenant(const Refusal& refusal) {
 }
 
 std::string namespace_label(const kube::AdmissionRequest& request) {
-  return std::string(is_namespace_name(request.namespace_name) ? request.namespace_name
-                                                               : other_names);
+  return std::string(is_valid_namespace_name(request.namespace_name) ? request.namespace_name
+                                                                     : overflow_label_value);
 }
 
 }  // namespace
@@ -65,18 +65,18 @@ std::optional<Refusal> refusal_in(kube::Phase phase, const admission::Admission&
   return refusal;
 }
 
-bool is_namespace_name(std::string_view name) {
+bool is_valid_namespace_name(std::string_view name) {
   constexpr std::size_t max_bytes = 63;
   return name.size() <= max_bytes && has_dns_label_form(name);
 }
 
-std::string bounded_name(std::string_view name) {
+std::string sanitize_name(std::string_view name) {
   constexpr std::size_t max_bytes = 253;
   return kube::clean_text(name.substr(0, max_bytes + 1), max_bytes);
 }
 
-std::string name_of_refused(const kube::AdmissionRequest& request) {
-  return bounded_name(request.name.empty() ? request.object.generate_name() : request.name);
+std::string refused_object_name(const kube::AdmissionRequest& request) {
+  return sanitize_name(request.name.empty() ? request.object.generate_name() : request.name);
 }
 
 void RefusalCounters::count(const Refusal& refusal) {
@@ -90,7 +90,7 @@ void RefusalCounters::count_by_code(const Refusal& refusal) {
     CodeSeries series{namespace_label(*refusal.request), std::string(code), refusal.outcome,
                       refusal.request->dry_run};
     if (by_code_.size() >= max_named_series && !by_code_.contains(series))
-      series.namespace_name = other_names;
+      series.namespace_name = overflow_label_value;
     ++by_code_[series];
   }
 }
@@ -98,15 +98,15 @@ void RefusalCounters::count_by_code(const Refusal& refusal) {
 // Rules select only a few kinds, so neither the kind nor the code can add series without bound.
 void RefusalCounters::count_by_tenant(const Refusal& refusal) {
   const kube::AdmissionRequest& request = *refusal.request;
-  for (const auto& [tenant, code] : code_of_each_tenant(refusal)) {
+  for (const auto& [tenant, code] : first_code_by_tenant(refusal)) {
     TenantSeries series{.namespace_name = namespace_label(request),
                         .kind = std::string(request.kind.kind),
-                        .object = name_of_refused(request),
+                        .object = refused_object_name(request),
                         .tenant = tenant,
                         .code = code,
                         .outcome = refusal.outcome};
     if (by_tenant_.size() >= max_named_series && !by_tenant_.contains(series))
-      series.namespace_name = series.object = series.tenant = other_names;
+      series.namespace_name = series.object = series.tenant = overflow_label_value;
     ++by_tenant_[series];
   }
 }

@@ -41,13 +41,13 @@ struct Refusal {
                                                 const admission::Admission& admission);
 
 // Whether a namespace can have this name. Anybody who sends a review chooses it.
-[[nodiscard]] bool is_namespace_name(std::string_view name);
+[[nodiscard]] bool is_valid_namespace_name(std::string_view name);
 
 // Cleans and shortens a name from a review, which is untrusted.
-[[nodiscard]] std::string bounded_name(std::string_view name);
+[[nodiscard]] std::string sanitize_name(std::string_view name);
 
 // The object's name, or the start of the name that the API server will make up.
-[[nodiscard]] std::string name_of_refused(const kube::AdmissionRequest& request);
+[[nodiscard]] std::string refused_object_name(const kube::AdmissionRequest& request);
 
 // Any thread may use it.
 class RefusalCounters {

@@ -25,26 +25,27 @@ namespace {
 namespace fs = std::filesystem;
 using FoundSettings = std::optional<SettingsFile>;
 
-Result<FoundSettings, Lines> settings_in(const SettingsRange& range) {
-  const auto path = find_upwards(range, settings_name);
+Result<FoundSettings, Lines> settings_in(const SettingsSearchRange& range) {
+  const auto path = find_upwards(range, settings_file_name);
   if (!path) return FoundSettings();
   auto file = read_settings(*path, range.root);
   if (!file) return tl::unexpected(std::move(file.error()));
   return FoundSettings(*std::move(file));
 }
 
-void warn_of_unused_settings(const CheckCommand& command, const SettingsRange& range) {
-  const auto used = find_upwards(range, settings_name);
+void warn_of_unused_settings(const CheckCommand& command, const SettingsSearchRange& range) {
+  const auto used = find_upwards(range, settings_file_name);
   std::set<std::string> warnings;
   for (const std::string& path : command.files)
-    if (const auto own = find_upwards(range_from(top_of_paths({&path, 1})), settings_name);
+    if (const auto own = find_upwards(search_range_from(deepest_common_directory({&path, 1})),
+                                      settings_file_name);
         own && own != used)
-      warnings.insert(name_from_here(*own) +
+      warnings.insert(path_from_working_directory(*own) +
                       " is not used, because some paths are outside its directory");
-  const auto misnamed = find_upwards(range, fs::path(settings_name).replace_extension(".yml"));
+  const auto misnamed = find_upwards(range, fs::path(settings_file_name).replace_extension(".yml"));
   if (misnamed && !used)
-    warnings.insert(name_from_here(*misnamed) + " is not used; rename it to " +
-                    std::string(settings_name));
+    warnings.insert(path_from_working_directory(*misnamed) + " is not used; rename it to " +
+                    std::string(settings_file_name));
   print_warnings({warnings.begin(), warnings.end()});
 }
 
@@ -77,23 +78,24 @@ Result<void> apply_version(const SettingsFile& file, CheckCommand& command) {
   const auto& version = file.settings.tempo_version;
   if (command.settings.given.tempo_version || !version) return {};
   command.policy.tempo_version_text = file.settings.tempo_version_text;
-  command.policy.tempo_version_origin = name_from_here(file.path) + ": tempo-version";
+  command.policy.tempo_version_origin = path_from_working_directory(file.path) + ": tempo-version";
   if (!command.plans_upgrade) {
     command.policy.tempo_version = version;
     return {};
   }
   if (version->version >= command.upgrade_to.version)
     return failure("--upgrade: must be newer than the Tempo that runs now (" +
-                   file.settings.tempo_version_text + " in " + name_from_here(file.path) + ')');
+                   file.settings.tempo_version_text + " in " +
+                   path_from_working_directory(file.path) + ')');
   command.options.tempo.upgraded_from = version->version;
   command.options.names_running_version = true;
   return {};
 }
 
 Result<void> apply_judging(const SettingsFile& file, CheckCommand& command) {
-  command.settings.file = name_from_here(file.path);
+  command.settings.file = path_from_working_directory(file.path);
   if (!command.settings.given.policy && !file.settings.policy.empty()) {
-    const auto policy = policy_named_by(file);
+    const auto policy = read_configured_policy(file);
     if (!policy) return tl::unexpected(policy.error());
     command.policy.source = policy->name;
   }
@@ -104,31 +106,32 @@ Lines changes_between(const FoundSettings& before, const FoundSettings& after,
                       const fs::path& place_before) {
   const std::string rule = "; fail-on and exclude are those of the base";
   if (!before && !after) return {};
-  if (!before) return {"this change adds " + name_from_here(after->path) + rule};
-  if (!after) return {"this change removes " + name_from_here(place_before) + rule};
+  if (!before) return {"this change adds " + path_from_working_directory(after->path) + rule};
+  if (!after) return {"this change removes " + path_from_working_directory(place_before) + rule};
   Lines changes;
   if (after->path != place_before)
-    changes.push_back("this change replaces " + name_from_here(place_before) + " with " +
-                      name_from_here(after->path) + rule);
+    changes.push_back("this change replaces " + path_from_working_directory(place_before) +
+                      " with " + path_from_working_directory(after->path) + rule);
   else if (after->text != before->text)
-    changes.push_back("this change edits " + name_from_here(after->path) + rule);
-  const auto old = policy_named_by(*before);
-  const auto now = policy_named_by(*after);
+    changes.push_back("this change edits " + path_from_working_directory(after->path) + rule);
+  const auto old = read_configured_policy(*before);
+  const auto now = read_configured_policy(*after);
   if (now && (!old || old->yaml != now->yaml))
     changes.push_back("this change edits the policy " + now->name + "; the new policy is used");
   return changes;
 }
 
 // The roots of two repositories correspond even if the base lacks the directory that is searched.
-fs::path place_today(const fs::path& file, const SettingsRange& base, const SettingsRange& today) {
+fs::path place_today(const fs::path& file, const SettingsSearchRange& base,
+                     const SettingsSearchRange& today) {
   if (file.parent_path() == base.root && base.is_in_git() && today.is_in_git())
-    return today.root / settings_name;
+    return today.root / settings_file_name;
   return (today.start / file.lexically_relative(base.start)).lexically_normal();
 }
 
 // Wrong settings in the base do not end the run, or no change could ever correct them.
-void apply_base(const SettingsRange& range, const SettingsRange& today, const FoundSettings& after,
-                CheckCommand& command) {
+void apply_base(const SettingsSearchRange& range, const SettingsSearchRange& today,
+                const FoundSettings& after, CheckCommand& command) {
   const auto before = settings_in(range);
   if (!before) {
     command.settings.changes = {
@@ -146,27 +149,27 @@ void apply_base(const SettingsRange& range, const SettingsRange& today, const Fo
   command.settings.changes = changes_between(*before, after, place);
 }
 
-Result<SettingsRange> range_of_base(CheckCommand command, const OpenBase& open_base) {
+Result<SettingsSearchRange> range_of_base(CheckCommand command, const OpenBase& open_base) {
   const bool compares = !command.base.empty();
   if (!compares) command.base = command.settings.base;
   std::error_code ignored;
   if (!compares && !fs::is_directory(command.settings.base, ignored))
     return failure("--settings-base: " + in_quotes(command.settings.base) + " is not a directory");
-  const fs::path top = top_of_paths(command.files);
+  const fs::path top = deepest_common_directory(command.files);
   auto tree = open_base(command);
   if (!tree && !compares) {  // such paths as standard input cannot be compared, but have settings
     command.files = {top};
     tree = open_base(command);
   }
   if (!tree) return tl::unexpected(tree.error());
-  return range_in_base(top, command.base, tree->name_of(top, BaseTree::Side::today));
+  return search_range_in_base(top, command.base, tree->name_of(top, BaseTree::Side::today));
 }
 
 }  // namespace
 
 Result<void, Lines> apply_settings(CheckCommand& command, const OpenBase& open_base) {
   if (command.settings.is_ignored) return {};
-  const SettingsRange range = range_from(top_of_paths(command.files));
+  const SettingsSearchRange range = search_range_from(deepest_common_directory(command.files));
   warn_of_unused_settings(command, range);
   const auto found = settings_in(range);
   if (!found) return tl::unexpected(found.error());

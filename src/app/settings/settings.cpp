@@ -36,7 +36,7 @@ std::string choice_among(std::span<const std::string_view> known, std::string_vi
 
 Result<void> store_policy(const yaml::Node& value, Settings& settings) {
   settings.policy = value.text();
-  settings.policy_at = value.written_at();
+  settings.policy_position = value.written_at();
   return {};
 }
 
@@ -55,7 +55,7 @@ Result<void> store_fail_on(const yaml::Node& value, Settings& settings) {
   for (std::size_t begin = 0, end = 0; end != std::string_view::npos; begin = end + 1) {
     end = text.find(',', begin);
     const std::string_view word = without_blanks_around(text.substr(begin, end - begin));
-    const auto causes = causes_of(word);
+    const auto causes = parse_fail_on_word(word);
     if (!causes)
       return failure("unknown word " + in_quotes(word) + " in 'fail-on' (" +
                      choice_among(fail_on_names(), word) + ')');
@@ -191,7 +191,7 @@ Result<Settings, Diagnostics> parse_settings(std::string_view text) {
 
 std::string settings_schema() {
   nlohmann::ordered_json schema{{"$schema", "http://json-schema.org/draft-07/schema#"},
-                                {"title", settings_name},
+                                {"title", settings_file_name},
                                 {"type", nlohmann::ordered_json::array({"object", "null"})},
                                 {"additionalProperties", false}};
   for (const SettingRow& row : setting_rows) {

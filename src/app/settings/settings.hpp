@@ -15,13 +15,13 @@
 
 namespace tempo_admission::app {
 
-inline constexpr std::string_view settings_name = ".tempo-admission.yaml";
+inline constexpr std::string_view settings_file_name = ".tempo-admission.yaml";
 inline constexpr std::size_t settings_limit_bytes = 64U << 10;
 
 // A pull request may have written these, so none may run a program or write a file.
 struct Settings {
   std::string policy;  // "preset:NAME" or a path, as written; empty: not set
-  Position policy_at;
+  Position policy_position;
   std::vector<std::string> excluded;  // patterns that stay below the file's directory
   std::optional<FailOn> fail_on;
   std::optional<tempo::ParsedVersion> tempo_version;

@@ -51,19 +51,19 @@ Result<PolicyText> read_policy_of(const SettingsFile& file) {
   const std::string& written = file.settings.policy;
   if (written.starts_with(preset_prefix)) return read_policy_text(written);
   const fs::path path = (file.path.parent_path() / written).lexically_normal();
-  if (written.starts_with('/') || !is_file_of_repository(path, file.root))
+  if (written.starts_with('/') || !is_file_in_repository(path, file.root))
     return failure("policy " + in_quotes(written) +
                    " is not a file in the repository (write its path relative to this file)");
-  return read_policy_text(name_from_here(path), FileKind::regular);
+  return read_policy_text(path_from_working_directory(path), FileKind::regular);
 }
 
 }  // namespace
 
-bool SettingsRange::is_in_git() const {
+bool SettingsSearchRange::is_in_git() const {
   return has_entry(root, ".git");
 }
 
-fs::path top_of_paths(std::span<const std::string> paths) {
+fs::path deepest_common_directory(std::span<const std::string> paths) {
   fs::path top = directory_of_path(paths.empty() ? "." : paths.front());
   for (const std::string& path : paths) {
     const fs::path directory = directory_of_path(path);
@@ -72,16 +72,17 @@ fs::path top_of_paths(std::span<const std::string> paths) {
   return top;
 }
 
-SettingsRange range_from(const fs::path& top) {
+SettingsSearchRange search_range_from(const fs::path& top) {
   const fs::path start = without_links(top);
-  return {start, git_root_of(start).value_or(start)};
+  return {start, find_git_root(start).value_or(start)};
 }
 
-SettingsRange range_in_base(const fs::path& top, const fs::path& base, const fs::path& name) {
+SettingsSearchRange search_range_in_base(const fs::path& top, const fs::path& base,
+                                         const fs::path& name) {
   const fs::path copy = without_links(absolute_directory(base));
   const fs::path start = absolute_directory(copy / name);
-  const SettingsRange today = range_from(top);
-  SettingsRange range{start, start};
+  const SettingsSearchRange today = search_range_from(top);
+  SettingsSearchRange range{start, start};
   if (!today.is_in_git()) return range;
   for (fs::path twin = today.start; range.root.has_relative_path(); twin = twin.parent_path()) {
     const bool is_below_copy = range.root != copy && is_within(range.root, copy);
@@ -93,21 +94,21 @@ SettingsRange range_in_base(const fs::path& top, const fs::path& base, const fs:
   return range;
 }
 
-std::optional<fs::path> find_upwards(const SettingsRange& range, const fs::path& name) {
+std::optional<fs::path> find_upwards(const SettingsSearchRange& range, const fs::path& name) {
   for (fs::path directory = range.start;; directory = directory.parent_path()) {
     if (has_entry(directory, name)) return directory / name;
     if (directory == range.root || !directory.has_relative_path()) return std::nullopt;
   }
 }
 
-std::string name_from_here(const fs::path& file) {
+std::string path_from_working_directory(const fs::path& file) {
   const std::string name = file.lexically_proximate(absolute_directory("."));
   return name == "-" || name.starts_with(preset_prefix) ? "./" + name : name;
 }
 
 Result<SettingsFile, Lines> read_settings(const fs::path& file, const fs::path& root) {
-  const std::string name = name_from_here(file);
-  if (!is_file_of_repository(file, root))
+  const std::string name = path_from_working_directory(file);
+  if (!is_file_in_repository(file, root))
     return tl::unexpected(Lines{name + ": must be a regular file in the repository"});
   auto text = read_input(name, settings_limit_bytes, FileKind::regular);
   if (!text) return tl::unexpected(Lines{text.error().message});
@@ -118,13 +119,13 @@ Result<SettingsFile, Lines> read_settings(const fs::path& file, const fs::path& 
   return tl::unexpected(std::move(lines));
 }
 
-Result<PolicyText> policy_named_by(const SettingsFile& file) {
+Result<PolicyText> read_configured_policy(const SettingsFile& file) {
   auto policy = read_policy_of(file);
   if (policy) return policy;
   Diagnostic error;
   error.message = policy.error().message;
-  error.position = file.settings.policy_at;
-  return failure(describe(name_from_here(file.path), error));
+  error.position = file.settings.policy_position;
+  return failure(describe(path_from_working_directory(file.path), error));
 }
 
 }  // namespace tempo_admission::app

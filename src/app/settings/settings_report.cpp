@@ -62,7 +62,7 @@ std::string with_settings(std::string start, const CheckCommand& command) {
     case ReportFormat::junit:
       return with_last_suite(std::move(start), lines);
     case ReportFormat::html:
-      return with_notes_in_header(std::move(start), notes_on_settings(command));
+      return add_notes_to_header(std::move(start), notes_on_settings(command));
     case ReportFormat::code_quality:
       return start;
     case ReportFormat::text:

@@ -33,10 +33,10 @@ using Facts = nlohmann::ordered_json;
 constexpr std::string_view retention_field = "compaction.block_retention";
 
 // By the place of an installation, the tenants whose traces are deleted.
-using Losers = std::map<std::string, std::set<std::string>>;
+using TenantsLosingTraces = std::map<std::string, std::set<std::string>>;
 
 // Leaves the findings about lost traces, and for one tenant those that may concern it.
-void keep_losses(const TenantsCommand& command, CheckReport& report) {
+void keep_only_loss_findings(const TenantsCommand& command, CheckReport& report) {
   const auto is_other = [&](const ReportedFinding& found) {
     const auto& names = found.tenants;
     const bool concerns_it = command.tenant.empty() || names.empty() ||
@@ -47,8 +47,8 @@ void keep_losses(const TenantsCommand& command, CheckReport& report) {
 }
 
 // A loss that the policy confirms deletes traces all the same.
-Losers losers_in(const CheckReport& report) {
-  Losers losers;
+TenantsLosingTraces find_tenants_losing_traces(const CheckReport& report) {
+  TenantsLosingTraces losers;
   for (const CheckResult& result : report.results) {
     const auto add = [&](const ReportedFinding& found) {
       if (found.finding.what.code == code::change_loses_traces.code)
@@ -68,18 +68,19 @@ bool is_known(const TenantLimits& one) {
 
 class LimitChanges {
  public:
-  LimitChanges(const TenantsCommand& command, Losers losers)
-      : command_(command), losers_(std::move(losers)) {}
+  LimitChanges(const TenantsCommand& command, TenantsLosingTraces losers)
+      : command_(command), losing_tenants_(std::move(losers)) {}
 
   // One of them is null for an installation that is new, or gone.
   void add(const TenantLimits* before, const TenantLimits* after) {
-    if (before == nullptr) return add_whole(*after, "the installation is new");
+    if (before == nullptr) return add_installation_change(*after, "the installation is new");
     if (after == nullptr)
-      return add_whole(*before, "the installation is gone", command_.base + '/');
-    print_notes_of(*before, *after);
+      return add_installation_change(*before, "the installation is gone", command_.base + '/');
+    print_installation_notes(*before, *after);
     if (is_known(*before) != is_known(*after))
-      return add_whole(*after, is_known(*after) ? "the limits of the base are not known"
-                                                : "the limits are not known");
+      return add_installation_change(*after, is_known(*after)
+                                                 ? "the limits of the base are not known"
+                                                 : "the limits are not known");
     std::set<std::string> names;
     for (const TenantLimits* one : {before, after})
       for (const std::string& name : names_in(*one, command_))
@@ -95,7 +96,7 @@ class LimitChanges {
 
  private:
   // What both states lack is said once.
-  void print_notes_of(const TenantLimits& before, const TenantLimits& after) const {
+  void print_installation_notes(const TenantLimits& before, const TenantLimits& after) const {
     for (const std::string& note : before.notes)
       if (!after.notes.contains(note))
         print_warnings({command_.base + '/' + before.installation.place.text() + ": " + note});
@@ -103,7 +104,8 @@ class LimitChanges {
       print_warnings({after.installation.place.text() + ": " + note});
   }
 
-  void add_whole(const TenantLimits& one, const char* message, const std::string& directory = {}) {
+  void add_installation_change(const TenantLimits& one, const char* message,
+                               const std::string& directory = {}) {
     const auto place = directory + one.installation.place.text();
     changes_.push_back({{"installation", place}, {"deletes", false}, {"message", message}});
   }
@@ -111,8 +113,8 @@ class LimitChanges {
   // Without multitenancy, the row "*" is that of the one tenant.
   [[nodiscard]] bool loses_traces(const TenantLimits& before, const TenantLimits& after,
                                   const std::string& name) const {
-    const auto found = losers_.find(after.installation.place.text());
-    if (found == losers_.end()) return false;
+    const auto found = losing_tenants_.find(after.installation.place.text());
+    if (found == losing_tenants_.end()) return false;
     const std::set<std::string>& names = found->second;
     const bool has_block =
         name != "*" && (before.tenants.contains(name) || after.tenants.contains(name));
@@ -142,11 +144,11 @@ class LimitChanges {
   }
 
   const TenantsCommand& command_;
-  Losers losers_;
+  TenantsLosingTraces losing_tenants_;
   std::vector<Facts> changes_;
 };
 
-std::vector<Facts> facts_of_losses(const CheckReport& report) {
+std::vector<Facts> losses_as_json(const CheckReport& report) {
   std::vector<Facts> losses;
   for (const CheckResult& result : report.results)
     for (const ReportedFinding& found : result.findings) {
@@ -160,7 +162,7 @@ std::vector<Facts> facts_of_losses(const CheckReport& report) {
   return losses;
 }
 
-Facts facts_of_access(const check::Comparison& comparison) {
+Facts access_changes_as_json(const check::Comparison& comparison) {
   Facts lists{{"accessChanges", Facts::array()}, {"restarts", Facts::array()}};
   for (const auto& [place, message] : comparison.access_changes)
     lists["accessChanges"].push_back({{"declaration", place}, {"message", message}});
@@ -171,7 +173,7 @@ Facts facts_of_access(const check::Comparison& comparison) {
 }
 
 // The installations that have losses, each of which names all its tenants.
-std::set<std::string> places_with_named_losses(const std::vector<Facts>& losses) {
+std::set<std::string> installations_with_fully_listed_losses(const std::vector<Facts>& losses) {
   std::set<std::string> places;
   for (const Facts& loss : losses) places.insert(loss.value("installation", ""));
   for (const Facts& loss : losses)
@@ -183,7 +185,7 @@ std::set<std::string> places_with_named_losses(const std::vector<Facts>& losses)
 // A row that a loss has said already is not repeated.
 void print_as_list(const std::vector<Facts>& losses, const std::vector<Facts>& changes,
                    bool names_places, const TenantsCommand& command) {
-  const std::set<std::string> with_loss = places_with_named_losses(losses);
+  const std::set<std::string> with_loss = installations_with_fully_listed_losses(losses);
   for (const Facts& one : losses) {
     const std::string place = one.value("installation", "");
     const bool names_place = names_places || one["tenants"].empty();
@@ -204,14 +206,14 @@ void print_as_list(const std::vector<Facts>& losses, const std::vector<Facts>& c
 
 }  // namespace
 
-int print_changes(const policy::Policy& policy, const check::State& before,
-                  const check::State& after, const TenantsCommand& command) {
+int print_limit_changes(const policy::Policy& policy, const check::State& before,
+                        const check::State& after, const TenantsCommand& command) {
   const auto pairs = check::pair_installations(before, after);
   check::Comparison comparison =
       check::compare(policy, command.options, before, after, pairs, check::Errors::hidden);
   print_notes(comparison.notes);
   CheckReport& report = comparison.report;
-  keep_losses(command, report);
+  keep_only_loss_findings(command, report);
   redact_urls(report);
 
   const auto old = check::tenant_limits(policy, command.options.tempo, before.installed);
@@ -221,13 +223,13 @@ int print_changes(const policy::Policy& policy, const check::State& before,
                             const auto& all) {
     return one == nullptr ? nullptr : all.data() + (one - state.installed.tempos.data());
   };
-  LimitChanges changed(command, losers_in(report));
+  LimitChanges changed(command, find_tenants_losing_traces(report));
   for (const check::InstallationPair& pair : pairs)
     changed.add(limits_of(pair.before, before, old), limits_of(pair.after, after, now));
 
-  const std::vector<Facts> losses = facts_of_losses(report);
+  const std::vector<Facts> losses = losses_as_json(report);
   const std::vector<Facts> changes = std::move(changed).take();
-  const Facts access = facts_of_access(comparison);
+  const Facts access = access_changes_as_json(comparison);
   if (command.format == ReportFormat::json) {
     Facts all{{"losses", losses}, {"changes", changes}};
     all.update(access);

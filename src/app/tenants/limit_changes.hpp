@@ -8,7 +8,7 @@
 namespace tempo_admission::app {
 
 // Returns the exit code.
-[[nodiscard]] int print_changes(const policy::Policy& policy, const check::State& before,
-                                const check::State& after, const TenantsCommand& command);
+[[nodiscard]] int print_limit_changes(const policy::Policy& policy, const check::State& before,
+                                      const check::State& after, const TenantsCommand& command);
 
 }  // namespace tempo_admission::app

@@ -29,7 +29,7 @@ namespace {
 using check::Limit;
 using check::TenantLimits;
 
-std::string one_line_of(const nlohmann::json& value) {
+std::string to_compact_json(const nlohmann::json& value) {
   return escape_deceptive(value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
@@ -50,10 +50,10 @@ std::string limit_json(const std::string& path, const Limit& limit) {
   json.key(path)
       .begin_object()
       .key("value")
-      .raw(one_line_of(limit.value))
+      .raw(to_compact_json(limit.value))
       .text("from", to_string(limit.from));
   if (limit.place.line > 0) json.text("file", limit.place.file).number("line", limit.place.line);
-  json.boolean("lost", !limit.lost.empty()).end_object();
+  json.boolean("lost", !limit.uninherited_default.empty()).end_object();
   return out.take();
 }
 
@@ -63,16 +63,16 @@ void print_json(const std::vector<TenantLimits>& all, const TenantsCommand& comm
   JsonWriter json(out);
   json.begin_object();
   if (const auto settings = settings_as_json(command.settings); !settings.is_null())
-    json.key("settings").raw(one_line_of(settings));
+    json.key("settings").raw(to_compact_json(settings));
   json.begin_list("installations");
   for (const TenantLimits& one : all) {
     const auto& [file, line, unused] = one.installation.place;
     json.begin_object().text("name", one.installation.name).text("file", file).number("line", line);
-    json.key("notes").raw(one_line_of(notes_of(one))).begin_list("tenants");
+    json.key("notes").raw(to_compact_json(notes_of(one))).begin_list("tenants");
     std::vector<std::pair<const Limit*, std::string>> last(one.omitted.size());
     for (const std::string& name : names_in(one, command)) {
       json.begin_object().text("name", name);
-      if (one.tokens.contains(name)) json.key("tokens").raw(one_line_of(one.tokens.at(name)));
+      if (one.tokens.contains(name)) json.key("tokens").raw(to_compact_json(one.tokens.at(name)));
       json.begin_object("fields");
       print_document(out.take());
       const auto& block = one.tenants.at(one.tenants.contains(name) ? name : "*");
@@ -114,8 +114,9 @@ void print_rows(const std::vector<Lines>& rows, const TenantsCommand& command) {
 }
 
 std::string cell_of(const Limit& limit) {
-  return limit.lost.empty() ? limit.text
-                            : limit.text + std::string(not_inherited) + limit.lost + ')';
+  return limit.uninherited_default.empty()
+             ? limit.text
+             : limit.text + std::string(not_inherited) + limit.uninherited_default + ')';
 }
 
 std::string tokens_cell(const TenantLimits& one, const std::string& name) {
@@ -127,7 +128,7 @@ std::string tokens_cell(const TenantLimits& one, const std::string& name) {
   return texts.empty() ? "none" : joined(texts);
 }
 
-void note_if_unlisted(const TenantLimits& one, const TenantsCommand& command) {
+void print_note_if_tenant_unlisted(const TenantLimits& one, const TenantsCommand& command) {
   if (command.tenant.empty() || one.tenants.contains(command.tenant) ||
       one.tokens.contains(command.tenant))
     return;
@@ -142,18 +143,18 @@ void note_if_unlisted(const TenantLimits& one, const TenantsCommand& command) {
 }
 
 // A stored object has no lines that a user could look up.
-std::string place_for_reader(const Place& place, const TenantsCommand& command) {
-  return command.reads_cluster ? check::file_of_text(place.file) : place.text();
+std::string format_location(const Place& place, const TenantsCommand& command) {
+  return command.reads_cluster ? check::display_file_name(place.file) : place.text();
 }
 
 void print_tables(const TenantLimits& one, const TenantsCommand& command) {
-  const std::string place = place_for_reader(one.installation.place, command);
+  const std::string place = format_location(one.installation.place, command);
   print_item("### ",
              command.reads_cluster ? "The Tempo that includes " + place
                                    : place + ' ' + one.installation.name,
              command);
   for (const std::string& note : notes_of(one)) print_item("- ", "note: " + note, command);
-  note_if_unlisted(one, command);
+  print_note_if_tenant_unlisted(one, command);
   std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
   for (const check::MainLimit& column : check::main_limits) rows[0].emplace_back(column.title);
   if (one.is_rate_per_distributor()) *std::ranges::find(rows[0], "rate") += " for each distributor";
@@ -169,7 +170,7 @@ void print_tables(const TenantLimits& one, const TenantsCommand& command) {
   for (const auto& [path, omitted] : one.omitted) {
     const Limit& limit = one.of(command.tenant, path);
     fields.push_back({path, cell_of(limit), std::string(to_string(limit.from)),
-                      limit.place.line > 0 ? place_for_reader(limit.place, command) : ""});
+                      limit.place.line > 0 ? format_location(limit.place, command) : ""});
   }
   print_rows(fields, command);
 }

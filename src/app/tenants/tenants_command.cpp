@@ -35,8 +35,8 @@ namespace {
 Result<check::State, Lines> read_cluster(const TenantsCommand& command, const ReadyPolicy& policy) {
   ScanCommand scan = command.scan;
   static_cast<ReportCommand&>(scan) = command;
-  scan.options.wants_parts = true;
-  const auto kubectl = prepare_access(scan.cluster, CurrentContext::used, scan.timeout);
+  scan.options.include_installation_parts = true;
+  const auto kubectl = prepare_cluster_access(scan.cluster, CurrentContext::used, scan.timeout);
   auto api = kubectl ? client::ApiServer::open(scan.cluster) : tl::unexpected(kubectl.error());
   if (!api) return tl::unexpected(Lines{api.error().message});
   auto scanned = scan_cluster(*api, scan, policy);
@@ -59,7 +59,7 @@ void warn_if_empty(const check::State& state) {
 }
 
 // Whether the path, which may be a pattern, names anything.
-bool names_files(const std::string& path) {
+bool matches_any_file(const std::string& path) {
   std::error_code ignored;
   if (std::filesystem::exists(path, ignored)) return true;
   const bool is_pattern = path.find_first_of("*?[") != path.npos;
@@ -69,15 +69,15 @@ bool names_files(const std::string& path) {
 // The paths are looked up in the base. If it has none of them, it stands for the first one.
 BaseTree base_of(CheckCommand& command) {
   const auto is_in_base = [&](const std::string& path) {
-    return names_files(command.base + '/' + path);
+    return matches_any_file(command.base + '/' + path);
   };
   if (std::ranges::any_of(command.files, is_in_base))
     if (auto tree = BaseTree::open(command)) return *std::move(tree);
-  return BaseTree::for_first_path(command);
+  return BaseTree::open_for_first_path(command);
 }
 
 // The writers of JSON add the settings themselves.
-void begin_page(const TenantsCommand& command) {
+void print_settings_header(const TenantsCommand& command) {
   if (command.format != ReportFormat::json) print_document(with_settings({}, command));
 }
 
@@ -100,7 +100,7 @@ int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
   Result<check::State, Lines> before;
   const auto visited = tree.visit([&](const CheckCommand& moved) {
     CheckCommand in_base = with_settings_of_base(moved);
-    std::erase_if(in_base.files, [](const std::string& path) { return !names_files(path); });
+    std::erase_if(in_base.files, [](const std::string& path) { return !matches_any_file(path); });
     before = read_files(in_base, of_base->has_value() ? (*of_base)->policy : policy);
   });
   if (!visited) return report_failure(visited.error());
@@ -110,8 +110,8 @@ int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
   }
   tree.attach(*before, BaseTree::Side::base);
   tree.attach(*after, BaseTree::Side::today);
-  begin_page(command);
-  return print_changes(policy, *before, *after, command);
+  print_settings_header(command);
+  return print_limit_changes(policy, *before, *after, command);
 }
 
 }  // namespace
@@ -130,7 +130,7 @@ int run(TenantsCommand command) {
       command.reads_cluster ? read_cluster(command, *loaded) : read_files(command, loaded->policy);
   if (!state) return report_failure(state.error());
   warn_if_empty(*state);
-  begin_page(command);
+  print_settings_header(command);
   print_limits(check::tenant_limits(loaded->policy, command.options.tempo, state->installed),
                command);
   return exit_ok;

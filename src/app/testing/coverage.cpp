@@ -66,7 +66,7 @@ class CoverageSearch {
 
 Lines unexercised_parts(const policy::Policy& tested, const ReadyPolicy& ready,
                         const std::vector<FinishedTest>& tests, std::chrono::sys_seconds now) {
-  const std::vector<PolicyPart> parts = parts_of(tested, ready.extends, now);
+  const std::vector<PolicyPart> parts = list_policy_parts(tested, ready.extends, now);
   std::vector<const FinishedTest*> runs;
   runs.reserve(tests.size());
   for (const FinishedTest& run : tests) runs.push_back(&run);

@@ -13,13 +13,14 @@
 namespace tempo_admission::app {
 namespace {
 
-using FoundError = admission::TestOutcome::Finding;
+using ActualError = admission::TestOutcome::Finding;
 
 // An entry with a path chooses first, because one without a path can take any that is left.
-bool are_as_expected(std::vector<policy::ExpectedError> expected, std::vector<FoundError> found) {
+bool errors_match_expected(std::vector<policy::ExpectedError> expected,
+                           std::vector<ActualError> found) {
   std::ranges::stable_partition(expected, [](const auto& one) { return one.path.has_value(); });
   for (const policy::ExpectedError& one : expected) {
-    const auto match = std::ranges::find_if(found, [&](const FoundError& error) {
+    const auto match = std::ranges::find_if(found, [&](const ActualError& error) {
       return error.code == one.code && error.path == one.path.value_or(error.path);
     });
     if (match == found.end()) return false;
@@ -28,23 +29,24 @@ bool are_as_expected(std::vector<policy::ExpectedError> expected, std::vector<Fo
   return found.empty();
 }
 
-std::string denial_in_words(const std::string& code, const std::string& path) {
+std::string format_denial(const std::string& code, const std::string& path) {
   return "denied with " + code + (path.empty() ? "" : " at " + path);
 }
 
-Lines both_verdicts(const policy::PolicyTest& test, const std::vector<FoundError>& errors) {
+Lines format_expected_and_actual(const policy::PolicyTest& test,
+                                 const std::vector<ActualError>& errors) {
   Lines lines;
   if (test.denied.empty()) lines.emplace_back("expected: allowed");
   for (const policy::ExpectedError& one : test.denied)
-    lines.push_back("expected: " + denial_in_words(one.code, one.path.value_or("")));
+    lines.push_back("expected: " + format_denial(one.code, one.path.value_or("")));
   if (errors.empty()) lines.emplace_back("got:      allowed");
-  for (const FoundError& one : errors)
-    lines.push_back("got:      " + denial_in_words(one.code, one.path) + ": " + one.message);
+  for (const ActualError& one : errors)
+    lines.push_back("got:      " + format_denial(one.code, one.path) + ": " + one.message);
   return lines;
 }
 
-std::string annotation_in_words(const std::string& key, const std::optional<std::string>& value,
-                                const ReadyPolicy& policy) {
+std::string format_annotation(const std::string& key, const std::optional<std::string>& value,
+                              const ReadyPolicy& policy) {
   if (!value) return "no annotation " + key;
   const auto file = policy.file_of_value.find(*value);
   return key + ": " +
@@ -58,22 +60,22 @@ Lines unmet_expectations(const policy::PolicyTest& test, const admission::TestOu
                          const ReadyPolicy& policy) {
   if (test.is_selected && outcome.rules.empty())
     return {"expected: a rule selects this write",
-            "got:      no rule selects it; " + outcome.why_unselected,
+            "got:      no rule selects it; " + outcome.not_selected_reason,
             "if that is meant, write selected: false"};
   if (!test.is_selected && !outcome.rules.empty())
     return {"expected: no rule selects this write",
             "got:      selected by " + joined(outcome.rules)};
-  std::vector<FoundError> errors = outcome.findings;
-  std::erase_if(errors, [](const FoundError& one) { return !one.denies; });
-  if (!are_as_expected(test.denied, errors)) return both_verdicts(test, errors);
+  std::vector<ActualError> errors = outcome.findings;
+  std::erase_if(errors, [](const ActualError& one) { return !one.denies; });
+  if (!errors_match_expected(test.denied, errors)) return format_expected_and_actual(test, errors);
   Lines lines;
   for (const auto& [key, expected] : test.annotations) {
     const auto stored = outcome.annotations.find(key);
     const auto value =
         stored == outcome.annotations.end() ? std::nullopt : std::optional(stored->second);
     if (value == expected) continue;
-    lines.push_back("expected: " + annotation_in_words(key, expected, policy));
-    lines.push_back("got:      " + annotation_in_words(key, value, policy));
+    lines.push_back("expected: " + format_annotation(key, expected, policy));
+    lines.push_back("got:      " + format_annotation(key, value, policy));
   }
   return lines;
 }

@@ -32,7 +32,7 @@ Result<void> require_strings(const yaml::Value& parent, const std::string& key) 
   return {};
 }
 
-Result<policy::TestObject> test_object_of(const yaml::Node& node) {
+Result<policy::TestObject> parse_test_object(const yaml::Node& node) {
   const auto object = check::value_of(node, {.max_text_bytes = test_file_limit_bytes});
   if (!object) return failure(object.error().message);
   const yaml::Value* metadata = find_member(*object, "metadata");
@@ -47,7 +47,7 @@ Result<policy::TestObject> test_object_of(const yaml::Node& node) {
   return policy::TestObject{kind, check::json_text(*object)};
 }
 
-Result<policy::TestObject> test_object_in(const std::string& file) {
+Result<policy::TestObject> read_test_object_file(const std::string& file) {
   const auto text = read_input(file, test_file_limit_bytes, FileKind::regular);
   if (!text) return tl::unexpected(text.error());
   auto documents = yaml::read_all(*text);
@@ -57,7 +57,7 @@ Result<policy::TestObject> test_object_in(const std::string& file) {
   });
   if (documents->size() != 1)
     return failure(file + ": expected one object, found " + std::to_string(documents->size()));
-  return test_object_of(documents->front().root()).map_error([&](const Error& error) {
+  return parse_test_object(documents->front().root()).map_error([&](const Error& error) {
     return Error{file + ": " + error.message};
   });
 }
@@ -68,8 +68,8 @@ Result<policy::PolicyTests, Lines> read_test_file(const std::string& file) {
   const auto text = read_input(file, test_file_limit_bytes);
   if (!text) return tl::unexpected(Lines{text.error().message});
   const auto read_object = [&](const yaml::Node& written) {
-    if (written.kind() != yaml::NodeKind::scalar) return test_object_of(written);
-    return test_object_in(std::filesystem::path(file).parent_path() / written.text());
+    if (written.kind() != yaml::NodeKind::scalar) return parse_test_object(written);
+    return read_test_object_file(std::filesystem::path(file).parent_path() / written.text());
   };
   return policy::load_policy_tests(*text, read_object).map_error([&](const Diagnostics& errors) {
     Lines lines;

@@ -36,7 +36,7 @@ std::optional<TextSource> before_first_overrides(const ResolvedInstallation& bef
                                                  const ResolvedInstallation* after) {
   constexpr auto format = policy::TextFormat::overrides;
   const policy::Setup& setup = before.setup;
-  const TextSource* written = holder_in(after, format);
+  const TextSource* written = find_config_map_source(after, format);
   if (written == nullptr || !written->holder.keys.contains(format) || !setup.gaps.empty() ||
       setup.containers.empty() || setup.text(policy::TextFormat::config) == nullptr)
     return std::nullopt;
@@ -53,7 +53,7 @@ std::optional<TextSource> before_first_overrides(const ResolvedInstallation& bef
 std::optional<std::string> object_after(const TextSource& stored, const ResolvedInstallation* after,
                                         policy::TextFormat format) {
   if (after == nullptr) return "";
-  if (const TextSource* written = holder_in(after, format)) return written->object;
+  if (const TextSource* written = find_config_map_source(after, format)) return written->object;
   const policy::Text* text = after->setup.text(format);
   if (text == nullptr) return std::nullopt;
   return stored.holder.is == policy::Holder::Is::object ? "" : without_tenants(stored, *text);
@@ -74,7 +74,8 @@ policy::Setup setup_for_update(const policy::Setup& known, policy::TextFormat wr
 
 }  // namespace
 
-const TextSource* holder_in(const ResolvedInstallation* one, policy::TextFormat format) {
+const TextSource* find_config_map_source(const ResolvedInstallation* one,
+                                         policy::TextFormat format) {
   for (std::size_t i = 0; one != nullptr && i < one->sources.size(); ++i)
     if (one->setup.texts[i].format == format && !one->sources[i].object.empty())
       return &one->sources[i];
@@ -84,7 +85,7 @@ const TextSource* holder_in(const ResolvedInstallation* one, policy::TextFormat 
 policy::Decision decide_update(const policy::Policy& policy, const CheckOptions& options,
                                const ResolvedInstallation& before,
                                const ResolvedInstallation* after, policy::TextFormat format) {
-  const TextSource* stored = holder_in(&before, format);
+  const TextSource* stored = find_config_map_source(&before, format);
   const auto emptied = stored == nullptr && format == policy::TextFormat::overrides
                            ? before_first_overrides(before, after)
                            : std::nullopt;

@@ -10,8 +10,8 @@
 namespace tempo_admission::check {
 
 // Null if no ConfigMap holds such a text or stands for it, or if `one` is null.
-[[nodiscard]] const TextSource* holder_in(const ResolvedInstallation* one,
-                                          policy::TextFormat format);
+[[nodiscard]] const TextSource* find_config_map_source(const ResolvedInstallation* one,
+                                                       policy::TextFormat format);
 
 // The decision is empty if the file does not change, or is not known. Without `after`, the
 // ConfigMap is deleted.

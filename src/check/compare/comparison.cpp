@@ -63,7 +63,7 @@ std::string namespace_for_confirmations(const ResolvedInstallation& one,
                                         const CheckOptions& options) {
   std::string space = one.namespace_name();
   if (!space.empty() && space != "default") return space;
-  return options.names_namespace() ? options.namespace_name : "";
+  return options.has_explicit_namespace() ? options.namespace_name : "";
 }
 
 bool changes_namespace(const InstallationPair& pair) {
@@ -90,11 +90,11 @@ bool is_same_minor(const helm::ChartVersion& before, const helm::ChartVersion& a
 // Leaves the doubt about a chart only if both states have it, so that it is no change by itself.
 void excuse_patch_release(policy::Setup& before, policy::Setup& after) {
   const auto doubts = [](const policy::Setup& setup) {
-    return std::ranges::any_of(setup.gaps, &Gap::is_of_later_chart);
+    return std::ranges::any_of(setup.gaps, &Gap::is_from_newer_chart);
   };
   if (doubts(before) == doubts(after)) return;
   for (policy::Setup* setup : {&before, &after})
-    std::erase_if(setup->gaps, std::mem_fn(&Gap::is_of_later_chart));
+    std::erase_if(setup->gaps, std::mem_fn(&Gap::is_from_newer_chart));
 }
 
 bool has_secret(const ResolvedInstallation& one) {
@@ -106,11 +106,11 @@ ReportedFinding in_its_file(policy::Finding finding, const ResolvedInstallation&
                             const policy::Text* text) {
   ReportedFinding found{.finding = std::move(finding)};
   if (text == nullptr) return found;
-  const TextSource& source = one.sources[one.setup.number_of(*text)];
+  const TextSource& source = one.sources[one.setup.index_of_text(*text)];
   const Position position = found.finding.what.position;
   if (const Place place = source.place_of(*text, position); place.line > 0) {
     found.file = place.file;
-    found.in_file = Position{place.line, text->in_users_file(position).column};
+    found.in_file = Position{place.line, text->position_in_users_file(position).column};
   } else {
     found.finding.what.position = {};  // a line of what a chart renders helps nobody
   }
@@ -135,7 +135,8 @@ void add_losses_beside_broken_config(const InstallationPair& pair, const policy:
                                      CheckResult& result) {
   const bool is_said = !result.findings.empty() || !result.suppressed.empty();
   if (is_said || pair.after == nullptr || update.tempo_accepts != false ||
-      has_secret(*pair.after) || holder_in(pair.after, TextFormat::overrides) != nullptr)
+      has_secret(*pair.after) ||
+      find_config_map_source(pair.after, TextFormat::overrides) != nullptr)
     return;
   for (const policy::Finding& finding : update.findings)
     if (!finding.losing_tenants.empty())
@@ -201,16 +202,17 @@ class InstallationComparer {
   // For a Tempo that starts to delete from a store. One that did so before is compared with itself.
   void add_losses_of_others(const InstallationPair& pair, const StoreUsers& earlier,
                             CheckResult& result) {
-    const auto now = store_user(policy_, options_, *pair.after);
-    const auto old = pair.before ? store_user(policy_, options_, *pair.before) : std::nullopt;
-    if (!now || (old && old->store.is_deleted_from && old->store.address == now->store.address))
+    const auto now = resolve_store_user(policy_, options_, *pair.after);
+    const auto old =
+        pair.before ? resolve_store_user(policy_, options_, *pair.before) : std::nullopt;
+    if (!now || (old && old->store.deletes_old_traces && old->store.address == now->store.address))
       return;
     const std::string space = namespace_for_confirmations(*pair.after, options_);
-    for (const StoreUser* other : earlier.exposed_to(*now)) {
+    for (const StoreUser* other : earlier.users_endangered_by(*now)) {
       if (other->tempo == pair.before) continue;
       const policy::Change both{other->setup, now->setup, space, pair.after->writer(),
                                 options_.now};
-      for (policy::Loss& loss : losses_by_sharing(policy_, both, other->name()))
+      for (policy::Loss& loss : find_shared_storage_losses(policy_, both, other->name()))
         add_loss(std::move(loss), *pair.after, now->setup, result);
     }
   }
@@ -245,7 +247,7 @@ class InstallationComparer {
   // No webhook sees a file that is in no ConfigMap.
   void note_refusals(const InstallationPair& pair, TextFormat format,
                      const policy::Decision& update) {
-    const TextSource* source = holder_in(pair.after, format);
+    const TextSource* source = find_config_map_source(pair.after, format);
     if (source == nullptr || source->holder.is == policy::Holder::Is::file) return;
     for (const policy::Finding& finding : update.findings)
       if (denies(finding))
@@ -271,8 +273,8 @@ class InstallationComparer {
   [[nodiscard]] std::vector<std::string> take_notes() { return std::move(notes_); }
 
   void add_unknown(std::string message, std::string hint, CheckResult& result) const {
-    const auto loss = policy::unknown_change(policy_, result.namespace_name, options_.now,
-                                             std::move(message), std::move(hint));
+    const auto loss = policy::make_uncertain_loss(policy_, result.namespace_name, options_.now,
+                                                  std::move(message), std::move(hint));
     if (loss) collector_.add({loss->finding}, result, loss->handling);
   }
 
@@ -338,7 +340,7 @@ class InstallationComparer {
                 CheckResult& result) const {
     loss.finding.rule = "check";
     loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
-    const auto* text = loss.text ? &one.setup.texts[compared.number_of(*loss.text)] : nullptr;
+    const auto* text = loss.text ? &one.setup.texts[compared.index_of_text(*loss.text)] : nullptr;
     ReportedFinding found = in_its_file(std::move(loss.finding), one, text);
     found.tenants = std::move(loss.tenants);
     collector_.add(std::move(found), result, loss.handling);
@@ -374,10 +376,10 @@ void add_access_changes(const InstallationPair& pair, const std::string& place,
   for (tempo::AccessChange& change : changes)
     comparison.access_changes.emplace_back(place, std::move(change.line));
   if (has_backend(pair.after != nullptr ? *pair.after : *pair.before, tempo::admin_api_backend))
-    for (std::string& line : tempo::unrevoked_removals(before, after, now))
+    for (std::string& line : tempo::describe_unrevoked_tokens(before, after, now))
       comparison.access_changes.emplace_back(place, std::move(line));
   if (pair.after == nullptr || !has_backend(*pair.after, tempo::gateway_backend)) return;
-  for (tempo::ClientRestart& restart : tempo::client_restarts(before, after, now))
+  for (tempo::ClientRestart& restart : tempo::find_required_client_restarts(before, after, now))
     comparison.restarts.emplace_back(place, std::move(restart));
 }
 
@@ -405,9 +407,9 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
     if (pair.before != nullptr &&
         keep_if_found(comparer.of_pair(pair, onboarded_tenants(pair, before, after)), report) &&
         pair.after)
-      reported.merge(files_behind(*pair.after));
+      reported.merge(source_files_of(*pair.after));
   if (pairs.size() > 1) comparer.report_shared_stores(before, pairs, report);
-  for (const std::string& file : unjudged_changes(before, after))
+  for (const std::string& file : find_risky_unjudged_changes(before, after))
     if (!reported.contains(file)) keep_if_found(comparer.of_unjudged(file), report);
 
   const State old{.installed = {.tempos = before.installed.declarations, .declarations = {}},
@@ -434,7 +436,7 @@ CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& op
   for (const InstallationPair& pair : pair_installations(before, after)) {
     if (pair.before == nullptr || pair.after == nullptr) continue;
     policy::Setup today = pair.before->setup;
-    const auto running = upgrade_start(options, {today.image_tag}).version;
+    const auto running = find_upgrade_start(options, {today.image_tag}).version;
     if (!running || *running >= options.tempo.version.value().version) continue;
     today.version = policy::ChosenVersion{.version = *running, .doubt = {}, .other_versions = {}};
     CheckResult result = result_for(*pair.after, options);

@@ -57,7 +57,7 @@ std::vector<CheckResult> unknown_errors(const CheckOptions& options,
 
 // The verdict is about the merged values, which Tempo reads without this error.
 ReportedFinding as_hidden(ReportedFinding found, const std::string& file) {
-  downgrade(found);
+  downgrade_to_warning(found);
   found.finding.what.message.insert(0, "hidden by a later values file: ");
   found.file = file;
   return found;
@@ -80,8 +80,8 @@ CheckResult& result_like(const CheckResult& earlier, CheckReport& merged) {
 
 }  // namespace
 
-void note_hidden_errors(const policy::Policy& policy, const CheckOptions& options,
-                        std::vector<NamedText> values, CheckReport& merged) {
+void report_hidden_errors(const policy::Policy& policy, const CheckOptions& options,
+                          std::vector<NamedText> values, CheckReport& merged) {
   std::erase_if(values, [](const NamedText& one) { return is_encrypted(one.text); });
   if (summarize(merged).errors >= surely_listed_errors) return;
   std::set<ErrorName> known;

@@ -11,7 +11,7 @@ namespace tempo_admission::check {
 
 // `merged` is the report on all `values`. Adds a warning to it for each error that a file has both
 // alone and over the files before it, and that `merged` does not have.
-void note_hidden_errors(const policy::Policy& policy, const CheckOptions& options,
-                        std::vector<NamedText> values, CheckReport& merged);
+void report_hidden_errors(const policy::Policy& policy, const CheckOptions& options,
+                          std::vector<NamedText> values, CheckReport& merged);
 
 }  // namespace tempo_admission::check

@@ -41,8 +41,8 @@ std::map<std::string, std::string> unjudged_files(const State& state) {
   for (const ResolvedInstallation& one : state.installed.tempos) {
     if (one.setup.gaps.empty()) continue;
     for (const Gap& gap : one.setup.gaps)
-      if (gap.is_unread_text) files.emplace(state.name_of(gap.place.file), gap.place.file);
-    for (const std::string& file : files_behind(one)) {
+      if (gap.has_unread_settings) files.emplace(state.name_of(gap.place.file), gap.place.file);
+    for (const std::string& file : source_files_of(one)) {
       const std::string name = state.name_of(file);
       if (is_unread(one) || is_encrypted(state.read(name).value_or(""))) files.emplace(name, file);
     }
@@ -52,7 +52,7 @@ std::map<std::string, std::string> unjudged_files(const State& state) {
 
 }  // namespace
 
-std::set<std::string> files_behind(const ResolvedInstallation& one) {
+std::set<std::string> source_files_of(const ResolvedInstallation& one) {
   const discovery::Installation& found = one.installation;
   std::set<std::string> files{found.place.file};
   if (found.release)
@@ -64,7 +64,7 @@ std::set<std::string> files_behind(const ResolvedInstallation& one) {
   return files;
 }
 
-std::vector<std::string> unjudged_changes(const State& before, const State& after) {
+std::vector<std::string> find_risky_unjudged_changes(const State& before, const State& after) {
   std::map<std::string, std::string> files = unjudged_files(after);
   for (const auto& [name, file] : unjudged_files(before)) files.emplace(name, name);
   std::vector<std::string> changed;

@@ -11,10 +11,11 @@
 namespace tempo_admission::check {
 
 // The files that the installation is declared in, and those of its values.
-[[nodiscard]] std::set<std::string> files_behind(const ResolvedInstallation& one);
+[[nodiscard]] std::set<std::string> source_files_of(const ResolvedInstallation& one);
 
 // The files of both states that are not judged, and in which a line about retention, storage or
 // multitenancy differs. The names are those of `after`.
-[[nodiscard]] std::vector<std::string> unjudged_changes(const State& before, const State& after);
+[[nodiscard]] std::vector<std::string> find_risky_unjudged_changes(const State& before,
+                                                                   const State& after);
 
 }  // namespace tempo_admission::check

@@ -16,18 +16,20 @@
 
 namespace tempo_admission::check {
 
-void note_unpinned_images(const CheckOptions& options, const ReportFor& report_for,
-                          const policy::FindingCollector& collector, CheckReport& report) {
+void report_unpinned_images(const CheckOptions& options, const CheckForVersion& check_for_version,
+                            const policy::FindingCollector& collector, CheckReport& report) {
   std::map<tempo::Version, CheckReport> reports;
   for (const discovery::Installation* one : options.installations) {
-    const auto is_read = [one](const CheckResult& result) { return reads(*one, result); };
+    const auto is_read = [one](const CheckResult& result) {
+      return installation_reads_file(*one, result);
+    };
     const auto runs = [&](tempo::Version minor) {
-      if (!reports.contains(minor)) reports[minor] = report_for(newest_patch_of(minor));
+      if (!reports.contains(minor)) reports[minor] = check_for_version(newest_patch_of(minor));
       return std::ranges::none_of(reports[minor].results, [&](const CheckResult& result) {
         return result.tempo_runs == false && is_read(result);
       });
     };
-    const discovery::WorkloadContainer* reader = unpinned_reader(*one);
+    const discovery::WorkloadContainer* reader = find_unpinned_container(*one);
     const auto result = std::ranges::find_if(report.results, is_read);
     if (reader == nullptr || options.tempo.version || result == report.results.end()) continue;
     const std::span minors(tempo::known_versions.begin(),
@@ -36,7 +38,7 @@ void note_unpinned_images(const CheckOptions& options, const ReportFor& report_f
     if (working == minors.rbegin() || working == minors.rend()) continue;
     ReportedFinding found;
     found.finding = {
-        "check", policy::Mode::warn, {}, unpinned_image({}, newest_patch_of(*working))};
+        "check", policy::Mode::warn, {}, unpinned_image_diagnostic({}, newest_patch_of(*working))};
     found.file = reader->place.file;
     found.in_file = Position{reader->place.line, 1};
     if (options.installations.size() > 1) found.installations = {one->place.text()};

@@ -10,11 +10,11 @@
 namespace tempo_admission::check {
 
 // The report on the same texts for another version of Tempo.
-using ReportFor = std::function<CheckReport(tempo::Version)>;
+using CheckForVersion = std::function<CheckReport(tempo::Version)>;
 
 // Warns of each image without a version whose files stop the Tempo of 'latest', but not an older
 // one.
-void note_unpinned_images(const CheckOptions& options, const ReportFor& report_for,
-                          const policy::FindingCollector& collector, CheckReport& report);
+void report_unpinned_images(const CheckOptions& options, const CheckForVersion& check_for_version,
+                            const policy::FindingCollector& collector, CheckReport& report);
 
 }  // namespace tempo_admission::check

@@ -15,10 +15,10 @@
 
 namespace tempo_admission::check {
 
-discovery::Survey survey_of(const Manifests& manifests) {
+discovery::Survey survey_manifests(const Manifests& manifests) {
   std::vector<discovery::FileFacts> facts;
   for (const auto& [file, text] : manifests)
-    facts.push_back(discovery::examine(
+    facts.push_back(discovery::examine_file(
         {.file = file, .path = {}, .text = text, .chosen = discovery::Chosen::by_name}));
   return discovery::survey(facts, {}, [&](const std::string& file) {
     const auto found = manifests.find(file);
@@ -26,14 +26,14 @@ discovery::Survey survey_of(const Manifests& manifests) {
   });
 }
 
-std::vector<NamedText> texts_of(Manifests manifests) {
+std::vector<NamedText> to_named_texts(Manifests manifests) {
   std::vector<NamedText> texts;
   for (auto& [file, text] : manifests) texts.push_back({file, std::move(text)});
   return texts;
 }
 
 // The file may also be in another source of a projected volume, or have a variable in its path.
-bool is_missing(const discovery::Installation& installation, const Gap& gap) {
+bool is_missing_config_map_file(const discovery::Installation& installation, const Gap& gap) {
   for (const discovery::WorkloadContainer& reader : installation.readers)
     for (const auto& [path, object, source, is_sub_path] : reader.mounts)
       if (!object.starts_with("ConfigMap/") && gap.path.starts_with(path) &&
@@ -42,7 +42,7 @@ bool is_missing(const discovery::Installation& installation, const Gap& gap) {
   return gap.source.starts_with("ConfigMap/") && gap.path.find('$') == std::string::npos;
 }
 
-const discovery::TempoFile* frozen_overrides(const discovery::Installation& tempo) {
+const discovery::TempoFile* find_sub_path_overrides(const discovery::Installation& tempo) {
   for (const discovery::TempoFile& file : tempo.files) {
     if (file.kind != discovery::Content::overrides) continue;
     for (const discovery::WorkloadContainer& reader : tempo.readers)

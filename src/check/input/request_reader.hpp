@@ -27,10 +27,10 @@ class RequestReader {
 
  private:
   // An object may be nested as deep as it may be inside a review, two levels down.
-  static constexpr std::size_t levels_of_review = 2;
+  static constexpr std::size_t review_nesting_depth = 2;
 
   kube::JsonReader reviews_;
-  kube::JsonReader objects_{{.max_depth = kube::JsonLimits{}.max_depth - levels_of_review}};
+  kube::JsonReader objects_{{.max_depth = kube::JsonLimits{}.max_depth - review_nesting_depth}};
 };
 
 }  // namespace tempo_admission::check

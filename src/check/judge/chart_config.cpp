@@ -41,7 +41,7 @@ using helm::TenantFile;
 // The version that the values install: that of the image, or else that of a known chart.
 std::optional<tempo::ParsedVersion> installed_version(const TenantFile& file) {
   if (const auto of_image = tempo::parse_version(file.tempo.image_tag)) return *of_image;
-  if (const auto of_chart = tempo::parse_version(deciding_label(file))) return *of_chart;
+  if (const auto of_chart = tempo::parse_version(effective_version_label(file))) return *of_chart;
   return std::nullopt;
 }
 
@@ -74,7 +74,7 @@ bool is_certain(const Diagnostic& what, const TenantFile& file, const LineIndex&
   if (file.is_of_operator && what.code == code::config_legacy_overrides.code) return false;
   if (what.code == code::configmap_plaintext_credential.code) return true;
   if (file.kind == TenantFile::Kind::config_part)
-    return what.tempo_rejects || (what.from_policy && is_in_users_text(what, file));
+    return what.tempo_rejects || (what.from_policy && is_in_user_written_text(what, file));
   return file.is_exact || file.is_written || !is_about_absence(what);
 }
 
@@ -125,7 +125,7 @@ void overlook_variables(InputResult& checked, Gaps gaps) {
     });
   };
   const bool had_refusal = has_refusal();
-  forget_variables(checked, gaps);
+  drop_findings_on_unknown_values(checked, gaps);
   if (had_refusal && !has_refusal())
     checked.result.tempo_accepts = checked.result.tempo_runs = std::nullopt;
 }
@@ -134,7 +134,8 @@ void overlook_variables(InputResult& checked, Gaps gaps) {
 void excuse_flat_format_of_chart(InputResult& checked, const policy::FindingCollector& collector) {
   for (ReportedFinding& found : checked.result.findings) {
     Diagnostic& problem = found.finding.what;
-    if (problem.code != code::config_legacy_overrides.code || collector.has_own_severity(problem))
+    if (problem.code != code::config_legacy_overrides.code ||
+        collector.has_severity_override(problem))
       continue;
     const TenantFile& file = *checked.rendered_config;
     if (!file.is_written && file.key_of && file.key_of("overrides.defaults").path.empty())
@@ -151,7 +152,7 @@ VersionResult result_for_version(InputResult checked, const CheckOptions& option
   const bool loads = result.tempo_accepts.value_or(true);
   const auto counts = [&](const Diagnostic& what) {
     return is_certain(what, file, text) &&
-           (is_in_users_text(what, file) || counts_in_chart(what, options, version, file));
+           (is_in_user_written_text(what, file) || counts_in_chart(what, options, version, file));
   };
   bool has_verdict = file.is_exact && file.kind == TenantFile::Kind::config;
   for (ReportedFinding& found : std::exchange(result.findings, {})) {
@@ -160,7 +161,7 @@ VersionResult result_for_version(InputResult checked, const CheckOptions& option
       has_verdict = has_verdict && !what.stops_tempo();
       continue;
     }
-    if (!is_in_users_text(what, file)) mark_as_charts(what);
+    if (!is_in_user_written_text(what, file)) mark_as_charts(what);
     result.findings.push_back(std::move(found));
   }
   std::erase_if(result.suppressed,
@@ -200,7 +201,7 @@ void excuse_newer_fields(CheckResult& result) {
                           tempo::is_config_field(what.path, tempo::known_versions.back()) &&
                           !tempo::is_config_field(what.path, tempo::Version::v2_10);
     if (!is_newer) continue;
-    downgrade(found);
+    downgrade_to_warning(found);
     result.tempo_accepts = result.tempo_runs = std::nullopt;
   }
 }
@@ -235,7 +236,7 @@ InputResult agreed(std::vector<VersionResult> by_version) {
 
 }  // namespace
 
-bool is_in_users_text(const Diagnostic& what, const TenantFile& file) {
+bool is_in_user_written_text(const Diagnostic& what, const TenantFile& file) {
   return file.is_written ||
          (file.origin && what.position.known() && file.origin->in_file(what.position));
 }
@@ -244,8 +245,8 @@ Result<InputResult> judge_chart_config(const policy::Policy& policy, const Check
                                        const CheckInput& input, ObjectEvaluator& evaluator) {
   policy::Setup setup = input.setup;
   InputResult checked;
-  for (const auto& chosen : policy::config_versions(policy, input.setup, options.tempo,
-                                                    input.holder.planned, input.namespace_name)) {
+  for (const auto& chosen : policy::choose_config_versions(
+           policy, input.setup, options.tempo, input.holder.planned, input.namespace_name)) {
     std::vector<VersionResult> by_version;
     for (const policy::ChosenVersion& one : one_by_one(chosen)) {
       const TenantFile& rendered_config = file_for(input.subject->made, one.version);
@@ -267,20 +268,20 @@ Diagnostics check_image(const TenantFile& file, const CheckResult& result) {
   Diagnostics found;
   const helm::RunningTempo& tempo = file.tempo;
   const std::string& tag = tempo.image_tag;
-  const bool knows_label =
+  const bool is_label_known =
       !file.chart.empty() && !tempo.label.empty() && !tempo.label.ends_with(tempo::or_later);
-  if (result.tempo_version_from == policy::VersionSource::image && knows_label &&
-      tempo::release_of(tag) != tempo::release_of(label_for_webhook(file)))
+  if (result.tempo_version_from == policy::VersionSource::image && is_label_known &&
+      tempo::release_of(tag) != tempo::release_of(version_label_seen_by_webhook(file)))
     found.push_back(diagnostic(
         code::manifest_version_differs, tempo.tag_position,
         "the image is Tempo " + tag + ", but the chart labels its objects with " +
-            label_for_webhook(file),
+            version_label_seen_by_webhook(file),
         "the webhook takes the version from the label; add tempo-admission.io/tempo-version to "
         "global.commonLabels, set tempoVersion in its policy, or "
         "use the chart for this Tempo"));
-  const auto own = tempo::parse_version(deciding_label(file));
+  const auto own = tempo::parse_version(effective_version_label(file));
   if (tag == "latest" && own && own->version < version_of_latest)
-    found.push_back(unpinned_image(tempo.tag_position, own->version));
+    found.push_back(unpinned_image_diagnostic(tempo.tag_position, own->version));
   return found;
 }
 

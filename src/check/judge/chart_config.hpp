@@ -15,7 +15,7 @@
 namespace tempo_admission::check {
 
 // False if the finding is about a field that the chart writes by itself.
-[[nodiscard]] bool is_in_users_text(const Diagnostic& what, const helm::TenantFile& file);
+[[nodiscard]] bool is_in_user_written_text(const Diagnostic& what, const helm::TenantFile& file);
 
 [[nodiscard]] Result<InputResult> judge_chart_config(const policy::Policy& policy,
                                                      const CheckOptions& options,

@@ -56,7 +56,7 @@ void downgrade_for(Gaps gaps, ReportedFinding& found) {
   const bool is_move = what.code == code::values_ignored_key.code;
   auto edits = std::move(what.edits);
   auto reason = std::move(what.no_edits_because);
-  downgrade(found);
+  downgrade_to_warning(found);
   if (!is_move) return;
   const auto clashes = [&](const Gap& gap) { return may_clash(gap, edits.front()); };
   if (edits.empty())
@@ -73,7 +73,7 @@ bool is_about_absence(const Diagnostic& what) {
   return what.cause == Cause::missing || catalog_row(what).is_about_absence;
 }
 
-void downgrade(ReportedFinding& found) {
+void downgrade_to_warning(ReportedFinding& found) {
   Diagnostic& what = found.finding.what;
   if (what.stops_tempo()) found.may_stop_tempo = true;
   if (what.tempo_rejects) found.may_be_rejected = true;
@@ -90,7 +90,7 @@ void downgrade(ReportedFinding& found) {
   }
 }
 
-void forget_variables(InputResult& checked, Gaps gaps) {
+void drop_findings_on_unknown_values(InputResult& checked, Gaps gaps) {
   CheckResult& result = checked.result;
   std::erase_if(result.findings, [&](const ReportedFinding& found) {
     return is_set_by_gap(found.finding.what, checked, gaps);
@@ -104,7 +104,7 @@ void forget_variables(InputResult& checked, Gaps gaps) {
     const auto rest =
         finding.what.position.known() ? lines.rest_of_line(finding.what.position) : "";
     if (has_variable(rest.substr(0, rest.find(": ")), gaps)) continue;
-    if (has_variable(rest, gaps)) downgrade(found);
+    if (has_variable(rest, gaps)) downgrade_to_warning(found);
     result.findings.push_back(std::move(found));
   }
 }

@@ -15,11 +15,11 @@ using Gaps = std::span<const Gap>;
 [[nodiscard]] bool is_about_absence(const Diagnostic& what);
 
 // Turns the finding into a warning without edits.
-void downgrade(ReportedFinding& found);
+void downgrade_to_warning(ReportedFinding& found);
 
 // Removes the findings about values that hold a variable of a gap. One about the key of such a
 // value is downgraded. Also removes those about a field that a parameter of unknown value sets.
-void forget_variables(InputResult& checked, Gaps gaps);
+void drop_findings_on_unknown_values(InputResult& checked, Gaps gaps);
 
 // Downgrades the findings that the missing part may remove, and takes back Tempo's verdict unless
 // an error is left that says it.

@@ -73,18 +73,18 @@ bool matters_in_spare_file(const ReportedFinding& found) {
 
 }  // namespace
 
-void settle_impacts(CheckResult& result, const policy::Setup& setup,
-                    const policy::FindingCollector& collector) {
+void finalize_impacts(CheckResult& result, const policy::Setup& setup,
+                      const policy::FindingCollector& collector) {
   spare_unused_entries(result);
   if (is_scaled_to_zero(setup)) std::ranges::for_each(result.findings, rule_out_outage);
   // Tempo's charts say nothing of what another chart makes of its values.
-  if (std::ranges::any_of(setup.gaps, &Gap::fits_own_chart))
+  if (std::ranges::any_of(setup.gaps, &Gap::matches_local_chart))
     std::erase_if(result.findings,
                   [](const ReportedFinding& found) { return !is_about_credential(found); });
-  if (std::ranges::none_of(setup.gaps, &Gap::is_spare_file)) return;
+  if (std::ranges::none_of(setup.gaps, &Gap::is_unused_values_file)) return;
   for (ReportedFinding& found : result.findings) {
     Diagnostic& problem = found.finding.what;
-    if (!matters_in_spare_file(found) && !collector.has_own_severity(problem))
+    if (!matters_in_spare_file(found) && !collector.has_severity_override(problem))
       problem.impact = Impact::minor;
   }
 }

@@ -8,7 +8,7 @@
 namespace tempo_admission::check {
 
 // Call it when the result has all its findings.
-void settle_impacts(CheckResult& result, const policy::Setup& setup,
-                    const policy::FindingCollector& collector);
+void finalize_impacts(CheckResult& result, const policy::Setup& setup,
+                      const policy::FindingCollector& collector);
 
 }  // namespace tempo_admission::check

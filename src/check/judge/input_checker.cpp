@@ -37,7 +37,7 @@ using policy::TextFormat;
 Result<void> require_rule(const policy::Policy& policy, const CheckOptions& options,
                           TextFormat format) {
   if (format == TextFormat::config || options.is_search) return {};
-  if (policy::main_keys_for(policy, format).empty())
+  if (policy::list_primary_data_keys(policy, format).empty())
     return failure(format == TextFormat::overrides
                        ? "the policy has no rule for per-tenant overrides"
                        : "the policy has no rule for declared tenants");
@@ -130,40 +130,40 @@ std::string_view config_text_of(const InputResult& checked) {
 Result<std::optional<InputResult>> InputChecker::judge(const CheckInput& input,
                                                        const InputGroup& group) {
   const Subject& subject = *input.subject;
-  auto asked = by_rules(input);
+  auto asked = apply_rules(input);
   if (!asked) return asked;
   std::optional<InputResult>& checked = *asked;
   if (checked) {
-    add_refusal_of_webhook(*checked);
-    add_unread_retention(*checked);
+    report_webhook_refusal(*checked);
+    report_unread_retention(*checked);
   }
-  if (!checked && !subject.refusals.empty()) checked = evaluator_.without_rules(input);
-  if (checked) add_findings_of_subject(*checked);
-  add_findings_of_gateway(gateways_.check(subject, group), input, checked);
-  if (checked) note_offending_values(*checked);
+  if (!checked && !subject.refusals.empty()) checked = evaluator_.result_without_rules(input);
+  if (checked) add_subject_findings(*checked);
+  add_gateway_findings(gateways_.check(subject, group), input, checked);
+  if (checked) fill_offending_values(*checked);
   const bool is_clean =
       checked && checked->result.findings.empty() && checked->result.suppressed.empty();
   if (is_clean && !subject.is_listed_if_clean) checked.reset();
   return asked;
 }
 
-Result<std::optional<InputResult>> InputChecker::by_rules(const CheckInput& input) {
+Result<std::optional<InputResult>> InputChecker::apply_rules(const CheckInput& input) {
   const Subject& subject = *input.subject;
   if (std::holds_alternative<Remark>(subject.asked))
     return result_named(input, subject.name, subject.namespace_name);
-  if (const auto* file = std::get_if<LooseFile>(&subject.asked)) return by_rules(input, *file);
+  if (const auto* file = std::get_if<LooseFile>(&subject.asked)) return apply_rules(input, *file);
   if (input.is_encrypted) return std::nullopt;
   auto checked = evaluator_.evaluate_object(input, stored_);
   if (!checked)
     return failure("the webhook cannot process this object: " + checked.error().message);
   if (*checked) {
-    forget_variables(**checked, input.setup.gaps);
+    drop_findings_on_unknown_values(**checked, input.setup.gaps);
     downgrade_uncertain((*checked)->result, input.setup.gaps);
   }
   return checked;
 }
 
-Result<InputResult> InputChecker::by_rules(const CheckInput& input, const LooseFile& file) {
+Result<InputResult> InputChecker::apply_rules(const CheckInput& input, const LooseFile& file) {
   if (auto ruled = require_rule(policy_, options_, file.format); !ruled)
     return tl::unexpected(ruled.error());
   const bool is_config = file.format == TextFormat::config;
@@ -172,14 +172,14 @@ Result<InputResult> InputChecker::by_rules(const CheckInput& input, const LooseF
                            : evaluator_.evaluate_file(input, file.text, input.setup);
   if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
   if (!input.subject->made.empty()) checked->result.becomes = file.key;
-  if (!is_charts) forget_variables(*checked, input.setup.gaps);
+  if (!is_charts) drop_findings_on_unknown_values(*checked, input.setup.gaps);
   if (is_config && !options_.is_review()) set_mode(options_.ceiling, is_charts, checked->result);
   downgrade_uncertain(checked->result, input.setup.gaps);
   return checked;
 }
 
 // The webhook sees neither image nor flags, so it may refuse what this Tempo loads.
-void InputChecker::add_refusal_of_webhook(InputResult& checked) {
+void InputChecker::report_webhook_refusal(InputResult& checked) {
   const CheckInput& input = *checked.input;
   CheckResult& result = checked.result;
   if (!input.seen_by_webhook || !result.allowed() || options_.tempo.upgraded_from) return;
@@ -195,7 +195,7 @@ void InputChecker::add_refusal_of_webhook(InputResult& checked) {
                                     .value_or(InputResult());
   // Nothing changes a stored text before the webhook has it.
   const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(input.setup.gaps);
-  forget_variables(seen, gaps);
+  drop_findings_on_unknown_values(seen, gaps);
   downgrade_uncertain(seen.result, gaps);
   // The first refusal that is not suppressed stands for the rest.
   for (ReportedFinding& refusal : seen.result.findings) {
@@ -207,13 +207,13 @@ void InputChecker::add_refusal_of_webhook(InputResult& checked) {
 }
 
 // `scan` and the webhook report this for the workload. A file deletes nothing yet, so it warns.
-void InputChecker::add_unread_retention(InputResult& checked) const {
+void InputChecker::report_unread_retention(InputResult& checked) const {
   const CheckInput& input = *checked.input;
   const auto key = input.holder.keys.find(TextFormat::config);
   if (key == input.holder.keys.end() || options_.tempo.is_stored || options_.is_review()) return;
   for (const TempoContainer& container : input.setup.containers) {
-    auto problem =
-        unread_retention(policy_, options_.tempo, input.setup, config_text_of(checked), container);
+    auto problem = find_unread_retention(policy_, options_.tempo, input.setup,
+                                         config_text_of(checked), container);
     if (!problem) continue;
     problem->severity = Severity::warning;
     problem->hint = "give 'compactor' and 'backend_worker' the same compaction.block_retention";
@@ -227,8 +227,8 @@ void InputChecker::add_unread_retention(InputResult& checked) const {
 }
 
 // Only a gateway in a ConfigMap can be without a result so far.
-void InputChecker::add_findings_of_gateway(GatewayFindings found, const CheckInput& input,
-                                           std::optional<InputResult>& checked) const {
+void InputChecker::add_gateway_findings(GatewayFindings found, const CheckInput& input,
+                                        std::optional<InputResult>& checked) const {
   if (found.findings.empty()) return;
   if (!checked) {
     const Creation& creation = std::get<Creation>(input.subject->asked);
@@ -240,7 +240,7 @@ void InputChecker::add_findings_of_gateway(GatewayFindings found, const CheckInp
 }
 
 // Adds what is known before any rule is asked, whatever its mode.
-void InputChecker::add_findings_of_subject(InputResult& checked) const {
+void InputChecker::add_subject_findings(InputResult& checked) const {
   const Subject& subject = *checked.input->subject;
   const auto add = [&](const char* rule, const Diagnostic& what) {
     const policy::Finding finding{
@@ -256,7 +256,7 @@ void InputChecker::add_findings_of_subject(InputResult& checked) const {
     if (add("kubernetes", refusal)) forget_verdict(checked.result);
   // Values that are not known may undo what Helm does to the others.
   if (!subject.made.empty()) downgrade_uncertain(checked.result, checked.input->setup.gaps);
-  settle_impacts(checked.result, checked.input->setup, collector_);
+  finalize_impacts(checked.result, checked.input->setup, collector_);
 }
 
 }  // namespace tempo_admission::check

@@ -30,13 +30,13 @@ class InputChecker {
   [[nodiscard]] const RenderedObjects& stored() const { return stored_; }
 
  private:
-  [[nodiscard]] Result<std::optional<InputResult>> by_rules(const CheckInput& input);
-  [[nodiscard]] Result<InputResult> by_rules(const CheckInput& input, const LooseFile& file);
-  void add_refusal_of_webhook(InputResult& checked);
-  void add_unread_retention(InputResult& checked) const;
-  void add_findings_of_gateway(GatewayFindings found, const CheckInput& input,
-                               std::optional<InputResult>& checked) const;
-  void add_findings_of_subject(InputResult& checked) const;
+  [[nodiscard]] Result<std::optional<InputResult>> apply_rules(const CheckInput& input);
+  [[nodiscard]] Result<InputResult> apply_rules(const CheckInput& input, const LooseFile& file);
+  void report_webhook_refusal(InputResult& checked);
+  void report_unread_retention(InputResult& checked) const;
+  void add_gateway_findings(GatewayFindings found, const CheckInput& input,
+                            std::optional<InputResult>& checked) const;
+  void add_subject_findings(InputResult& checked) const;
 
   const policy::Policy& policy_;
   const CheckOptions& options_;

@@ -53,7 +53,7 @@ BatchResult judge_batch(const Batch& batch, InputChecker& judge, CheckRun& run) 
         group_result.input_results.push_back(**std::move(checked));
     }
   }
-  const bool is_one_object = batch.of == Batch::Of::object || batch.of == Batch::Of::config;
+  const bool is_one_object = batch.kind == Batch::Kind::object || batch.kind == Batch::Kind::config;
   if (is_one_object && run.failures.size() == failures_before) ++run.report.objects;
   return batch_result;
 }
@@ -66,7 +66,7 @@ void note_comments_of_file(const Batch& first, std::span<BatchResult> batch_resu
   const std::vector<CheckResult*> results = results_of(batch_results);
   if (results.empty()) return;
   for (const ReportedFinding& found : unfinished_fixes(file.lines)) {
-    if (is_about_values(found, file.lines) != (first.of == Batch::Of::values)) continue;
+    if (is_about_values(found, file.lines) != (first.kind == Batch::Kind::values)) continue;
     auto line = results.front()->line;
     for (const CheckResult* result : results)
       if (result->line <= found.in_file->line) line = std::max(line, result->line);
@@ -81,7 +81,7 @@ void note_unfinished_fixes(std::span<BatchResult> batch_results,
   while (!batch_results.empty()) {
     const Batch& first = *batch_results.front().batch;
     const auto end = std::ranges::find_if(batch_results, [&](const BatchResult& one) {
-      return one.batch->source != first.source && one.batch->of != Batch::Of::resources;
+      return one.batch->source != first.source && one.batch->kind != Batch::Kind::resources;
     });
     note_comments_of_file(first, {batch_results.begin(), end}, collector);
     batch_results = {end, batch_results.end()};
@@ -92,7 +92,7 @@ void note_unfinished_fixes(std::span<BatchResult> batch_results,
 
 UnplacedResults judge(const policy::Policy& policy, const CheckOptions& options,
                       const ResolvedInputs& resolved) {
-  UnplacedResults judged{.batch_results = {}, .run = resolved.known};
+  UnplacedResults judged{.batch_results = {}, .run = resolved.initial_run};
   InputChecker checker(policy, options, OpenGateways(policy, options, resolved));
   for (const Batch& batch : resolved.batches)
     judged.batch_results.push_back(judge_batch(batch, checker, judged.run));
@@ -100,8 +100,8 @@ UnplacedResults judge(const policy::Policy& policy, const CheckOptions& options,
   const policy::FindingCollector collector(policy.model(), options.now);
   note_unfinished_fixes(judged.batch_results, collector);
   judged.run.endpoints = checker.stored().endpoints();
-  note_scrapes(policy, options, judged.batch_results);
-  for (const TenantTwice& twice : tenants_twice(policy, resolved.batches))
+  report_scrape_problems(policy, options, judged.batch_results);
+  for (const DuplicateTenant& twice : find_duplicate_tenants(policy, resolved.batches))
     for (CheckResult* result : results_of({&judged.batch_results[twice.batch], 1}))
       collector.add({twice.finding}, *result);
   return judged;

@@ -44,7 +44,7 @@ Diagnostic failing_client(const FindingInfo& info, const ServiceEndpoint& endpoi
 // The port of the endpoint that leads to where Tempo listens for this; 0 if none is known.
 std::int64_t port_for(AddressUse use, const ServiceEndpoint& endpoint) {
   for (const auto& [port, target] : endpoint.targets)
-    if (endpoint.listens.contains(target) && endpoint.listens.at(target) == use) return port;
+    if (endpoint.listeners.contains(target) && endpoint.listeners.at(target) == use) return port;
   return 0;
 }
 
@@ -52,7 +52,8 @@ std::int64_t port_for(AddressUse use, const ServiceEndpoint& endpoint) {
 // be a proxy's, or is the subject of config/closed-port.
 bool is_wrong(std::int64_t port, AddressUse use, const ServiceEndpoint& endpoint) {
   if (const auto target = endpoint.targets.find(port); target != endpoint.targets.end())
-    return endpoint.listens.contains(target->second) && endpoint.listens.at(target->second) != use;
+    return endpoint.listeners.contains(target->second) &&
+           endpoint.listeners.at(target->second) != use;
   if (endpoint.kind == ServiceEndpoint::Kind::of_chart)
     return std::set<std::int64_t>{80, 3100, 3200, 4317, 4318}.contains(port);
   return endpoint.kind == ServiceEndpoint::Kind::cluster_ip || port_for(use, endpoint) > 0;
@@ -93,7 +94,7 @@ Mismatch check_name(const Link& link, const ServiceEndpoint& endpoint) {
   return diagnostic(code::manifest_client_port, {},
                     "this release has no Service " + in_quotes(endpoint.name) +
                         ", which is a name of Tempo's other chart: " + loss_of(client.use),
-                    "write " + endpoint.instead);
+                    "write " + endpoint.suggested_service);
 }
 
 Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
@@ -120,8 +121,8 @@ Mismatch check_tls(const Link& link, const ServiceEndpoint& endpoint) {
   const auto target = endpoint.targets.find(client.port);
   const auto has_tls = endpoint.has_tls.find(client.use);
   if (!client.uses_tls || target == endpoint.targets.end() || has_tls == endpoint.has_tls.end() ||
-      !endpoint.listens.contains(target->second) ||
-      endpoint.listens.at(target->second) != client.use || *client.uses_tls == has_tls->second)
+      !endpoint.listeners.contains(target->second) ||
+      endpoint.listeners.at(target->second) != client.use || *client.uses_tls == has_tls->second)
     return {};
   const bool is_grpc = client.use == AddressUse::otlp_grpc;
   if (has_tls->second)
@@ -197,12 +198,12 @@ std::string subject_of(const Diagnostic& what) {
 
 }  // namespace
 
-std::vector<Diagnostic> mismatches_of(const Link& link) {
+std::vector<Diagnostic> find_link_mismatches(const Link& link) {
   std::vector<Diagnostic> all;
   for (const auto rule : {check_name, check_port, check_tenant, check_tls, check_write_receiver,
                           check_write_path, check_headless, check_ring}) {
     const auto holds = [&](const ServiceEndpoint& endpoint) {
-      const bool exists = endpoint.instead.empty();
+      const bool exists = endpoint.suggested_service.empty();
       return endpoint.is_known && exists != (rule == check_name) && rule(link, endpoint);
     };
     if (std::ranges::all_of(link.endpoints, holds))
@@ -211,7 +212,7 @@ std::vector<Diagnostic> mismatches_of(const Link& link) {
   return all;
 }
 
-CheckResult result_for_line(const Place& place, const std::string& namespace_name) {
+CheckResult make_file_result(const Place& place, const std::string& namespace_name) {
   CheckResult result;
   result.file = place.file;
   result.line = place.line;
@@ -228,8 +229,8 @@ void judge_links(std::span<const Link> links, const std::string& namespace_name,
   for (const Link& link : links) {
     const auto& [file, line, unused] = link.reference.place;
     const Position position{line, std::max(link.reference.column, 1U)};
-    CheckResult result = result_for_line(link.reference.place, namespace_name);
-    for (Diagnostic& what : mismatches_of(link)) {
+    CheckResult result = make_file_result(link.reference.place, namespace_name);
+    for (Diagnostic& what : find_link_mismatches(link)) {
       if (!said.emplace(file, position, subject_of(what)).second) continue;
       what.position = position;
       what.offending_value =

@@ -13,10 +13,10 @@
 namespace tempo_admission::check {
 
 // What is wrong with every endpoint of the link. The findings have no position.
-[[nodiscard]] std::vector<Diagnostic> mismatches_of(const discovery::Link& link);
+[[nodiscard]] std::vector<Diagnostic> find_link_mismatches(const discovery::Link& link);
 
 // For findings that belong to no checked object.
-[[nodiscard]] CheckResult result_for_line(const Place& place, const std::string& namespace_name);
+[[nodiscard]] CheckResult make_file_result(const Place& place, const std::string& namespace_name);
 
 // Adds a result for each place with a finding. None has an excerpt or repeats an address, because
 // credentials are written there. `namespace_name` is the default.

@@ -162,8 +162,8 @@ void forget_replaced(const std::set<std::string>& replaced, policy::Decision& de
 UpgradeStart start_of(const CheckOptions& options, const policy::Question& question) {
   if (!holds_files(question.request)) return {};
   const auto label = question.request.object.labels().find(kube::version_label);
-  return upgrade_start(options,
-                       {question.setup.image_tag, label.value_or(question.setup.version_label)});
+  return find_upgrade_start(
+      options, {question.setup.image_tag, label.value_or(question.setup.version_label)});
 }
 
 bool lacks_namespace(const CheckInput& input) {
@@ -184,7 +184,7 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
   const bool is_admission_review = std::holds_alternative<std::string>(input.subject->asked);
   if (is_admission_review) terms.asker = policy::Asker::api_server;
   terms.upgraded_from = start.version;
-  terms.assumes_namespace = lacks_namespace(input) && !options_.names_namespace();
+  terms.assumes_namespace = lacks_namespace(input) && !options_.has_explicit_namespace();
   kube::AdmissionRequest request = question.request;
   if (!input.namespace_name.empty()) request.namespace_name = input.namespace_name;
   const policy::Question asked{.request = request,
@@ -245,7 +245,7 @@ Result<std::optional<InputResult>> ObjectEvaluator::evaluate_object(const CheckI
 Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std::string_view text,
                                                    const policy::Setup& setup) {
   const Subject& subject = *input.subject;
-  const Creation creation = stand_in_for(subject, text);
+  const Creation creation = build_placeholder_config_map(subject, text);
   const auto request = reader_.read(creation, creation.object);
   if (!request) return tl::unexpected(request.error());
   policy::Terms terms = options_.tempo;
@@ -258,7 +258,7 @@ Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std:
   return std::move(checked).value_or(empty_result(input, *request));
 }
 
-std::optional<InputResult> ObjectEvaluator::without_rules(const CheckInput& input) {
+std::optional<InputResult> ObjectEvaluator::result_without_rules(const CheckInput& input) {
   const auto request = reader_.read(*input.subject);
   if (!request) return std::nullopt;
   const bool may_be_tempos = discovery::says_tempo(request->name) ||

@@ -33,7 +33,7 @@ class ObjectEvaluator {
                                                   const policy::Setup& setup);
 
   // The result for an object that no rule selects; nullopt if a search has no use for it.
-  [[nodiscard]] std::optional<InputResult> without_rules(const CheckInput& input);
+  [[nodiscard]] std::optional<InputResult> result_without_rules(const CheckInput& input);
 
  private:
   [[nodiscard]] bool is_rendered_copy(const CheckInput& input,

@@ -32,7 +32,7 @@ std::string_view leading_scalar(std::string_view line) {
 
 }  // namespace
 
-void note_offending_values(InputResult& checked) {
+void fill_offending_values(InputResult& checked) {
   std::map<std::string, LineIndex> texts;  // by key
   for (ReportedFinding& found : checked.result.findings) {
     const std::string& key = found.finding.key;

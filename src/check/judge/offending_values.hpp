@@ -6,6 +6,6 @@
 namespace tempo_admission::check {
 
 // Gives each finding without an offending value the scalar at its position, if there is one.
-void note_offending_values(InputResult& checked);
+void fill_offending_values(InputResult& checked);
 
 }  // namespace tempo_admission::check

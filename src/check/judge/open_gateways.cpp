@@ -93,7 +93,7 @@ Diagnostic without_multitenancy(const std::string& missing) {
 
 }  // namespace
 
-std::vector<std::string> config_maps_beside_tokens(const kube::Object& workload) {
+std::vector<std::string> config_maps_mounted_with_tokens(const kube::Object& workload) {
   std::vector<std::string> names;
   bool has_tokens = false;
   for (const auto& [unused, volume] : workload.json()["spec"]["template"]["spec"]["volumes"]) {
@@ -104,8 +104,8 @@ std::vector<std::string> config_maps_beside_tokens(const kube::Object& workload)
   return has_tokens ? names : std::vector<std::string>();
 }
 
-bool is_our_gateway(const kube::Object& config_map) {
-  return helm::is_our_gateway(nginx_config_of(config_map), helm::Passwords::unknown);
+bool is_token_gateway(const kube::Object& config_map) {
+  return helm::is_token_gateway(nginx_config_of(config_map), helm::Passwords::unknown);
 }
 
 OpenGateways::OpenGateways(const policy::Policy& policy, const CheckOptions& options,
@@ -116,8 +116,8 @@ OpenGateways::OpenGateways(const policy::Policy& policy, const CheckOptions& opt
     if (creation == nullptr) continue;
     kube::JsonReader reader;
     const kube::Object workload(reader.read({creation->object, 0}).value_or(kube::JsonValue()));
-    for (auto& name : config_maps_beside_tokens(workload))
-      beside_tokens_.emplace(creation->namespace_name, std::move(name));
+    for (auto& name : config_maps_mounted_with_tokens(workload))
+      config_maps_with_tokens_.emplace(creation->namespace_name, std::move(name));
   }
 }
 
@@ -125,7 +125,7 @@ GatewayFindings OpenGateways::check(const Subject& subject, const InputGroup& gr
   if (subject.made.empty() || subject.made.front().kind != helm::TenantFile::Kind::gateway)
     return check_config_map(subject);
   const helm::TenantFile& gateway = subject.made.front();
-  Tempos behind = tempos_behind(gateway.text);
+  Tempos behind = find_upstream_tempos(gateway.text);
   std::erase_if(behind, [&](const ResolvedInstallation* one) {
     return !group.installations.empty() &&
            one->installation.place != group.installations.front()->place;
@@ -145,11 +145,12 @@ GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
   kube::JsonReader reader;
   const kube::Object object(reader.read({creation->object, 0}).value_or(kube::JsonValue()));
   const std::string config = nginx_config_of(object);
-  const bool has_tokens = beside_tokens_.contains({creation->namespace_name, creation->name});
-  const auto passwords = has_tokens ? helm::Passwords::of_tokens : helm::Passwords::unknown;
-  if (!object.data().contains(nginx_key) || !helm::is_our_gateway(config, passwords)) return {};
+  const bool has_tokens =
+      config_maps_with_tokens_.contains({creation->namespace_name, creation->name});
+  const auto passwords = has_tokens ? helm::Passwords::declared_tokens : helm::Passwords::unknown;
+  if (!object.data().contains(nginx_key) || !helm::is_token_gateway(config, passwords)) return {};
 
-  Tempos behind = tempos_behind(config);
+  Tempos behind = find_upstream_tempos(config);
   std::erase_if(behind, [&](const ResolvedInstallation* one) {
     const std::string space = one->namespace_name();
     return !space.empty() && space != creation->namespace_name;
@@ -163,10 +164,10 @@ GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
 
 // All that the gateway may lead to; tenants without containers or a tempo.yaml are no Tempo. A
 // gateway without the rules is open whatever is behind it, so it gets none.
-OpenGateways::Tempos OpenGateways::tempos_behind(const std::string& nginx_config) {
+OpenGateways::Tempos OpenGateways::find_upstream_tempos(const std::string& nginx_config) {
   if (!helm::has_gateway_rules(nginx_config)) return {};
   if (!tempos_) {
-    std::vector<ResolvedInstallation> parts = installed_parts(policy_, resolved_);
+    std::vector<ResolvedInstallation> parts = collect_installation_parts(policy_, resolved_);
     // Containers are known even if none of their files is.
     for (const discovery::Installation* one : options_.installations)
       if (!one->readers.empty()) parts.push_back({*one});

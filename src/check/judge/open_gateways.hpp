@@ -22,9 +22,10 @@ namespace tempo_admission::check {
 
 // The ConfigMaps that a workload mounts beside the passwords of declared tokens; none without
 // those.
-[[nodiscard]] std::vector<std::string> config_maps_beside_tokens(const kube::Object& workload);
+[[nodiscard]] std::vector<std::string> config_maps_mounted_with_tokens(
+    const kube::Object& workload);
 // Whether a ConfigMap shows by itself that it is the configuration of a gateway of ours.
-[[nodiscard]] bool is_our_gateway(const kube::Object& config_map);
+[[nodiscard]] bool is_token_gateway(const kube::Object& config_map);
 
 struct GatewayFindings {
   std::vector<policy::Finding> findings = {};
@@ -45,14 +46,14 @@ class OpenGateways {
   using Tempos = std::vector<const ResolvedInstallation*>;
 
   [[nodiscard]] GatewayFindings check_config_map(const Subject& subject);
-  [[nodiscard]] Tempos tempos_behind(const std::string& nginx_config);
+  [[nodiscard]] Tempos find_upstream_tempos(const std::string& nginx_config);
   [[nodiscard]] Diagnostics check_multitenancy(const Tempos& behind) const;
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
   const ResolvedInputs& resolved_;
-  std::set<std::pair<std::string, std::string>> beside_tokens_;  // namespaces and names
-  std::optional<std::vector<ResolvedInstallation>> tempos_;      // assembled for the first gateway
+  std::set<std::pair<std::string, std::string>> config_maps_with_tokens_;  // namespaces and names
+  std::optional<std::vector<ResolvedInstallation>> tempos_;  // assembled for the first gateway
 };
 
 }  // namespace tempo_admission::check

@@ -72,11 +72,11 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
                         "expose only the gateway, with gateway.ingress or gateway.service.type, "
                         "and move the clients there");
     case frozen_limits:
-      return check::frozen_limits(flaw.name);
+      return check::sub_path_limits_diagnostic(flaw.name);
     case unread_limits:
       break;
   }
-  return check::unread_limits(flaw.name);
+  return check::unread_limits_diagnostic(flaw.name);
 }
 
 // The cause is one, so one finding names all teams for which it is not suppressed.
@@ -103,7 +103,7 @@ void check_teams(const auto& declared, const TenantLimits& limits,
     if (!tenant.is_active) continue;
     if (!limits.tenants.contains(name) && stops_tenant(limits, name))
       stopped.push_back(name);
-    else if (has_hints && !limits.of(name, retry_field).lost.empty())
+    else if (has_hints && !limits.of(name, retry_field).uninherited_default.empty())
       without_hint.push_back(name);
   }
   add_for_teams(
@@ -124,14 +124,14 @@ void check_teams(const auto& declared, const TenantLimits& limits,
 
 }  // namespace
 
-Diagnostic frozen_limits(const std::string& config_map) {
+Diagnostic sub_path_limits_diagnostic(const std::string& config_map) {
   return diagnostic(
       code::configmap_overrides_not_read, {},
       "Tempo sees no change of these limits until it restarts: it mounts them with subPath",
       "mount the ConfigMap " + in_quotes(config_map) + " as a directory");
 }
 
-Diagnostic unread_limits(const std::string& config_map) {
+Diagnostic unread_limits_diagnostic(const std::string& config_map) {
   return diagnostic(code::configmap_overrides_not_read, {},
                     "no Tempo reads the limits in the ConfigMap " + in_quotes(config_map) +
                         ": no team gets its rates or its retention",
@@ -139,9 +139,9 @@ Diagnostic unread_limits(const std::string& config_map) {
                     "overrides.per_tenant_override_config");
 }
 
-std::vector<InstallationFinding> provisioning_findings(const policy::Policy& policy,
-                                                       const CheckOptions& options,
-                                                       const ResolvedInstallations& all) {
+std::vector<InstallationFinding> check_provisioning(const policy::Policy& policy,
+                                                    const CheckOptions& options,
+                                                    const ResolvedInstallations& all) {
   std::vector<InstallationFinding> findings;
   std::set<std::string> said;
   for (const ResolvedInstallation& one : all.tempos) {
@@ -153,7 +153,7 @@ std::vector<InstallationFinding> provisioning_findings(const policy::Policy& pol
         findings.push_back(
             {{place.file, place.line, space}, std::move(what), one.installation.place});
     };
-    const TenantLimits limits = limits_of_installation(policy, options.tempo, one);
+    const TenantLimits limits = compute_tenant_limits(policy, options.tempo, one);
     for (const ProvisioningFlaw& flaw : provisioning.flaws) {
       Diagnostic what = describe_flaw(flaw, limits);
       what.offending_value = flaw.name;

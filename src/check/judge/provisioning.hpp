@@ -19,13 +19,14 @@ struct InstallationFinding {
 };
 
 // Each finding is there once, also if several Tempos share its place.
-[[nodiscard]] std::vector<InstallationFinding> provisioning_findings(
-    const policy::Policy& policy, const CheckOptions& options, const ResolvedInstallations& all);
+[[nodiscard]] std::vector<InstallationFinding> check_provisioning(const policy::Policy& policy,
+                                                                  const CheckOptions& options,
+                                                                  const ResolvedInstallations& all);
 
 // For limits that Tempo mounts with subPath.
-[[nodiscard]] Diagnostic frozen_limits(const std::string& config_map);
+[[nodiscard]] Diagnostic sub_path_limits_diagnostic(const std::string& config_map);
 
 // For limits in a namespace without a Tempo.
-[[nodiscard]] Diagnostic unread_limits(const std::string& config_map);
+[[nodiscard]] Diagnostic unread_limits_diagnostic(const std::string& config_map);
 
 }  // namespace tempo_admission::check

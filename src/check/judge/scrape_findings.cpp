@@ -35,14 +35,14 @@
 namespace tempo_admission::check {
 namespace {
 
-using By = ScrapeTarget::By;
+using Mechanism = ScrapeTarget::Mechanism;
 
 std::string title_of_object(const ScrapeObject& one) {
   return one.kind + ' ' + std::string(one.object.name());
 }
 
 std::string scraper_of(const ScrapeTarget& target) {
-  if (target.by == By::pod_annotations) return "the pods' annotations";
+  if (target.mechanism == Mechanism::pod_annotations) return "the pods' annotations";
   return (target.is_by_service_annotations() ? "the annotations of " : "") +
          title_of_object(*target.source);
 }
@@ -54,7 +54,7 @@ enum class NeededElsewhere : bool { no, yes };
 std::string how_to_drop(const ScrapeTarget& target, const ScrapeTarget& other,
                         const ScrapeObject& owner, NeededElsewhere needed) {
   const std::string source = title_of_object(*target.source);
-  if (target.by == By::pod_annotations)
+  if (target.mechanism == Mechanism::pod_annotations)
     return "remove prometheus.io/scrape from the pods of " + source;
   if (target.is_by_monitor())
     return needed == NeededElsewhere::yes
@@ -63,14 +63,14 @@ std::string how_to_drop(const ScrapeTarget& target, const ScrapeTarget& other,
                                                 : "the pods of " + title_of_object(owner))
                : "remove " + source + ", or narrow its selector";
   const auto is_from_shared_value = [](const ScrapeTarget& scrape) {
-    return scrape.by == By::service_annotations &&
-           policy::shares_annotations_with_twin(scrape.source->object);
+    return scrape.mechanism == Mechanism::service_annotations &&
+           policy::shares_annotations_with_other_service(scrape.source->object);
   };
   if (is_from_shared_value(target) && is_from_shared_value(other))
     return policy::advice_for_shared_annotations;
   std::string advice = "set the annotation prometheus.io/scrape: \"false\" on " + source;
-  if (target.by != By::added_annotations) return advice;
-  if (other.by != By::added_annotations &&
+  if (target.mechanism != Mechanism::added_annotations) return advice;
+  if (other.mechanism != Mechanism::added_annotations &&
       target.source->object.labels().contains("app.kubernetes.io/instance"))
     advice += ", or give the rule skipWhenLabel: {app.kubernetes.io/instance: RELEASE}";
   return advice + "; without the webhook, do nothing";
@@ -94,7 +94,7 @@ Diagnostic second_scrape_by_one_monitor(const ScrapeTarget& kept, const ScrapeTa
 Diagnostic second_scrape(const ScrapeTarget& kept, const ScrapeTarget& surplus, std::string hint) {
   const bool depends_on_collector = kept.is_by_monitor() != surplus.is_by_monitor();
   std::string how =
-      surplus.by == By::added_annotations
+      surplus.mechanism == Mechanism::added_annotations
           ? " would be scraped twice: by the annotations that the webhook adds, and by " +
                 scraper_of(kept)
           : " is scraped twice: by " + scraper_of(surplus) + " and " + scraper_of(kept);
@@ -114,15 +114,16 @@ std::optional<Diagnostic> failing_scrape(const ScrapeTarget& target, const Serve
   const std::string wrong = has_port ? "http" : std::to_string(target.port);
   const std::string right = has_port ? "https" : std::to_string(*served.port);
   const std::string holder =
-      (target.by == By::pod_annotations ? "the pods of " : "") + title_of_object(*target.source);
-  return diagnostic(
-      code::manifest_scrape_fails, {},
-      "the scrape by " + scraper_of(target) +
-          (target.by == By::added_annotations ? " would fail: its " : " fails: its ") + key +
-          " is " + wrong + ", and Tempo serves " + right,
-      target.is_by_monitor()
-          ? "have " + holder + " scrape the " + key + ' ' + right
-          : "set the annotation prometheus.io/" + key + ": \"" + right + "\" on " + holder);
+      (target.mechanism == Mechanism::pod_annotations ? "the pods of " : "") +
+      title_of_object(*target.source);
+  return diagnostic(code::manifest_scrape_fails, {},
+                    "the scrape by " + scraper_of(target) +
+                        (target.mechanism == Mechanism::added_annotations ? " would fail: its "
+                                                                          : " fails: its ") +
+                        key + " is " + wrong + ", and Tempo serves " + right,
+                    target.is_by_monitor() ? "have " + holder + " scrape the " + key + ' ' + right
+                                           : "set the annotation prometheus.io/" + key + ": \"" +
+                                                 right + "\" on " + holder);
 }
 
 // The pods of one workload, or the unknown ones of one Service.
@@ -204,22 +205,25 @@ class ScrapeChecker {
     for (const ScrapeObject* one : objects) {
       if (one->is_workload() || workloads_behind_.contains(one)) continue;
       if (!judged_.at(one)->input_results.empty() || policy::is_recognized(policy_, one->object))
-        all.push_back({one, targets_through(*one, nullptr, monitors_.candidates_for(*one))});
+        all.push_back(
+            {one, scrape_targets_via_service(*one, nullptr, monitors_.candidates_for(*one))});
     }
     return all;
   }
 
   ScrapedPods pods_of(const ScrapeObject& workload, const ServedMetrics& served) {
-    std::vector<ScrapeTarget> targets = own_targets(workload, monitors_.candidates_for(workload));
+    std::vector<ScrapeTarget> targets =
+        direct_scrape_targets(workload, monitors_.candidates_for(workload));
     for (const ScrapeObject* service : services_.candidates_for(workload)) {
       if (!selects_pods(*service, workload)) continue;
       ++workloads_behind_[service];
-      std::ranges::move(targets_through(*service, &workload, monitors_.candidates_for(*service)),
-                        std::back_inserter(targets));
+      std::ranges::move(
+          scrape_targets_via_service(*service, &workload, monitors_.candidates_for(*service)),
+          std::back_inserter(targets));
     }
     ScrapedPods pods{&workload};
     for (ScrapeTarget& target : targets) {
-      auto what = served.is_meant_by(target) ? failing_scrape(target, served) : std::nullopt;
+      auto what = served.is_target_of(target) ? failing_scrape(target, served) : std::nullopt;
       if (what)
         note(target, workload, *std::move(what));
       else
@@ -232,7 +236,7 @@ class ScrapeChecker {
   // then over its headless twin.
   void put_in_order(std::vector<ScrapeTarget>& targets) {
     std::ranges::stable_sort(targets, {}, [this](const ScrapeTarget& one) {
-      return std::tuple(one.by, workloads_behind_[one.service],
+      return std::tuple(one.mechanism, workloads_behind_[one.service],
                         one.service != nullptr && policy::is_headless(one.service->object));
     });
     if (!targets.empty()) needed_.insert(targets.front().source);
@@ -293,12 +297,12 @@ class ScrapeChecker {
 
 }  // namespace
 
-void note_scrapes(const policy::Policy& policy, const CheckOptions& options,
-                  std::span<BatchResult> batch_results) {
+void report_scrape_problems(const policy::Policy& policy, const CheckOptions& options,
+                            std::span<BatchResult> batch_results) {
   if (options.is_review()) return;
   ScrapeChecker checker(policy, options);
   for (BatchResult& one : batch_results)
-    if (one.batch->of == Batch::Of::object && !one.group_results.empty())
+    if (one.batch->kind == Batch::Kind::object && !one.group_results.empty())
       checker.add(one.group_results.front());
   checker.check();
 }

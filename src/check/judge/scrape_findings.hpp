@@ -12,8 +12,8 @@ namespace tempo_admission::check {
 
 // A finding belongs to the Service through which the target is found, or else to the workload. That
 // object gets a result if it has none.
-void note_scrapes(const policy::Policy& policy, const CheckOptions& options,
-                  std::span<BatchResult> batch_results);
+void report_scrape_problems(const policy::Policy& policy, const CheckOptions& options,
+                            std::span<BatchResult> batch_results);
 
 // Such a Service must not be annotated, also if the finding is suppressed.
 [[nodiscard]] bool is_wrongly_scraped(const CheckResult& result);

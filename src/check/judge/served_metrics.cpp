@@ -38,7 +38,7 @@ ServedMetrics served_with(const discovery::Installation& tempo,
   const tempo::ConfigContents contents = tempo::config_contents(tempo.config, settings);
   if (contents.fields.empty()) return served;
   const tempo::EffectiveConfig config(
-      {.version = settings.version, .layers = {layer_of(contents)}});
+      {.version = settings.version, .layers = {make_config_layer(contents)}});
 
   const tempo::Setting port = config.value("server.http_listen_port");
   std::int64_t number =
@@ -60,7 +60,7 @@ ServedMetrics served_with(const discovery::Installation& tempo,
 
 // A sidecar need not declare its ports, so beside one only Tempo's usual ports count. Linkerd's is
 // not in the template. A Service that names the gossip port has a finding of its own.
-bool ServedMetrics::is_meant_by(const ScrapeTarget& target) const {
+bool ServedMetrics::is_target_of(const ScrapeTarget& target) const {
   constexpr std::int64_t gossip = 7946;
   constexpr std::int64_t linkerd_proxy = 4191;
   if (!target.path.ends_with("/metrics") || target.port == linkerd_proxy) return false;

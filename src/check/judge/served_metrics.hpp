@@ -15,7 +15,7 @@ struct ServedMetrics {
   bool has_sidecar = false;
 
   // False if something else in the pod may answer, or if service/scrapes-memberlist covers it.
-  [[nodiscard]] bool is_meant_by(const ScrapeTarget& target) const;
+  [[nodiscard]] bool is_target_of(const ScrapeTarget& target) const;
 
   friend bool operator==(const ServedMetrics&, const ServedMetrics&) = default;
 };

@@ -37,7 +37,7 @@ const std::string& address_of(const StoreUser& one) {
 bool run_on_one_store(const StoreUser& one, const StoreUser& other) {
   const ResolvedInstallation& a = *one.tempo;
   const ResolvedInstallation& b = *other.tempo;
-  if (!discovery::are_on_one_path(a.installation.place.file, b.installation.place.file))
+  if (!discovery::are_in_nested_directories(a.installation.place.file, b.installation.place.file))
     return one.store.is_global;
   return a.installation.name != b.installation.name || a.namespace_name() != b.namespace_name();
 }
@@ -51,10 +51,11 @@ std::string StoreUser::name() const {
   return in_quotes(space.empty() ? own : space + '/' + own);
 }
 
-std::optional<StoreUser> store_user(const policy::Policy& policy, const CheckOptions& options,
-                                    const ResolvedInstallation& one) {
+std::optional<StoreUser> resolve_store_user(const policy::Policy& policy,
+                                            const CheckOptions& options,
+                                            const ResolvedInstallation& one) {
   policy::Setup setup = setup_with_version(policy, options.tempo, one);
-  auto store = policy::store_of(policy, setup, one.namespace_name());
+  auto store = policy::find_trace_store(policy, setup, one.namespace_name());
   if (!store) return std::nullopt;
   return StoreUser{&one, std::move(setup), *std::move(store)};
 }
@@ -63,13 +64,13 @@ StoreUsers::StoreUsers(const policy::Policy& policy, const CheckOptions& options
                        std::span<const ResolvedInstallation> tempos)
     : is_one_cluster_(options.tempo.is_stored) {
   for (const ResolvedInstallation& one : tempos)
-    if (auto user = store_user(policy, options, one)) users_.push_back(*std::move(user));
+    if (auto user = resolve_store_user(policy, options, one)) users_.push_back(*std::move(user));
   std::ranges::stable_sort(users_, {}, address_of);
 }
 
-std::vector<const StoreUser*> StoreUsers::exposed_to(const StoreUser& one) const {
+std::vector<const StoreUser*> StoreUsers::users_endangered_by(const StoreUser& one) const {
   std::vector<const StoreUser*> found;
-  if (!one.store.is_deleted_from) return found;
+  if (!one.store.deletes_old_traces) return found;
   std::set<std::string_view> seen{one.store.retentions};
   for (const StoreUser& other : std::ranges::equal_range(users_, address_of(one), {}, address_of)) {
     if (seen.contains(other.store.retentions) || !(is_one_cluster_ || run_on_one_store(one, other)))
@@ -81,7 +82,7 @@ std::vector<const StoreUser*> StoreUsers::exposed_to(const StoreUser& one) const
   return found;
 }
 
-std::vector<InstallationFinding> shared_storage_findings(
+std::vector<InstallationFinding> check_shared_storage(
     const policy::Policy& policy, const CheckOptions& options,
     std::span<const ResolvedInstallation> tempos) {
   std::vector<InstallationFinding> findings;
@@ -90,10 +91,10 @@ std::vector<InstallationFinding> shared_storage_findings(
   for (const StoreUser& one : users.all()) {
     const std::string space = one.tempo->namespace_name();
     if (policy::exempts_namespace(policy, space)) continue;
-    for (const StoreUser* other : users.exposed_to(one)) {
+    for (const StoreUser* other : users.users_endangered_by(one)) {
       const policy::Change pair{
           .before = other->setup, .after = one.setup, .writer = one.tempo->writer()};
-      auto what = policy::check_sharing(policy, pair, other->name());
+      auto what = policy::check_shared_storage(policy, pair, other->name());
       if (!what) continue;
       const Place& place = one.tempo->installation.place;
       findings.push_back({{place.file, place.line, space}, *std::move(what), place});

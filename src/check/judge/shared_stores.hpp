@@ -25,9 +25,9 @@ struct StoreUser {
 };
 
 // Borrows the installation. nullopt if its store is not known.
-[[nodiscard]] std::optional<StoreUser> store_user(const policy::Policy& policy,
-                                                  const CheckOptions& options,
-                                                  const ResolvedInstallation& one);
+[[nodiscard]] std::optional<StoreUser> resolve_store_user(const policy::Policy& policy,
+                                                          const CheckOptions& options,
+                                                          const ResolvedInstallation& one);
 
 // Borrows the installations.
 class StoreUsers {
@@ -38,7 +38,7 @@ class StoreUsers {
   [[nodiscard]] const std::vector<StoreUser>& all() const { return users_; }
   // Those whose traces `one` may delete early: they certainly have its store, and other retentions.
   // One stands for all with the same retentions.
-  [[nodiscard]] std::vector<const StoreUser*> exposed_to(const StoreUser& one) const;
+  [[nodiscard]] std::vector<const StoreUser*> users_endangered_by(const StoreUser& one) const;
 
  private:
   bool is_one_cluster_;
@@ -46,7 +46,7 @@ class StoreUsers {
 };
 
 // manifest/shared-storage, at most once for each installation.
-[[nodiscard]] std::vector<InstallationFinding> shared_storage_findings(
+[[nodiscard]] std::vector<InstallationFinding> check_shared_storage(
     const policy::Policy& policy, const CheckOptions& options,
     std::span<const ResolvedInstallation> tempos);
 

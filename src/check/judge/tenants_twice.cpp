@@ -16,8 +16,8 @@
 namespace tempo_admission::check {
 namespace {
 
-policy::Finding tenant_twice(const tempo::Tenant& tenant, const std::string& key,
-                             const std::string& other) {
+policy::Finding duplicate_tenant_finding(const tempo::Tenant& tenant, const std::string& key,
+                                         const std::string& other) {
   policy::Finding finding{
       .rule = "check",
       .mode = policy::Mode::warn,
@@ -32,9 +32,9 @@ policy::Finding tenant_twice(const tempo::Tenant& tenant, const std::string& key
 
 }  // namespace
 
-std::vector<TenantTwice> tenants_twice(const policy::Policy& policy,
-                                       const std::vector<Batch>& batches) {
-  std::vector<TenantTwice> found;
+std::vector<DuplicateTenant> find_duplicate_tenants(const policy::Policy& policy,
+                                                    const std::vector<Batch>& batches) {
+  std::vector<DuplicateTenant> found;
   for (const auto& [release, files] :
        files_by_release(policy, policy::TextFormat::overrides, batches)) {
     if (files.size() < 2) continue;
@@ -42,10 +42,11 @@ std::vector<TenantTwice> tenants_twice(const policy::Policy& policy,
     for (const ReleaseFile& file : files) {
       for (const tempo::Tenant& tenant : tempo::judge_overrides(file.text, {}).tenants) {
         const ReleaseFile& first = *first_with.try_emplace(tenant.name, &file).first->second;
-        const bool are_deployed_together = discovery::are_on_one_path(
+        const bool are_deployed_together = discovery::are_in_nested_directories(
             batches[first.batch].source->file, batches[file.batch].source->file);
         if (first.config_map != file.config_map && are_deployed_together)
-          found.push_back({file.batch, tenant_twice(tenant, file.key, first.config_map)});
+          found.push_back(
+              {file.batch, duplicate_tenant_finding(tenant, file.key, first.config_map)});
       }
     }
   }

@@ -9,12 +9,12 @@
 
 namespace tempo_admission::check {
 
-struct TenantTwice {
+struct DuplicateTenant {
   std::size_t batch = 0;  // of the later ConfigMap, by its number
   policy::Finding finding;
 };
 
-[[nodiscard]] std::vector<TenantTwice> tenants_twice(const policy::Policy& policy,
-                                                     const std::vector<Batch>& batches);
+[[nodiscard]] std::vector<DuplicateTenant> find_duplicate_tenants(
+    const policy::Policy& policy, const std::vector<Batch>& batches);
 
 }  // namespace tempo_admission::check

@@ -17,13 +17,14 @@
 
 namespace tempo_admission::check {
 
-std::optional<Diagnostic> unread_retention(const policy::Policy& policy, const policy::Terms& terms,
-                                           const policy::Setup& setup, std::string_view config,
-                                           const TempoContainer& container) {
+std::optional<Diagnostic> find_unread_retention(const policy::Policy& policy,
+                                                const policy::Terms& terms,
+                                                const policy::Setup& setup, std::string_view config,
+                                                const TempoContainer& container) {
   if (terms.upgraded_from || container.is_scaled_to_zero() ||
       config.find("backend_worker") == std::string_view::npos)
     return std::nullopt;
-  const auto chosen = policy::config_versions(policy, setup, terms).front();
+  const auto chosen = policy::choose_config_versions(policy, setup, terms).front();
   if (chosen.version >= tempo::Version::v3_0) return std::nullopt;
   policy::Setup of_container{
       .texts = {{.bytes = std::string(config)}}, .version = chosen, .containers = {container}};

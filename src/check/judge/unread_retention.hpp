@@ -14,10 +14,10 @@ namespace tempo_admission::check {
 
 // Returns scan/unread-retention if `container` deletes traces earlier than `config` says. `setup`
 // gives the version and the tenants.
-[[nodiscard]] std::optional<Diagnostic> unread_retention(const policy::Policy& policy,
-                                                         const policy::Terms& terms,
-                                                         const policy::Setup& setup,
-                                                         std::string_view config,
-                                                         const TempoContainer& container);
+[[nodiscard]] std::optional<Diagnostic> find_unread_retention(const policy::Policy& policy,
+                                                              const policy::Terms& terms,
+                                                              const policy::Setup& setup,
+                                                              std::string_view config,
+                                                              const TempoContainer& container);
 
 }  // namespace tempo_admission::check

@@ -13,8 +13,8 @@
 
 namespace tempo_admission::check {
 
-UpgradeStart upgrade_start(const CheckOptions& options,
-                           std::initializer_list<std::string_view> stated) {
+UpgradeStart find_upgrade_start(const CheckOptions& options,
+                                std::initializer_list<std::string_view> stated) {
   const auto& given = options.tempo.upgraded_from;
   if (!given || !options.tempo.version) return {given, {}};
   std::optional<UpgradeStart> reached;
@@ -35,7 +35,7 @@ UpgradeStart upgrade_start(const CheckOptions& options,
   return reached && !options.names_running_version ? *reached : UpgradeStart{given, {}};
 }
 
-void leave_upgraded_alone(const CheckOptions& options, CheckReport& report) {
+void mark_already_upgraded(const CheckOptions& options, CheckReport& report) {
   if (!options.tempo.upgraded_from || !options.tempo.version) return;
   const tempo::Version goal = options.tempo.version->version;
   for (CheckResult& result : report.results) {
@@ -50,7 +50,7 @@ void leave_upgraded_alone(const CheckOptions& options, CheckReport& report) {
   }
 }
 
-Diagnostic unpinned_image(Position position, tempo::Version working) {
+Diagnostic unpinned_image_diagnostic(Position position, tempo::Version working) {
   const std::string pulled(to_string(version_of_latest));
   return diagnostic(code::tempo_version_unreadable, position,
                     "the image is 'latest' or has no tag, so the next pull brings Tempo " + pulled +

@@ -25,14 +25,14 @@ struct UpgradeStart {
 // `stated` are the image's tag and the label, the better one first. One that was already changed
 // for the new version counts only if no other is older. With --tempo-version, they give only the
 // patch.
-[[nodiscard]] UpgradeStart upgrade_start(const CheckOptions& options,
-                                         std::initializer_list<std::string_view> stated);
+[[nodiscard]] UpgradeStart find_upgrade_start(const CheckOptions& options,
+                                              std::initializer_list<std::string_view> stated);
 
 // Marks the results that run the upgrade's Tempo or a newer one. Nothing changes for them, so they
 // keep only what stops the Tempo that they run.
-void leave_upgraded_alone(const CheckOptions& options, CheckReport& report);
+void mark_already_upgraded(const CheckOptions& options, CheckReport& report);
 
 // The warning for an image with which version_of_latest would not run. `working` is one that does.
-[[nodiscard]] Diagnostic unpinned_image(Position position, tempo::Version working);
+[[nodiscard]] Diagnostic unpinned_image_diagnostic(Position position, tempo::Version working);
 
 }  // namespace tempo_admission::check

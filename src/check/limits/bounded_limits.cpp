@@ -27,7 +27,8 @@ BoundedLimit with_number(std::string_view path, const Limit& limit) {
   if (limit.from == Limit::From::unknown) return {limit.text, std::nullopt};
   const double number =
       limit.value.is_number() ? limit.value.get<double>() : static_cast<double>(limit.size);
-  if (limit.size == tempo::for_ever || (number <= 0 && policy::is_unlimited_at_zero(path)))
+  if (limit.size == tempo::infinite_retention ||
+      (number <= 0 && policy::is_unlimited_at_zero(path)))
     return {"unlimited", std::numeric_limits<double>::infinity()};
   return {limit.text, number};
 }
@@ -77,20 +78,20 @@ bool is_single_tenant(const policy::Policy& policy, const CheckOptions& options,
 
 BoundedTable bounded_table(const policy::Policy& policy, const CheckOptions& options,
                            const ResolvedInstallation& tempo) {
-  TenantLimits limits = limits_of_installation(policy, options.tempo, tempo);
+  TenantLimits limits = compute_tenant_limits(policy, options.tempo, tempo);
   std::vector<std::string> names;
   for (const auto& [name, block] : limits.tenants) names.push_back(name);
   if (is_single_tenant(policy, options, tempo)) {
     names = {"single-tenant"};
     limits.notes.insert("multitenancy is off, so all traces belong to the tenant 'single-tenant'");
   }
-  if (frozen_overrides(tempo.installation) != nullptr)
+  if (find_sub_path_overrides(tempo.installation) != nullptr)
     limits.notes.insert(
         "the overrides are mounted with subPath, so each pod keeps the limits that it started "
         "with");
-  auto bounds =
-      policy::bounds_of_tenants(policy, names, tempo.holder_of(policy::TextFormat::overrides),
-                                tempo.namespace_name(), options.now.value());
+  auto bounds = policy::compute_tenant_bounds(policy, names,
+                                              tempo.holder_object(policy::TextFormat::overrides),
+                                              tempo.namespace_name(), options.now.value());
   BoundedTable table{tempo.installation.place, limits.notes, fields_to_show(limits, bounds)};
   table.name = release_name(tempo.installation);
   tempo::redact_urls(table.name);

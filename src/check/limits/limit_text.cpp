@@ -45,8 +45,8 @@ void set_quantity(std::int64_t number, bool is_time, Limit& limit) {
   const std::string sign = number < 0 ? "-" : "";
   limit.size = size;
   if (size > 0)
-    limit.text =
-        sign + (is_time ? in_largest_unit(size, units_for_people) : in_largest_unit(size, of_size));
+    limit.text = sign + (is_time ? format_in_largest_unit(size, display_duration_units)
+                                 : format_in_largest_unit(size, of_size));
   if (is_time) limit.value = sign + go_duration_text(size);
 }
 
@@ -99,7 +99,7 @@ Limit::From origin_of(const tempo::Setting& setting) {
 
 }  // namespace
 
-Limit limit_from(std::string_view path, const tempo::Setting& setting) {
+Limit limit_from_setting(std::string_view path, const tempo::Setting& setting) {
   FieldValue field = zero_of_limit(path);
   const bool is_digest = setting.origin == tempo::Setting::Origin::file && setting.value &&
                          setting.value->index() != field.value.index();
@@ -109,10 +109,10 @@ Limit limit_from(std::string_view path, const tempo::Setting& setting) {
 }
 
 // In JSON, an unlimited retention is Go's longest duration, so that it is still a duration.
-Limit retention_from(tempo::Setting setting) {
-  const bool is_unlimited = setting.is_known() && setting.number == tempo::for_ever;
-  if (is_unlimited) setting.value = tempo::for_ever;
-  Limit limit = limit_from(retention_limit, setting);
+Limit retention_from_setting(tempo::Setting setting) {
+  const bool is_unlimited = setting.is_known() && setting.number == tempo::infinite_retention;
+  if (is_unlimited) setting.value = tempo::infinite_retention;
+  Limit limit = limit_from_setting(retention_limit, setting);
   if (is_unlimited) limit.text = "unlimited";
   return limit;
 }

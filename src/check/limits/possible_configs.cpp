@@ -36,9 +36,9 @@ void add_values_of_map(const tempo::Tenant& block, const tempo::Field& map,
 // A block that is not in the file stands for one without a retention.
 const tempo::Setting& retention_for(const tempo::Tenant* block, const tempo::Retentions& all) {
   static const tempo::TenantBlock without_retention;
-  if (block == nullptr) return all.retention_with(&all.defaults);
-  return all.retention_with(block->position.known() ? all.block_of(block->name)
-                                                    : &without_retention);
+  if (block == nullptr) return all.retention_for_block(&all.defaults);
+  return all.retention_for_block(block->position.known() ? all.find_tenant_block(block->name)
+                                                         : &without_retention);
 }
 
 }  // namespace
@@ -56,7 +56,7 @@ PossibleConfigs::PossibleConfigs(const ResolvedInstallation& installed,
   process_.legacy_overrides =
       tempo::EffectiveConfig({.containers = process_.containers}).allows_flat_tenants();
   read_overrides(read_configs(versions));
-  for (Possible& one : possible_) one.retentions = one.config.retentions();
+  for (PossibleConfig& one : configs_) one.retentions = one.config.retentions();
 }
 
 // Returns the versions that load tempo.yaml.
@@ -87,10 +87,10 @@ void PossibleConfigs::add(const tempo::Text* text) {
                                .containers = process_.containers,
                                .overrides = &overrides_};
   if (text != nullptr)
-    sources.layers.push_back(
-        layer_of(contents_.emplace_back(tempo::config_contents(text->bytes, process_)), text));
-  possible_.push_back({tempo::EffectiveConfig(std::move(sources))});
-  process_.legacy_overrides |= possible_.back().config.allows_flat_tenants();
+    sources.layers.push_back(make_config_layer(
+        contents_.emplace_back(tempo::config_contents(text->bytes, process_)), text));
+  configs_.push_back({tempo::EffectiveConfig(std::move(sources))});
+  process_.legacy_overrides |= configs_.back().config.allows_flat_tenants();
 }
 
 void PossibleConfigs::read_overrides(std::vector<tempo::Version> versions) {
@@ -102,8 +102,8 @@ void PossibleConfigs::read_overrides(std::vector<tempo::Version> versions) {
   overrides_.hides_tenants |= overrides_texts_.empty();
 }
 
-Limit PossibleConfigs::limit_in(const Possible& one, const tempo::Tenant* block,
-                                std::string_view path) const {
+Limit PossibleConfigs::effective_limit(const PossibleConfig& one, const tempo::Tenant* block,
+                                       std::string_view path) const {
   const bool is_retention = path == retention_limit;
   tempo::Setting setting =
       is_retention ? retention_for(block, one.retentions) : one.config.limit(block, path);
@@ -111,7 +111,7 @@ Limit PossibleConfigs::limit_in(const Possible& one, const tempo::Tenant* block,
   const tempo::Field* written = block != nullptr ? block->field(path) : nullptr;
   if (is_from_block && written != nullptr && written->value.is_map)
     add_values_of_map(*block, *written, setting);
-  Limit limit = is_retention ? retention_from(setting) : limit_from(path, setting);
+  Limit limit = is_retention ? retention_from_setting(setting) : limit_from_setting(path, setting);
   const tempo::Text* text = is_from_block ? overrides_texts_.back() : setting.layer;
   if (text != nullptr && limit.from != Limit::From::unknown)
     limit.place = installed_.place_of(*text, setting.position);
@@ -119,21 +119,21 @@ Limit PossibleConfigs::limit_in(const Possible& one, const tempo::Tenant* block,
 }
 
 // A zero in a block selects another value, and still counts as the block's choice.
-void PossibleConfigs::attribute_to(const tempo::Tenant& block, std::string_view path,
-                                   Limit& limit) const {
+void PossibleConfigs::attribute_to_tenant(const tempo::Tenant& block, std::string_view path,
+                                          Limit& limit) const {
   const tempo::Field* written = block.field(path);
   const bool is_own = limit.from == Limit::From::tenant;
   const bool selects_fallback = !is_own && written != nullptr &&
                                 limit.from != Limit::From::unknown &&
-                                !tempo::EffectiveConfig::ignores_blocks(path);
+                                !tempo::EffectiveConfig::ignores_tenant_overrides(path);
   if (selects_fallback)
     limit.place = installed_.place_of(*overrides_texts_.back(), written->value.position);
   if (is_own || selects_fallback)
     limit.from = block.name == "*" ? Limit::From::wildcard : Limit::From::tenant;
 }
 
-bool PossibleConfigs::sets(std::string_view field) const {
-  return !possible_.empty() && std::ranges::all_of(possible_, [&](const Possible& one) {
+bool PossibleConfigs::is_enabled(std::string_view field) const {
+  return !configs_.empty() && std::ranges::all_of(configs_, [&](const PossibleConfig& one) {
     return one.config.value(field).is_on();
   });
 }
@@ -142,7 +142,7 @@ bool PossibleConfigs::lacks_persistent_volume() const {
   const auto& containers = process_.containers;
   if (!installed_.setup.gaps.empty() || !has_config() || !loads_config_ || containers.empty())
     return false;
-  return std::ranges::all_of(possible_, [&](const Possible& possible) {
+  return std::ranges::all_of(configs_, [&](const PossibleConfig& possible) {
     const tempo::Setting backend = possible.config.value("storage.trace.backend");
     const tempo::Setting path = possible.config.value("storage.trace.local.path");
     return backend.is_known() && backend.text == "local" && path.is_known() &&
@@ -156,15 +156,15 @@ std::optional<Limit> PossibleConfigs::limit(const tempo::Tenant* block,
                                             std::string_view path) const {
   const std::string in_defaults = "overrides.defaults." + std::string(path);
   std::optional<Limit> agreed;
-  for (const Possible& one : possible_) {
+  for (const PossibleConfig& one : configs_) {
     if (!tempo::is_config_field(in_defaults, one.config.version())) continue;
-    Limit own = limit_in(one, block, path);
+    Limit own = effective_limit(one, block, path);
     if (!agreed)
       agreed = std::move(own);
     else if (agreed->value != own.value)
       return Limit();
   }
-  if (agreed && block != nullptr) attribute_to(*block, path, *agreed);
+  if (agreed && block != nullptr) attribute_to_tenant(*block, path, *agreed);
   return agreed;
 }
 

@@ -41,25 +41,25 @@ class PossibleConfigs {
   [[nodiscard]] std::optional<Limit> limit(const tempo::Tenant* block, std::string_view path) const;
 
   // Whether this switch or number of tempo.yaml is above zero in all configurations.
-  [[nodiscard]] bool sets(std::string_view field) const;
+  [[nodiscard]] bool is_enabled(std::string_view field) const;
 
   // Whether all configurations store the traces in a local directory that no container has on a
   // persistent volume. It is false if anything about the installation is unknown.
   [[nodiscard]] bool lacks_persistent_volume() const;
 
  private:
-  struct Possible {
+  struct PossibleConfig {
     tempo::EffectiveConfig config;
     tempo::Retentions retentions = {};
   };
 
-  void attribute_to(const tempo::Tenant& block, std::string_view path, Limit& limit) const;
+  void attribute_to_tenant(const tempo::Tenant& block, std::string_view path, Limit& limit) const;
   std::vector<tempo::Version> read_configs(const std::vector<tempo::Version>& versions);
   bool add_if_loaded(const tempo::Text* text);
   void add(const tempo::Text* text);
   void read_overrides(std::vector<tempo::Version> versions);
-  [[nodiscard]] Limit limit_in(const Possible& one, const tempo::Tenant* block,
-                               std::string_view path) const;
+  [[nodiscard]] Limit effective_limit(const PossibleConfig& one, const tempo::Tenant* block,
+                                      std::string_view path) const;
 
   const ResolvedInstallation& installed_;
   tempo::ConfigSettings process_;
@@ -67,7 +67,7 @@ class PossibleConfigs {
   std::vector<const tempo::Text*> overrides_texts_;
   std::deque<tempo::ConfigContents> contents_;
   tempo::OverridesJudgement overrides_;
-  std::vector<Possible> possible_;
+  std::vector<PossibleConfig> configs_;
   bool loads_config_ = false;
 };
 

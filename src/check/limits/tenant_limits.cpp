@@ -30,10 +30,10 @@ namespace {
 struct UnknownLimits {
   explicit UnknownLimits(std::span<const Gap> gaps) {
     for (const Gap& gap : gaps) {
-      is_chart_later |= gap.is_of_later_chart;
-      if (gap.kind == GapKind::file || gap.is_of_later_chart) continue;
+      is_chart_later |= gap.is_from_newer_chart;
+      if (gap.kind == GapKind::file || gap.is_from_newer_chart) continue;
       policy::UnknownValue value(gap.only_value);
-      if (gap.kind == GapKind::patch || gap.only_value.empty() || !value.is_understood()) {
+      if (gap.kind == GapKind::patch || gap.only_value.empty() || !value.has_known_effect()) {
         are_all = true;
         continue;
       }
@@ -49,7 +49,7 @@ struct UnknownLimits {
              const auto has_it = [&](const tempo::Tenant& one) {
                return value.is_in_overrides_of(one.name);
              };
-             return value.sets(path) &&
+             return value.sets_limit(path) &&
                     (block ? has_it(*block) : std::ranges::none_of(tenants, has_it));
            });
   }
@@ -70,7 +70,7 @@ Limit limit_if_omitted(Limit omitted, const Limit& without_block) {
   omitted.from = Limit::From::unset;
   const bool loses_default =
       without_block.from != Limit::From::unknown && without_block.value != omitted.value;
-  if (loses_default) omitted.lost = without_block.text;
+  if (loses_default) omitted.uninherited_default = without_block.text;
   return omitted;
 }
 
@@ -146,7 +146,7 @@ std::set<std::string> notes_on(const policy::ChosenVersion& chosen, const Possib
 void add_tokens(const ResolvedInstallation& found, std::vector<TenantLimits>& all) {
   auto declared = declared_objects(&found);
   const auto closeness = [&file = found.installation.place.file](const TenantLimits& one) {
-    return discovery::closeness(one.installation.place.file, file);
+    return discovery::path_closeness(one.installation.place.file, file);
   };
   auto& tokens = std::ranges::max_element(all, {}, closeness)->tokens;
   for (const auto& [name, tenant] : declared.tenants)
@@ -170,8 +170,8 @@ std::string title_of_field(std::string_view path) {
   return std::string(main == main_limits.end() ? path : main->title);
 }
 
-TenantLimits limits_of_installation(const policy::Policy& policy, const policy::Terms& terms,
-                                    const ResolvedInstallation& one) {
+TenantLimits compute_tenant_limits(const policy::Policy& policy, const policy::Terms& terms,
+                                   const ResolvedInstallation& one) {
   const policy::ChosenVersion chosen = setup_with_version(policy, terms, one).version.value();
   std::vector<tempo::Version> versions = chosen.other_versions;
   versions.push_back(chosen.version);
@@ -188,8 +188,8 @@ TenantLimits limits_of_installation(const policy::Policy& policy, const policy::
   unknown.are_all |= !configs.does_tempo_run();
   add_shared_limits(configs, unknown, table);
   table.lacks_persistent_volume = configs.lacks_persistent_volume();
-  table.has_overrides_api = configs.sets("overrides.user_configurable_overrides.enabled");
-  table.sends_retry_hints = configs.sets("distributor.retry_after_on_resource_exhausted");
+  table.has_overrides_api = configs.is_enabled("overrides.user_configurable_overrides.enabled");
+  table.sends_retry_hints = configs.is_enabled("distributor.retry_after_on_resource_exhausted");
   for (const tempo::Tenant& block : configs.overrides().tenants)
     table.tenants[block.name] = limits_of_block(block, configs, unknown, table.omitted);
   for (const std::string& name : one.setup.replaced_names())
@@ -203,7 +203,7 @@ std::vector<TenantLimits> tenant_limits(const policy::Policy& policy, const poli
                                         const ResolvedInstallations& all) {
   std::vector<TenantLimits> tenants;
   for (const ResolvedInstallation& one : all.tempos)
-    tenants.push_back(limits_of_installation(policy, terms, one));
+    tenants.push_back(compute_tenant_limits(policy, terms, one));
   for (const ResolvedInstallation& declaration : all.declarations) add_tokens(declaration, tenants);
   return tenants;
 }

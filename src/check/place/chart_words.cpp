@@ -76,7 +76,7 @@ void add_own_key(ReportedFinding& found, const TenantFile& file) {
 
 }  // namespace
 
-bool name_keys(Diagnostic& what, const TenantFile& file) {
+bool replace_hint_paths_with_keys(Diagnostic& what, const TenantFile& file) {
   std::string& hint = what.hint;
   bool has_path = false;
   bool lacks_key = false;
@@ -102,7 +102,7 @@ bool name_keys(Diagnostic& what, const TenantFile& file) {
   return has_path;
 }
 
-void adapt_hint(ReportedFinding& found, const TenantFile& file) {
+void adapt_hint_to_chart(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
   if (what.code == code::config_unexpanded_env.code && !file.tempo.how_to_expand.empty())
     what.hint = file.tempo.how_to_expand + ", unless your deployment tool replaces the variable";
@@ -110,7 +110,7 @@ void adapt_hint(ReportedFinding& found, const TenantFile& file) {
     what.hint = file.tempo.how_to_drop_ballast;
   if (!file.key_of || what.detail == Detail::advises_replicas) return;
   if (what.code == code::config_dies_on_null.code) what.hint = "give this block its settings";
-  if (!name_keys(what, file) &&
+  if (!replace_hint_paths_with_keys(what, file) &&
       (is_about_absence(what) || what.code == code::config_changed_default.code))
     add_own_key(found, file);
 }
@@ -119,7 +119,7 @@ std::string maker_of(const TenantFile& file) {
   return file.is_of_operator ? "the operator" : "the chart";
 }
 
-void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& advice) {
+void move_to_values_key(ReportedFinding& found, const TenantFile& file, std::string& advice) {
   Diagnostic& what = found.finding.what;
   const bool stops_tempo = may_stop_tempo(found);
   const bool blames_tag = stops_tempo && file.tempo.tag_position.known();
@@ -133,7 +133,7 @@ void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& ad
 }
 
 // The key below which a default would be written may be one that other tenants inherit.
-void word_for_limits(ReportedFinding& found) {
+void reword_for_tenant_limits(ReportedFinding& found) {
   Diagnostic& what = found.finding.what;
   if (what.code != code::configmap_defaults_lost.code) return;
   what.hint = "repeat them in limits.common, or in the tenant's limits";
@@ -143,7 +143,7 @@ void word_for_limits(ReportedFinding& found) {
 }
 
 // An entry of tenantsByName is judged as the item of `tenants` that the chart makes of it.
-void word_for_declaration(ReportedFinding& found, const TenantFile& file) {
+void reword_for_declared_tenants(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
   for (const std::string& start : {what.path.substr(0, what.path.find('.')), what.path})
     if (const auto written = file.written_paths.find(start); written != file.written_paths.end())
@@ -155,7 +155,7 @@ void word_for_declaration(ReportedFinding& found, const TenantFile& file) {
 }
 
 // The resource has other names for limits, and people write those; `extraConfig` has Tempo's own.
-void word_for_operator(ReportedFinding& found, const TenantFile& file) {
+void reword_for_operator(ReportedFinding& found, const TenantFile& file) {
   auto& what = found.finding.what;
   what.edits.clear();
   what.no_edits_because.clear();

@@ -66,24 +66,24 @@ class FindingPlacer {
  private:
   void place_in_values(ReportedFinding& found) {
     policy::Finding& finding = found.finding;
-    if (is_in_users_text(finding.what, *rendered_config_)) {
+    if (is_in_user_written_text(finding.what, *rendered_config_)) {
       take_place(map_.locate(std::move(finding), rendered_config_->text), found);
     } else {
-      move_to_key(found, *rendered_config_, advice_);
+      move_to_values_key(found, *rendered_config_, advice_);
       take_place(map_.in_file(std::move(finding)), found);
     }
-    adapt_hint(found, *rendered_config_);
+    adapt_hint_to_chart(found, *rendered_config_);
   }
 
   void reword(ReportedFinding& found) const {
     const auto& configs = group_.made->configs;
-    if (!subject_.made.back().config_map.empty()) word_for_limits(found);
+    if (!subject_.made.back().config_map.empty()) reword_for_tenant_limits(found);
     if (subject_.made.back().kind == helm::TenantFile::Kind::declared_tenants)
-      word_for_declaration(found, subject_.made.back());
-    if (subject_.made.back().is_of_operator) word_for_operator(found, subject_.made.back());
+      reword_for_declared_tenants(found, subject_.made.back());
+    if (subject_.made.back().is_of_operator) reword_for_operator(found, subject_.made.back());
     const bool has_keys = configs.size() == 1 && configs.front().back().key_of;
     if (rendered_config_ == nullptr && has_keys)
-      name_keys(found.finding.what, configs.front().back());
+      replace_hint_paths_with_keys(found.finding.what, configs.front().back());
   }
 
   InputResult& checked_;
@@ -105,7 +105,7 @@ bool has_faulty_flag(const TempoContainer& container, const Diagnostic& finding)
   if (finding.code == code::manifest_memory_ballast.code)
     return tempo::ballast_fills_memory_limit(container);
   if (finding.code == code::manifest_flag_as_command.code) return container.has_flag_as_command;
-  return std::ranges::any_of(flags_in(container.arguments), [&](const PassedFlag& flag) {
+  return std::ranges::any_of(parse_tempo_flags(container.arguments), [&](const PassedFlag& flag) {
     const bool is_misread = !flag.takes_effect() || !flag.stray_word.empty();
     return flag.name.substr(0, flag.name.find(' ')) == go_flag_name(finding.path) &&
            (is_misread || finding.code != code::manifest_swallowed_flag.code);
@@ -133,7 +133,7 @@ void move_to_files(const SourceText& source, CheckResult& result) {
   result.file = source.file;
   if (source.parts) source.parts->locate(result);
   for_each_finding(result, [&](ReportedFinding& found) {
-    if (!source.sealed.contains(file_of(result, found))) return;
+    if (!source.protected_files.contains(file_of(result, found))) return;
     found.excerpt = {};
     found.edits_in_file.clear();
   });
@@ -154,15 +154,16 @@ void merge_equal_findings(CheckResult& result) {
     if (is_new || !found.in_file)
       kept.push_back(std::move(found));
     else if (is_of_team)
-      tempo::name_token_too(kept[known->second].finding.what, what);
+      tempo::merge_token_into_message(kept[known->second].finding.what, what);
   }
   result.findings = std::move(kept);
 }
 
 // A file that any installation makes a Secret of is a secret for all.
 bool is_secret(const Batch& batch, const InputGroup& group) {
-  return batch.of == Batch::Of::values ? group.is_secret
-                                       : std::ranges::any_of(batch.groups, &InputGroup::is_secret);
+  return batch.kind == Batch::Kind::values
+             ? group.is_secret
+             : std::ranges::any_of(batch.groups, &InputGroup::is_secret);
 }
 
 CheckResult placed(InputResult checked, const InputGroup& group, const Batch& batch) {
@@ -178,7 +179,7 @@ CheckResult placed(InputResult checked, const InputGroup& group, const Batch& ba
   add_patch_edits(*checked.input->subject, result);
   move_to_files(*batch.source, result);
   for_each_finding(result, [&](ReportedFinding& found) { move_to_container(group, found); });
-  if (is_secret(batch, group)) hide_values(result);
+  if (is_secret(batch, group)) hide_secret_values(result);
   return std::move(result);
 }
 
@@ -186,13 +187,14 @@ std::vector<CheckResult> results_in_files(BatchResult batch_result) {
   const Batch& batch = *batch_result.batch;
   std::vector<PlacedGroup> groups;
   for (GroupResult& group_result : batch_result.group_results) {
-    if (group_result.input_results.empty() && batch.of == Batch::Of::object) continue;
+    if (group_result.input_results.empty() && batch.kind == Batch::Kind::object) continue;
     PlacedGroup& own = groups.emplace_back(PlacedGroup{.group = group_result.group});
     for (InputResult& checked : group_result.input_results)
       own.results.push_back(placed(std::move(checked), *group_result.group, batch));
   }
-  if (batch.of != Batch::Of::object || groups.size() < 2) return combined(std::move(groups));
-  return {as_one_result(std::move(groups))};
+  if (batch.kind != Batch::Kind::object || groups.size() < 2)
+    return merge_group_results(std::move(groups));
+  return {merge_into_one_result(std::move(groups))};
 }
 
 }  // namespace
@@ -200,7 +202,7 @@ std::vector<CheckResult> results_in_files(BatchResult batch_result) {
 CheckRun place(UnplacedResults judged) {
   CheckReport& report = judged.run.report;
   for (BatchResult& batch_result : judged.batch_results) {
-    const bool are_objects = batch_result.batch->of == Batch::Of::values;
+    const bool are_objects = batch_result.batch->kind == Batch::Kind::values;
     std::vector<CheckResult> results = results_in_files(std::move(batch_result));
     if (are_objects) report.objects += results.size();
     std::ranges::move(results, std::back_inserter(report.results));

@@ -95,7 +95,7 @@ void name_installations(const PlacedGroup& placed, ReportedFinding& found) {
 
 }  // namespace
 
-std::vector<CheckResult> combined(std::vector<PlacedGroup> groups) {
+std::vector<CheckResult> merge_group_results(std::vector<PlacedGroup> groups) {
   if (groups.size() == 1 && groups.front().group->installations.size() <= 1)
     return std::move(groups.front().results);
   withhold_unshared_edits(groups);
@@ -118,7 +118,7 @@ std::vector<CheckResult> combined(std::vector<PlacedGroup> groups) {
         if (is_new)
           result.findings.push_back(std::move(found));
         else
-          result.shares_denial |=
+          result.has_denial_listed_elsewhere |=
               at->second.first + 1 < results.size() && policy::denies(found.finding);
         if (all.size() > 1)
           name_installations(placed, results[at->second.first].findings[at->second.second]);
@@ -129,7 +129,7 @@ std::vector<CheckResult> combined(std::vector<PlacedGroup> groups) {
   return results;
 }
 
-CheckResult as_one_result(std::vector<PlacedGroup> groups) {
+CheckResult merge_into_one_result(std::vector<PlacedGroup> groups) {
   CheckResult all = groups.front().results.front();
   for (const PlacedGroup& placed : groups) {
     const CheckResult& one = placed.results.front();
@@ -148,12 +148,12 @@ CheckResult as_one_result(std::vector<PlacedGroup> groups) {
     if (!one.older_release.empty()) all.older_release = one.older_release;
   }
   all.findings.clear();
-  for (CheckResult& one : combined(std::move(groups)))
+  for (CheckResult& one : merge_group_results(std::move(groups)))
     std::ranges::move(one.findings, std::back_inserter(all.findings));
   return all;
 }
 
-void hide_values(CheckResult& result) {
+void hide_secret_values(CheckResult& result) {
   result.kind = "Secret";
   const auto hide = [](ReportedFinding& found) {
     policy::forget_values(found.finding.what);

@@ -18,13 +18,13 @@ struct PlacedGroup {
 // Each finding is kept once, with the installations that have it; a result that has only findings
 // of earlier ones is left out. An edit stays only if every other Tempo that reads its line makes it
 // too.
-[[nodiscard]] std::vector<CheckResult> combined(std::vector<PlacedGroup> groups);
+[[nodiscard]] std::vector<CheckResult> merge_group_results(std::vector<PlacedGroup> groups);
 
 // The same for groups with one result each, of the same object. The result names the version that
 // refuses the object.
-[[nodiscard]] CheckResult as_one_result(std::vector<PlacedGroup> groups);
+[[nodiscard]] CheckResult merge_into_one_result(std::vector<PlacedGroup> groups);
 
 // Of a Secret, reports may say where something is wrong, but not what is written there.
-void hide_values(CheckResult& result);
+void hide_secret_values(CheckResult& result);
 
 }  // namespace tempo_admission::check

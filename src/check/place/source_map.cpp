@@ -51,7 +51,7 @@ bool is_about_flat_tenants(const Diagnostic& what) {
 
 }  // namespace
 
-void SourceMap::write_defaults(const yaml::TextOrigin& origin, ReportedFinding& found) {
+void SourceMap::build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& found) {
   if (!blocks_) blocks_.emplace(file_);
   std::map<Position, std::vector<std::string_view>> below;
   for (const Edit& wanted : found.finding.what.edits)
@@ -72,8 +72,8 @@ void SourceMap::write_defaults(const yaml::TextOrigin& origin, ReportedFinding& 
 }
 
 // A chart writes the tenants anew, so each is converted where the values have it.
-void SourceMap::convert_tenants(const yaml::TextOrigin& origin, const LineIndex& rendered,
-                                ReportedFinding& found) {
+void SourceMap::build_tenant_conversion_edits(const yaml::TextOrigin& origin,
+                                              const LineIndex& rendered, ReportedFinding& found) {
   constexpr std::uint32_t tenant_column = 3;
   if (!blocks_) blocks_.emplace(file_);
   for (std::size_t i = 0; i < found.edits_in_file.size(); ++i) {
@@ -97,9 +97,9 @@ ReportedFinding SourceMap::locate(policy::Finding finding, std::string_view text
   if (const auto origin = origins_.find(key); origin != origins_.end()) {
     if (what.position.known()) found.in_file = origin->second.in_file(what.position);
     if (what.code == code::configmap_defaults_lost.code && !what.edits.empty())
-      write_defaults(origin->second, found);
+      build_default_edits(origin->second, found);
     else if (is_about_flat_tenants(what) && !origin->second.spots.empty())
-      convert_tenants(origin->second, own_text().lines, found);
+      build_tenant_conversion_edits(origin->second, own_text().lines, found);
     else
       for (std::size_t i = 0; i < what.edits.size(); ++i)
         found.edits_in_file[i] =

@@ -31,9 +31,9 @@ class SourceMap {
 
  private:
   // Turns the requests of configmap/defaults-lost into edits, in the style of the file.
-  void write_defaults(const yaml::TextOrigin& origin, ReportedFinding& found);
-  void convert_tenants(const yaml::TextOrigin& origin, const LineIndex& rendered,
-                       ReportedFinding& found);
+  void build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& found);
+  void build_tenant_conversion_edits(const yaml::TextOrigin& origin, const LineIndex& rendered,
+                                     ReportedFinding& found);
 
   struct Text {
     explicit Text(std::string_view text) : lines(text) {}

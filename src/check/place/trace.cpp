@@ -163,7 +163,8 @@ class Tracer {
 
 }  // namespace
 
-void trace(const Rendered& texts, const discovery::ReadFile& read, CheckRun& run) {
+void map_findings_to_sources(const RenderedFiles& texts, const discovery::ReadFile& read,
+                             CheckRun& run) {
   const auto move_to_declaration = [&texts](auto& one) {
     if (const auto made = texts.rendered.find(one.file); made != texts.rendered.end())
       std::tie(one.file, one.line) =

@@ -11,7 +11,8 @@
 
 namespace tempo_admission::check {
 
-const discovery::WorkloadContainer* unpinned_reader(const discovery::Installation& installation) {
+const discovery::WorkloadContainer* find_unpinned_container(
+    const discovery::Installation& installation) {
   for (const discovery::WorkloadContainer& reader : installation.readers) {
     const auto name = reader.image.substr(reader.image.rfind('/') + 1);
     if (name == "tempo" || name == "tempo:latest")
@@ -20,7 +21,8 @@ const discovery::WorkloadContainer* unpinned_reader(const discovery::Installatio
   return nullptr;
 }
 
-bool reads(const discovery::Installation& installation, const CheckResult& result) {
+bool installation_reads_file(const discovery::Installation& installation,
+                             const CheckResult& result) {
   return installation.release ||
          std::ranges::any_of(installation.files, [&result](const discovery::TempoFile& one) {
            return one.file == result.file &&
@@ -28,28 +30,29 @@ bool reads(const discovery::Installation& installation, const CheckResult& resul
          });
 }
 
-void note_installations(std::span<const discovery::Installation* const> installations,
-                        CheckReport& report) {
+void assign_results_to_installations(std::span<const discovery::Installation* const> installations,
+                                     CheckReport& report) {
   if (installations.empty()) return;
   for (CheckResult& result : report.results) {
     const auto* best = *std::ranges::max_element(installations, {}, [&result](const auto* one) {
       const Place& at = one->place;
       const bool is_above = at.file == result.file && at.line <= result.line;
-      return std::tuple(reads(*one, result), discovery::closeness(at.file, result.file),
-                        is_above ? at.line : 0);
+      return std::tuple(installation_reads_file(*one, result),
+                        discovery::path_closeness(at.file, result.file), is_above ? at.line : 0);
     });
     if (result.tempo_version.empty() || result.written == Written::part_of_file ||
-        reads(*best, result))
+        installation_reads_file(*best, result))
       result.installation = best->place.text();
   }
 }
 
-void list_installation(const discovery::Installation& installation, std::span<const Gap> gaps,
-                       const std::string& namespace_name, CheckReport& report) {
+void add_installation_to_report(const discovery::Installation& installation,
+                                std::span<const Gap> gaps, const std::string& namespace_name,
+                                CheckReport& report) {
   const Place& own = installation.place;
   report.installations.push_back({own, installation.tool, installation.chart,
                                   installation.tempo_version, gaps.empty(),
-                                  unpinned_reader(installation) != nullptr});
+                                  find_unpinned_container(installation) != nullptr});
   for (const Gap& gap : gaps)
     report.not_judged.push_back(
         {.file = gap.place.file.empty() ? own.file : gap.place.file,

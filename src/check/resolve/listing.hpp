@@ -10,18 +10,20 @@
 namespace tempo_admission::check {
 
 // A container whose image has the tag `latest` or none; null if a tag or comment gives a version.
-[[nodiscard]] const discovery::WorkloadContainer* unpinned_reader(
+[[nodiscard]] const discovery::WorkloadContainer* find_unpinned_container(
     const discovery::Installation& installation);
 
 // True if the result is about a file of the installation. A release has all that is judged with it.
-[[nodiscard]] bool reads(const discovery::Installation& installation, const CheckResult& result);
+[[nodiscard]] bool installation_reads_file(const discovery::Installation& installation,
+                                           const CheckResult& result);
 
 // Gives each result the installation that reads it, and a Service the nearest one.
-void note_installations(std::span<const discovery::Installation* const> installations,
-                        CheckReport& report);
+void assign_results_to_installations(std::span<const discovery::Installation* const> installations,
+                                     CheckReport& report);
 
 // Lists the installation, and each of the gaps as not judged. `namespace_name` is the default.
-void list_installation(const discovery::Installation& installation, std::span<const Gap> gaps,
-                       const std::string& namespace_name, CheckReport& report);
+void add_installation_to_report(const discovery::Installation& installation,
+                                std::span<const Gap> gaps, const std::string& namespace_name,
+                                CheckReport& report);
 
 }  // namespace tempo_admission::check

@@ -17,15 +17,15 @@
 
 namespace tempo_admission::check {
 
-LooseFile loose_file(const policy::Policy& policy, policy::TextFormat format,
-                     std::string_view text) {
+LooseFile make_loose_file(const policy::Policy& policy, policy::TextFormat format,
+                          std::string_view text) {
   if (format == policy::TextFormat::config) return {format, std::string(config_key), text};
-  const auto keys = policy::main_keys_for(policy, format);
+  const auto keys = policy::list_primary_data_keys(policy, format);
   return {format, keys.empty() ? std::string(to_string(format)) + ".yaml" : keys.front(), text};
 }
 
 // Content that is not UTF-8 is put into binaryData, as kubectl does.
-Creation stand_in_for(const Subject& subject, std::string_view text) {
+Creation build_placeholder_config_map(const Subject& subject, std::string_view text) {
   nlohmann::json object{{"apiVersion", "v1"}, {"kind", "ConfigMap"}};
   nlohmann::json& metadata = object["metadata"] = {{"name", subject.name}};
   metadata["labels"]["app.kubernetes.io/name"] = "tempo";

@@ -13,10 +13,10 @@ namespace tempo_admission::check {
 inline constexpr std::string_view config_key = "tempo.yaml";
 
 // Tenants get the key of the policy's first rule for them.
-[[nodiscard]] LooseFile loose_file(const policy::Policy& policy, policy::TextFormat format,
-                                   std::string_view text);
+[[nodiscard]] LooseFile make_loose_file(const policy::Policy& policy, policy::TextFormat format,
+                                        std::string_view text);
 
 // The ConfigMap that would hold the subject, which is a loose file, if it had this text.
-[[nodiscard]] Creation stand_in_for(const Subject& subject, std::string_view text);
+[[nodiscard]] Creation build_placeholder_config_map(const Subject& subject, std::string_view text);
 
 }  // namespace tempo_admission::check

@@ -59,7 +59,7 @@ policy::Setup setup_of_tenants(const TenantFile& file, const helm::TenantFiles& 
 std::vector<policy::Text> overrides_of(const helm::TenantFiles& made) {
   std::vector<policy::Text> texts;
   for (const TenantFile& file : made.files)
-    if (format_of(file) == TextFormat::overrides && !file.is_empty && !file.is_replaced)
+    if (text_format_of(file) == TextFormat::overrides && !file.is_empty && !file.is_replaced)
       texts.push_back({.format = TextFormat::overrides, .bytes = file.text});
   return texts;
 }
@@ -67,7 +67,7 @@ std::vector<policy::Text> overrides_of(const helm::TenantFiles& made) {
 void set_overrides_object(const helm::TenantFiles& made, policy::Setup& setup) {
   if (made.unwritten_overrides) setup.overrides_object = made.unwritten_overrides->object;
   for (const TenantFile& tenants : made.files)
-    if (format_of(tenants) == TextFormat::overrides && !tenants.is_replaced &&
+    if (text_format_of(tenants) == TextFormat::overrides && !tenants.is_replaced &&
         !tenants.is_of_operator)
       setup.overrides_object = tenants.object;
 }
@@ -82,8 +82,7 @@ policy::Setup setup_of_config(const TenantFile& file, const helm::TenantFiles& m
   // Values that name no chart may be one file of several, and another may hold the flags.
   if (file.is_exact && !file.chart.empty()) setup.containers = file.tempo.containers;
   if (std::ranges::all_of(made.files, &TenantFile::is_empty) && (file.is_exact || file.is_whole))
-    setup.files_without_tenants = {overrides_paths_of_charts.begin(),
-                                   overrides_paths_of_charts.end()};
+    setup.files_without_tenants = {chart_overrides_paths.begin(), chart_overrides_paths.end()};
   setup.texts = overrides_of(made);
   set_overrides_object(made, setup);
   return setup;
@@ -122,8 +121,8 @@ class MadeFiles {
 
   void add_file(std::span<const TenantFile> renderings) {
     const TenantFile& file = renderings.back();
-    const TextFormat format = format_of(file);
-    const LooseFile loose = loose_file(policy_, format, file.text);
+    const TextFormat format = text_format_of(file);
+    const LooseFile loose = make_loose_file(policy_, format, file.text);
     Subject subject = subject_of_renderings(renderings, options_);
     subject.asked = loose;
     if (file.origin) subject.origins[loose.key] = *file.origin;
@@ -149,18 +148,18 @@ class MadeFiles {
     const bool is_config = loose.format == TextFormat::config;
     input.setup = is_config ? setup_of_config(file, made_) : setup_of_tenants(file, made_);
     input.setup.image_tag = file.tempo.image_tag;
-    input.setup.version_label = deciding_label(file);
+    input.setup.version_label = effective_version_label(file);
     input.setup.gaps = group_.gaps;
     const bool is_in_config_map = !is_config || file.is_config_map;
     input.holder = {
         .is = is_in_config_map ? policy::Holder::Is::config_map_to_be : policy::Holder::Is::file,
         .keys = {{loose.format, loose.key}},
         .has_namespace = !input.namespace_name.empty() || !file.namespace_name.empty() ||
-                         options_.names_namespace(),
+                         options_.has_explicit_namespace(),
         .planned = file.object};
     const bool is_known = !is_config || (file.is_exact && file.kind == TenantFile::Kind::config);
     if (!file.chart.empty() && !file.tempo.label.empty() && is_known && is_in_config_map)
-      input.seen_by_webhook = {.version_label = label_for_webhook(file)};
+      input.seen_by_webhook = {.version_label = version_label_seen_by_webhook(file)};
   }
 
   void add_object(const helm::ExtraObject& object) {
@@ -179,24 +178,25 @@ class MadeFiles {
 
 }  // namespace
 
-TextFormat format_of(const TenantFile& file) {
+TextFormat text_format_of(const TenantFile& file) {
   if (file.kind == TenantFile::Kind::overrides) return TextFormat::overrides;
   return file.kind == TenantFile::Kind::declared_tenants ? TextFormat::declared_tenants
                                                          : TextFormat::config;
 }
 
-std::string deciding_label(const TenantFile& file) {
+std::string effective_version_label(const TenantFile& file) {
   const bool has_label = !file.chart.empty() && !tempo::parse_version(file.tempo.image_tag);
   return has_label ? file.tempo.of_chart : std::string();
 }
 
-void add_made_files(const helm::TenantFiles& made, const policy::Policy& policy,
-                    const CheckOptions& options, ResolvedInputs& resolved, InputGroup& group) {
+void add_chart_generated_files(const helm::TenantFiles& made, const policy::Policy& policy,
+                               const CheckOptions& options, ResolvedInputs& resolved,
+                               InputGroup& group) {
   MadeFiles(made, policy, options, resolved, group).add_all();
 }
 
-void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& options,
-                           ResolvedInputs& resolved, InputGroup& group) {
+void add_helm_value_diagnostics(const helm::TenantFiles& made, const CheckOptions& options,
+                                ResolvedInputs& resolved, InputGroup& group) {
   const auto add = [&](const TenantFile& file) {
     Subject subject = subject_of_renderings({&file, 1}, options);
     // Helm has rendered the values, whatever our records of the chart say.
@@ -211,7 +211,7 @@ void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& op
   for (const helm::PossibleConfigs& renderings : made.configs) add(renderings.back());
 }
 
-std::string label_for_webhook(const helm::TenantFile& file) {
+std::string version_label_seen_by_webhook(const helm::TenantFile& file) {
   const auto pinned = file.object.labels.find(policy::pinned_version_label);
   return pinned != file.object.labels.end() ? pinned->second : file.tempo.label;
 }

@@ -11,22 +11,23 @@
 
 namespace tempo_admission::check {
 
-[[nodiscard]] policy::TextFormat format_of(const helm::TenantFile& file);
+[[nodiscard]] policy::TextFormat text_format_of(const helm::TenantFile& file);
 
 // The version label for the ConfigMap of a file. It is empty if the chart's release is not known,
 // or if the image's tag names the version, which wins.
-[[nodiscard]] std::string deciding_label(const helm::TenantFile& file);
+[[nodiscard]] std::string effective_version_label(const helm::TenantFile& file);
 
 // Adds an input of each file to the group, which borrows `made` from then on.
-void add_made_files(const helm::TenantFiles& made, const policy::Policy& policy,
-                    const CheckOptions& options, ResolvedInputs& resolved, InputGroup& group);
+void add_chart_generated_files(const helm::TenantFiles& made, const policy::Policy& policy,
+                               const CheckOptions& options, ResolvedInputs& resolved,
+                               InputGroup& group);
 
 // For a release whose real output is judged: adds only what Helm does to the values on the way,
 // which no output shows.
-void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& options,
-                           ResolvedInputs& resolved, InputGroup& group);
+void add_helm_value_diagnostics(const helm::TenantFiles& made, const CheckOptions& options,
+                                ResolvedInputs& resolved, InputGroup& group);
 
 // The version that the webhook reads from the labels of the file's ConfigMap.
-[[nodiscard]] std::string label_for_webhook(const helm::TenantFile& file);
+[[nodiscard]] std::string version_label_seen_by_webhook(const helm::TenantFile& file);
 
 }  // namespace tempo_admission::check

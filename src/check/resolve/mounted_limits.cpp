@@ -22,15 +22,16 @@ namespace {
 using helm::TenantFile;
 
 struct RenderedLimits {
-  MadeRelease* release = nullptr;
+  RenderedRelease* release = nullptr;
   TenantFile file;
   std::set<std::pair<std::string, std::uint32_t>> lines = {};  // as a group has them
   bool is_read = false;
 };
 
-std::vector<RenderedLimits> take_limits(std::span<MadeRelease> releases, const SourceText& source) {
+std::vector<RenderedLimits> take_limits(std::span<RenderedRelease> releases,
+                                        const SourceText& source) {
   std::vector<RenderedLimits> all;
-  for (MadeRelease& release : releases) {
+  for (RenderedRelease& release : releases) {
     auto& files = release.made->files;
     const auto own = std::ranges::find_if_not(files, &std::string::empty, &TenantFile::config_map);
     if (own == files.end()) continue;
@@ -59,7 +60,7 @@ void replace_own_tenants(const discovery::MountedLimits& mounted, helm::TenantFi
 }
 
 // What is unknown or secret in the values of the limits now is so for their reader.
-void add_to_reader(const RenderedLimits& limits, const std::string& path, MadeRelease& reader) {
+void add_to_reader(const RenderedLimits& limits, const std::string& path, RenderedRelease& reader) {
   const TenantFile& config = reader.made->configs.back().back();
   TenantFile file = limits.file;
   file.tempo = config.tempo;
@@ -79,10 +80,10 @@ void add_to_reader(const RenderedLimits& limits, const std::string& path, MadeRe
 }
 
 void read_mounted(const discovery::MountedLimits& mounted, RenderedLimits& limits,
-                  MadeRelease& reader) {
+                  RenderedRelease& reader) {
   TenantFile& config = reader.made->configs.back().back();
   const auto path =
-      path_of_tenants(config.text, config.tempo.some_expand_env, config.tempo.containers);
+      overrides_file_path(config.text, config.tempo.some_expand_env, config.tempo.containers);
   if (path == mounted.path) {
     replace_own_tenants(mounted, *reader.made);
     add_to_reader(limits, mounted.path, reader);
@@ -98,9 +99,10 @@ void read_mounted(const discovery::MountedLimits& mounted, RenderedLimits& limit
 
 }  // namespace
 
-void move_limits_to_readers(std::span<MadeRelease> releases, const SourceText& source) {
+void move_limits_to_mounting_releases(std::span<RenderedRelease> releases,
+                                      const SourceText& source) {
   std::vector<RenderedLimits> all = take_limits(releases, source);
-  for (MadeRelease& reader : releases) {
+  for (RenderedRelease& reader : releases) {
     const discovery::Installation& tempo = *reader.group.installations.front();
     if (tempo.is_rendered || reader.made->configs.size() != 1) continue;
     for (const discovery::MountedLimits& mounted : tempo.mounted_limits) {

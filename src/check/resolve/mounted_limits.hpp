@@ -9,12 +9,13 @@
 namespace tempo_admission::check {
 
 // A release whose chart has been applied.
-struct MadeRelease {
+struct RenderedRelease {
   InputGroup group;  // with its one installation, and no inputs yet
   helm::TenantFiles* made = nullptr;
 };
 
 // Limits that no Tempo reads stay with their own release. `source` has the values of all.
-void move_limits_to_readers(std::span<MadeRelease> releases, const SourceText& source);
+void move_limits_to_mounting_releases(std::span<RenderedRelease> releases,
+                                      const SourceText& source);
 
 }  // namespace tempo_admission::check

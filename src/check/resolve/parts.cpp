@@ -97,7 +97,7 @@ class PartCollector {
   static void add_stand_in(const CheckInput& input, TextSource& source) {
     const auto* file = std::get_if<LooseFile>(&input.subject->asked);
     if (file == nullptr) return;
-    source.object = stand_in_for(*input.subject, file->text).object;
+    source.object = build_placeholder_config_map(*input.subject, file->text).object;
     source.holder = input.holder;
   }
 
@@ -124,7 +124,7 @@ class PartCollector {
   // The keys that hold this kind of file, if rules judge them.
   [[nodiscard]] std::vector<std::string> keys_of(const CheckInput& input, TextFormat format,
                                                  const kube::Object& config_map) const {
-    std::vector<std::string> keys = policy::held_keys_for(policy_, format, config_map);
+    std::vector<std::string> keys = policy::list_present_data_keys(policy_, format, config_map);
     if (const auto mounted = input.holder.keys.find(format); mounted != input.holder.keys.end())
       keys = {mounted->second};
     return keys;
@@ -147,7 +147,7 @@ class PartCollector {
            {TextFormat::overrides, TextFormat::config, TextFormat::declared_tenants})
         if (bytes && is_one_of(key, keys_of(input, format, request->object))) {
           ReadText text = text_in_object(input, {format, std::string(*bytes)}, key, setup);
-          text.source.holder.planned = metadata_of(request->object, key);
+          text.source.holder.planned = selector_metadata_of(request->object, key);
           add_read(text, alone, group);
         }
     }
@@ -194,16 +194,16 @@ class PartCollector {
       installation.gaps.push_back(
           {.place = {},
            .reason = "the chart's tempo.yaml is not known",
-           .is_of_later_chart = std::ranges::any_of(group.gaps, &Gap::is_of_later_chart) ||
-                                helm::is_after_records(file.chart)});
-    const std::string label = deciding_label(file);
-    ReadText text{.text = {.format = format_of(file),
+           .is_from_newer_chart = std::ranges::any_of(group.gaps, &Gap::is_from_newer_chart) ||
+                                  helm::is_after_records(file.chart)});
+    const std::string label = effective_version_label(file);
+    ReadText text{.text = {.format = text_format_of(file),
                            .bytes = file.text,
                            .is_secret = group.is_secret,
                            .is_whole = file.kind != TenantFile::Kind::config_part,
                            .origin = file.origin,
                            .is_written = file.is_written,
-                           .made_for = tempo_of_rendering(file)},
+                           .chart_tempo_version = tempo_of_rendering(file)},
                   .source = source_of_made(file),
                   .setup = {.image_tag = label.empty() ? file.tempo.image_tag : label,
                             .likely_expand_env = file.tempo.some_expand_env,
@@ -224,16 +224,16 @@ class PartCollector {
 
 }  // namespace
 
-kube::PlannedObject metadata_of(const kube::Object& object, const std::string& key) {
+kube::PlannedObject selector_metadata_of(const kube::Object& object, const std::string& key) {
   kube::PlannedObject metadata{
-      .name = std::string(object.name()), .key = key, .has_more_labels = false};
+      .name = std::string(object.name()), .key = key, .may_have_more_labels = false};
   for (const auto& [label, value] : object.labels().entries())
     metadata.labels.emplace(label, value.string_or_empty());
   return metadata;
 }
 
-std::vector<ResolvedInstallation> installed_parts(const policy::Policy& policy,
-                                                  const ResolvedInputs& resolved) {
+std::vector<ResolvedInstallation> collect_installation_parts(const policy::Policy& policy,
+                                                             const ResolvedInputs& resolved) {
   PartCollector collector(policy);
   for (const Batch& batch : resolved.batches)
     for (const InputGroup& group : batch.groups) collector.add(*batch.source, group);

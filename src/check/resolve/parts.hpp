@@ -12,10 +12,11 @@
 namespace tempo_admission::check {
 
 // Each part has at most one text. They borrow nothing.
-[[nodiscard]] std::vector<ResolvedInstallation> installed_parts(const policy::Policy& policy,
-                                                                const ResolvedInputs& resolved);
+[[nodiscard]] std::vector<ResolvedInstallation> collect_installation_parts(
+    const policy::Policy& policy, const ResolvedInputs& resolved);
 
 // What rules select the file at this key by.
-[[nodiscard]] kube::PlannedObject metadata_of(const kube::Object& object, const std::string& key);
+[[nodiscard]] kube::PlannedObject selector_metadata_of(const kube::Object& object,
+                                                       const std::string& key);
 
 }  // namespace tempo_admission::check

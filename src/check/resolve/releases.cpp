@@ -25,7 +25,7 @@ namespace {
 using policy::TextFormat;
 
 const Creation* config_map_of(const Batch& batch) {
-  if (batch.of != Batch::Of::object) return nullptr;
+  if (batch.kind != Batch::Kind::object) return nullptr;
   const auto* creation = std::get_if<Creation>(&batch.subject().asked);
   return creation != nullptr && creation->kind == "ConfigMap" ? creation : nullptr;
 }
@@ -45,7 +45,8 @@ std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const auto instance = request.object.labels().find("app.kubernetes.io/instance");
     if (!instance) continue;
     const policy::Holder& holder = batches[number].groups.front().inputs.front().holder;
-    const std::vector<std::string> keys = policy::held_keys_for(policy, format, request.object);
+    const std::vector<std::string> keys =
+        policy::list_present_data_keys(policy, format, request.object);
     for (const std::string& key : judged_keys(policy, {.request = request, .holder = holder})) {
       const auto text = request.object.data().find(key);
       if (!text || !is_one_of(key, keys)) continue;

@@ -75,13 +75,13 @@ class Resolver {
     const auto* creation = std::get_if<Creation>(&subject.asked);
     if (creation == nullptr || creation->kind != "Service") return;
     if (const auto request = reader_.read(subject))
-      known_.report.missed_rules = policy::own_rules_missing(policy_, *request);
+      known_.report.missed_rules = policy::explain_unmatched_user_rules(policy_, *request);
   }
 
   // Where several Tempos read a subject, the first input speaks for all.
   void note_unjudged_parts(const SourceText& source, CheckInput& input) {
     if (!input.subject->is_object()) return;
-    UnjudgedParts found = unjudged_parts(policy_, input, options_.tempo, reader_);
+    UnjudgedParts found = find_unjudged_parts(policy_, input, options_.tempo, reader_);
     input.is_encrypted = found.is_encrypted;
     if (std::exchange(last_noted_, input.subject) == input.subject) return;
     for (NotJudgedObject& part : found.parts) {
@@ -108,14 +108,14 @@ class Resolver {
     ++known_.report.files;
     // This is not a finding, because other files may have objects.
     if (subjects->empty()) known_.notes.push_back(source.file + ": has no Kubernetes object");
-    for (Subject& subject : *subjects) add_batch(Batch::Of::object, source, std::move(subject));
+    for (Subject& subject : *subjects) add_batch(Batch::Kind::object, source, std::move(subject));
     if (mentions_operator(has_utf16_mark(source.text) ? as_utf8(source.text).value_or("")
                                                       : source.text))
-      resolve_resources(policy_, options_, {source.file, source.text}, resolved_);
+      resolve_operator_resources(policy_, options_, {source.file, source.text}, resolved_);
   }
 
   void add_own_file(TextFormat format, const SourceText& source) {
-    const LooseFile file = loose_file(policy_, format, source.text);
+    const LooseFile file = make_loose_file(policy_, format, source.text);
     ++known_.report.files;
     const bool is_config = format == TextFormat::config;
     // This is not a finding, because tenants need not be in a ConfigMap.
@@ -127,8 +127,8 @@ class Resolver {
                     .name = std::string(to_string(format)),
                     .namespace_name = options_.namespace_name,
                     .origins = {{file.key, yaml::TextOrigin()}}};  // the file is the string
-    Batch& batch =
-        add_batch(is_config ? Batch::Of::config : Batch::Of::object, source, std::move(subject));
+    Batch& batch = add_batch(is_config ? Batch::Kind::config : Batch::Kind::object, source,
+                             std::move(subject));
     for (InputGroup& group : batch.groups) set_holder_of_file(file, group.inputs.front());
   }
 
@@ -136,17 +136,17 @@ class Resolver {
     policy::Holder& holder = input.holder;
     if (holder.is == policy::Holder::Is::object) holder.is = policy::Holder::Is::file;
     holder.keys = {{file.format, file.key}};
-    holder.has_namespace = !input.namespace_name.empty() || options_.names_namespace();
+    holder.has_namespace = !input.namespace_name.empty() || options_.has_explicit_namespace();
     // Variables in a tempo.yaml that nothing is known to read are reported, not guessed at.
     if (file.format == TextFormat::config && !input.setup.likely_expand_env)
       input.setup.likely_expand_env = false;
   }
 
-  Batch& add_batch(Batch::Of of, const SourceText& source, Subject subject) {
+  Batch& add_batch(Batch::Kind kind, const SourceText& source, Subject subject) {
     subject.file = source.file;
     const Subject& kept = resolved_.subjects.emplace_back(std::move(subject));
     return resolved_.batches.emplace_back(
-        Batch{.of = of, .source = &source, .groups = setups_.groups_of(kept)});
+        Batch{.kind = kind, .source = &source, .groups = setups_.input_groups_for(kept)});
   }
 
   // SOPS leaves keys, but nobody knows what their values will be. `name` is that of the result.
@@ -167,9 +167,9 @@ class Resolver {
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
-  const Setups setups_;
+  const SetupIndex setups_;
   ResolvedInputs& resolved_;
-  CheckRun& known_ = resolved_.known;
+  CheckRun& known_ = resolved_.initial_run;
   RequestReader reader_;
   const Subject* last_noted_ = nullptr;
 };

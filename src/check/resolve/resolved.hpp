@@ -42,7 +42,7 @@ struct SourceText {
   const std::string text;
   const LineIndex lines{text};
   const std::optional<JoinedFiles> parts;
-  std::set<std::string> sealed;  // the parts of which no line is shown or edited
+  std::set<std::string> protected_files;  // the parts of which no line is shown or edited
 };
 
 // An object or a file, with the setup of one Tempo that reads it.
@@ -71,14 +71,14 @@ struct InputGroup {
 
 // The groups of the same lines, whose equal findings are reported once.
 struct Batch {
-  enum class Of : std::uint8_t {
+  enum class Kind : std::uint8_t {
     object,    // or an overrides file: one result, however many Tempos read it
     config,    // a tempo.yaml: a result for each way to read it
     values,    // a result for each file that a chart makes
     resources  // the same for tempo-operator, whose objects are batches of their own
   };
 
-  Of of = Of::object;
+  Kind kind = Kind::object;
   const SourceText* source = nullptr;
   std::vector<InputGroup> groups = {};
 
@@ -87,9 +87,9 @@ struct Batch {
 };
 
 // Owns the parsed values, from which the rendered files borrow.
-struct ReadValues {
+struct ParsedValues {
   discovery::Documents documents;
-  discovery::NamedValues named;
+  discovery::ValuesSurvey named;
   std::deque<helm::ReleaseValues> merged;
   std::deque<helm::TenantFiles> made;
 };
@@ -101,10 +101,10 @@ struct ResolvedInputs {
   ResolvedInputs(ResolvedInputs&&) noexcept(false) = default;  // Moving a deque may allocate.
 
   std::vector<Batch> batches;
-  CheckRun known;  // without results: what was read, assumed, and could not be followed
+  CheckRun initial_run;  // without results: what was read, assumed, and could not be followed
 
   std::deque<SourceText> sources;
-  std::deque<ReadValues> values;
+  std::deque<ParsedValues> values;
   std::deque<Subject> subjects;
 };
 

@@ -30,7 +30,7 @@ kube::PlannedObject holder_of(const discovery::TempoFile& file) {
   return {.name = file.object.substr(file.object.find('/') + 1),
           .key = file.key,
           .labels = file.labels,
-          .has_more_labels = file.object.empty()};
+          .may_have_more_labels = file.object.empty()};
 }
 
 // What is the same for all containers of the installation.
@@ -126,11 +126,11 @@ std::vector<TempoContainer> running_containers(const Installation& installation)
   return containers;
 }
 
-Setups::Setups(const CheckOptions& options) {
+SetupIndex::SetupIndex(const CheckOptions& options) {
   for (const Installation* installation : options.installations) add(*installation, options);
 }
 
-void Setups::add(const Installation& installation, const CheckOptions& options) {
+void SetupIndex::add(const Installation& installation, const CheckOptions& options) {
   std::map<Name, InputGroup> uses;
   for (const discovery::TempoFile& file : installation.files) {
     const bool takes_default = !file.object.empty() && file.namespace_name.empty();
@@ -154,7 +154,7 @@ void Setups::add(const Installation& installation, const CheckOptions& options) 
   }
 }
 
-std::vector<InputGroup> Setups::groups_of(const Subject& subject) const {
+std::vector<InputGroup> SetupIndex::input_groups_for(const Subject& subject) const {
   Name name{subject.file, {}, {}};
   if (const auto* creation = std::get_if<Creation>(&subject.asked))
     name = {subject.file, creation->kind + '/' + creation->name, creation->namespace_name};
@@ -163,7 +163,7 @@ std::vector<InputGroup> Setups::groups_of(const Subject& subject) const {
   std::vector<InputGroup> groups = found->second;
   for (InputGroup& group : groups) group.inputs.front().subject = &subject;
   std::ranges::stable_sort(groups, std::greater(), [&](const InputGroup& group) {
-    return discovery::closeness(group.installations.front()->place.file, subject.file);
+    return discovery::path_closeness(group.installations.front()->place.file, subject.file);
   });
   return groups;
 }

@@ -18,14 +18,14 @@ namespace tempo_admission::check {
 [[nodiscard]] std::vector<TempoContainer> running_containers(
     const discovery::Installation& installation);
 
-class Setups {
+class SetupIndex {
  public:
   // Borrows the installations of the options.
-  explicit Setups(const CheckOptions& options);
+  explicit SetupIndex(const CheckOptions& options);
 
   // Each group has one input of the subject, and that of the nearest installation is first.
   // Without an installation that reads it, there is one group in which nothing is known.
-  [[nodiscard]] std::vector<InputGroup> groups_of(const Subject& subject) const;
+  [[nodiscard]] std::vector<InputGroup> input_groups_for(const Subject& subject) const;
 
  private:
   // The file, "ConfigMap/NAME" and its namespace; the last two are empty for the file itself.

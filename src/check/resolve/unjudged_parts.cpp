@@ -69,7 +69,8 @@ std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
 std::string hint_with_rule(const policy::Policy& policy, const kube::AdmissionRequest& request,
                            const policy::NotJudged& file) {
   if (!file.under_other_key) return {};
-  const auto rule = policy::rule_for_file(policy.model(), request, file.key, *file.under_other_key);
+  const auto rule =
+      policy::suggest_rule_for_file(policy.model(), request, file.key, *file.under_other_key);
   return rule ? rule->advice + ":\n" + rule->item : "";
 }
 
@@ -86,8 +87,8 @@ bool is_labelled_tempo(const kube::Object& object) {
   return object.labels().find("app.kubernetes.io/name") == "tempo";
 }
 
-UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& input,
-                             const policy::Terms& terms, RequestReader& reader) {
+UnjudgedParts find_unjudged_parts(const policy::Policy& policy, const CheckInput& input,
+                                  const policy::Terms& terms, RequestReader& reader) {
   const Subject& subject = *input.subject;
   if (!may_have_unjudged_parts(subject)) return {};
   auto request = reader.read(subject);
@@ -103,7 +104,7 @@ UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& inp
     found.parts.back().lacks_rule = part.lacks_rule;
     if (terms.is_stored) found.parts.back().hint = hint_with_rule(policy, *request, part);
   }
-  if (auto why = policy::why_no_rule_selects(policy, question))
+  if (auto why = policy::explain_why_no_rule_selects(policy, question))
     found.unselected = {.file = {},
                         .line = subject.line,
                         .namespace_name = std::string(request->namespace_name),

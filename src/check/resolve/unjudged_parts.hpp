@@ -21,7 +21,8 @@ struct UnjudgedParts {
 };
 
 // The input's subject must be a creation or a review.
-[[nodiscard]] UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& input,
-                                           const policy::Terms& terms, RequestReader& reader);
+[[nodiscard]] UnjudgedParts find_unjudged_parts(const policy::Policy& policy,
+                                                const CheckInput& input, const policy::Terms& terms,
+                                                RequestReader& reader);
 
 }  // namespace tempo_admission::check

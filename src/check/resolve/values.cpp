@@ -62,7 +62,7 @@ bool has_field(std::string_view path, std::string_view version) {
 
 bool field_takes(std::string_view path, yaml::NodeKind kind, std::string_view version) {
   const auto parsed = tempo::parse_version(version);
-  return parsed && tempo::field_takes(path, kind, parsed->version);
+  return parsed && tempo::field_accepts_kind(path, kind, parsed->version);
 }
 
 JoinedFiles join(const std::vector<NamedText>& texts) {
@@ -127,14 +127,14 @@ class ValuesResolver {
     for (const auto& file : files_.files()) {
       read_.documents.add(file.name, file.text, file.lines_before);
       if (is_encrypted(file.text) || discovery::may_have_commands(file.name))
-        source_.sealed.insert(file.name);
+        source_.protected_files.insert(file.name);
     }
   }
 
   void add_releases();
   void add_resources();
-  void finish(Batch::Of of) {
-    resolved_.batches.push_back({.of = of, .source = &source_, .groups = std::move(groups_)});
+  void finish(Batch::Kind kind) {
+    resolved_.batches.push_back({.kind = kind, .source = &source_, .groups = std::move(groups_)});
   }
 
  private:
@@ -145,9 +145,10 @@ class ValuesResolver {
   [[nodiscard]] helm::Settings settings_for(const Installation& installation,
                                             const yaml::Value& values) const;
   [[nodiscard]] helm::OperatorContext context_of(const yaml::Value& resource) const;
-  void apply_chart(const Installation& installation, bool is_shared, std::vector<MadeRelease>& all);
+  void apply_chart(const Installation& installation, bool is_shared,
+                   std::vector<RenderedRelease>& all);
   void note_service_annotations(const yaml::Value& values);
-  void add_release(MadeRelease release);
+  void add_release(RenderedRelease release);
   void add_groups(const InputGroup& empty, const helm::TenantFiles& made);
   void add_not_judged(const helm::UnreadValue& value, const InputGroup& group);
   void add_notes(const helm::TenantFiles& made);
@@ -162,10 +163,10 @@ class ValuesResolver {
   const policy::Policy& policy_;
   const CheckOptions& options_;
   ResolvedInputs& resolved_;
-  CheckRun& known_ = resolved_.known;
+  CheckRun& known_ = resolved_.initial_run;
   SourceText& source_;
   const JoinedFiles& files_ = *source_.parts;
-  ReadValues& read_;
+  ParsedValues& read_;
   std::vector<InputGroup> groups_;
   std::set<std::string> said_;
   std::string why_empty_ = "no tenants in these values: nothing to judge";
@@ -185,10 +186,10 @@ std::vector<const Installation*> ValuesResolver::releases() {
 
 void ValuesResolver::add_releases() {
   const std::vector<const Installation*> all = releases();
-  std::vector<MadeRelease> made;
+  std::vector<RenderedRelease> made;
   for (const Installation* one : all) apply_chart(*one, all.size() > 1, made);
-  move_limits_to_readers(made, source_);
-  for (MadeRelease& release : made) add_release(std::move(release));
+  move_limits_to_mounting_releases(made, source_);
+  for (RenderedRelease& release : made) add_release(std::move(release));
   known_.report.files += files_.files().size() - read_.named.failures.size();
   if (are_releases_discovered()) return;
   add_resources();
@@ -213,7 +214,7 @@ helm::Settings ValuesResolver::settings_for(const Installation& installation,
 }
 
 void ValuesResolver::apply_chart(const Installation& installation, bool is_shared,
-                                 std::vector<MadeRelease>& all) {
+                                 std::vector<RenderedRelease>& all) {
   discovery::MergedValues merged = merge_values(*installation.release, read_.documents);
   for (std::string& failure : merged.failures) say_once(std::move(failure), known_.failures);
   InputGroup group{.installations = {&installation},
@@ -235,12 +236,9 @@ void ValuesResolver::apply_chart(const Installation& installation, bool is_share
   helm::TenantFiles& made = read_.made.emplace_back(helm::tenant_files(
       values, read_.documents.texts(), settings_for(installation, values.merged)));
   if (merged.is_enabled && are_releases_discovered())
-    known_.exposed_services[&installation] =
-        discovery::services_of_release({.installation = installation,
-                                        .values = values,
-                                        .gaps_of_values = merged.gaps,
-                                        .made = made},
-                                       read_.documents);
+    known_.exposed_services[&installation] = discovery::find_release_services(
+        {.installation = installation, .values = values, .values_gaps = merged.gaps, .made = made},
+        read_.documents);
   if (!installation.is_rendered && !made.configs.empty()) note_service_annotations(values.merged);
   all.push_back({std::move(group), &made});
 }
@@ -253,11 +251,11 @@ void ValuesResolver::note_service_annotations(const yaml::Value& values) {
         known_.notes);
 }
 
-void ValuesResolver::add_release(MadeRelease release) {
+void ValuesResolver::add_release(RenderedRelease release) {
   InputGroup& group = release.group;
   const helm::TenantFiles& made = *release.made;
   if (group.installations.front()->is_rendered) {
-    add_remarks_on_values(made, options_, resolved_, groups_.emplace_back(std::move(group)));
+    add_helm_value_diagnostics(made, options_, resolved_, groups_.emplace_back(std::move(group)));
     return;
   }
   add_groups(group, made);
@@ -269,7 +267,7 @@ void ValuesResolver::add_release(MadeRelease release) {
 // Components with different images read the same files differently.
 void ValuesResolver::add_groups(const InputGroup& empty, const helm::TenantFiles& made) {
   const auto add = [&](const helm::TenantFiles& files) {
-    add_made_files(files, policy_, options_, resolved_, groups_.emplace_back(empty));
+    add_chart_generated_files(files, policy_, options_, resolved_, groups_.emplace_back(empty));
   };
   std::vector<helm::TenantFiles> by_image = helm::split_by_image(made);
   if (by_image.empty()) add(made);
@@ -294,8 +292,8 @@ helm::OperatorContext ValuesResolver::context_of(const yaml::Value& resource) co
     if (one->place.text() == place)
       context = {.tempo_version = one->tempo_version, .storage = one->storage_data};
   const auto chosen =
-      policy::config_versions(policy_, {.image_tag = context.tempo_version}, options_.tempo, {},
-                              helm::text_at(resource, "metadata.namespace"))
+      policy::choose_config_versions(policy_, {.image_tag = context.tempo_version}, options_.tempo,
+                                     {}, helm::text_at(resource, "metadata.namespace"))
           .front();
   const tempo::Version oldest =
       chosen.other_versions.empty() ? chosen.version : chosen.other_versions.front();
@@ -348,7 +346,8 @@ void ValuesResolver::note_assumed_tempo(const helm::TenantFiles& made) {
   const auto is_named = [](const policy::ChosenVersion& chosen) {
     return chosen.from == policy::VersionSource::flag || chosen.from == policy::VersionSource::rule;
   };
-  if (std::ranges::all_of(policy::config_versions(policy_, {}, options_.tempo), is_named)) return;
+  if (std::ranges::all_of(policy::choose_config_versions(policy_, {}, options_.tempo), is_named))
+    return;
   say_once(source_.place_of(image->position.line).text() +
                ": the image's tag is not a version, so the chart's Tempo " + config.tempo.of_chart +
                " is assumed; name the version with tempo.version in the policy, or with "
@@ -388,7 +387,7 @@ void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made
                     "the templates of this chart's release are not known here, so new keys are not "
                     "checked; try --render",
                     GapKind::file});
-  list_installation(*group.installations.front(), gaps, options_.namespace_name, report);
+  add_installation_to_report(*group.installations.front(), gaps, options_.namespace_name, report);
   ListedInstallation& listed = report.installations.back();
   if (!made.unread.empty()) listed.is_complete = false;
   for (const helm::UnreadValue& value : made.unread) add_not_judged(value, group);
@@ -397,7 +396,7 @@ void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made
     return;
   }
   const helm::TenantFile& config = made.newest_config();
-  const auto label = deciding_label(config);
+  const auto label = effective_version_label(config);
   listed.tempo_version = label.empty() ? config.tempo.image_tag : label;
 }
 
@@ -407,14 +406,14 @@ void resolve_values(const policy::Policy& policy, const CheckOptions& options,
                     const std::vector<NamedText>& values, ResolvedInputs& resolved) {
   ValuesResolver resolver(policy, options, values, resolved);
   resolver.add_releases();
-  resolver.finish(Batch::Of::values);
+  resolver.finish(Batch::Kind::values);
 }
 
-void resolve_resources(const policy::Policy& policy, const CheckOptions& options,
-                       const NamedText& manifest, ResolvedInputs& resolved) {
+void resolve_operator_resources(const policy::Policy& policy, const CheckOptions& options,
+                                const NamedText& manifest, ResolvedInputs& resolved) {
   ValuesResolver resolver(policy, options, {manifest}, resolved);
   resolver.add_resources();
-  resolver.finish(Batch::Of::resources);
+  resolver.finish(Batch::Kind::resources);
 }
 
 }  // namespace tempo_admission::check

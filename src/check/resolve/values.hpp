@@ -20,7 +20,7 @@ void resolve_values(const policy::Policy& policy, const CheckOptions& options,
 }
 
 // Adds a batch with the files that tempo-operator would write for the resources in a manifest.
-void resolve_resources(const policy::Policy& policy, const CheckOptions& options,
-                       const NamedText& manifest, ResolvedInputs& resolved);
+void resolve_operator_resources(const policy::Policy& policy, const CheckOptions& options,
+                                const NamedText& manifest, ResolvedInputs& resolved);
 
 }  // namespace tempo_admission::check

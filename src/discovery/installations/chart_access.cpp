@@ -50,7 +50,7 @@ class ChartAccess {
   void add_tenants_chart(const Value& values) {
     const bool has_tokens =
         !members_at(values, "tenantsByName").empty() || !items_at(values, "tokens").empty();
-    if (has_tokens && text_or(values, "backend", "gateway") == "gateway")
+    if (has_tokens && text_at_or(values, "backend", "gateway") == "gateway")
       access_.shared.push_back({Kind::declaration, release_.place});
     if (const auto name = text_at(values, "limits.configMap"); !name.empty())
       access_.shared.push_back({Kind::limits, place_of(values, "limits.configMap"), name});
@@ -60,7 +60,7 @@ class ChartAccess {
     if (std::ranges::count(labels, pod_name_label, &Member::key) == 0)
       pods.requirements.push_back({pod_name_label, kube::SelectorOperator::in, {"tempo"}});
     const bool is_open =
-        std::ranges::any_of(items_at(values, "networkPolicy.alsoFrom"), is_everybody);
+        std::ranges::any_of(items_at(values, "networkPolicy.alsoFrom"), is_allow_all_peer);
     access_.shared.push_back({is_open ? Kind::open_policy : Kind::network_policy,
                               place_of(values, "networkPolicy.enabled"), "'networkPolicy.alsoFrom'",
                               std::move(pods)});
@@ -69,12 +69,12 @@ class ChartAccess {
   void add_tempo(const Value& values) {
     add_pods(values, "distributor", "distributor");
     add_pods(values, "query-frontend", "queryFrontend");
-    const std::string name = full_name_of(release_name().value_or("tempo"), values);
+    const std::string name = helm_fullname(release_name().value_or("tempo"), values);
     for (const char* suffix : {"", "-distributor", "-distributor-discovery", "-query-frontend",
                                "-query-frontend-discovery", "-querier"})
       access_.tempo.services.insert(name + suffix);
-    if (const std::string config = helm::our_gateway_in(values); !config.empty())
-      access_.own.push_back({kind_of_gateway(config), release_.place});
+    if (const std::string config = helm::token_gateway_config(values); !config.empty())
+      access_.own.push_back({classify_gateway(config), release_.place});
     for (const ExposingKey& key : exposing_keys) add_if_exposed(values, key);
     for (const std::string routes : {"route", "queryFrontend.route"})
       for (const Member& route : members_at(values, routes))
@@ -99,7 +99,7 @@ class ChartAccess {
   }
 
   void add_pods(const Value& values, const char* component, const std::string& block) {
-    PodLabels labels{{pod_name_label, text_or(values, "nameOverride", "tempo")},
+    PodLabels labels{{pod_name_label, text_at_or(values, "nameOverride", "tempo")},
                      {"app.kubernetes.io/instance", release_name()},
                      {"app.kubernetes.io/component", component},
                      {"app.kubernetes.io/part-of", "memberlist"},
@@ -132,19 +132,19 @@ bool may_hide_keys(const Gap& gap) {
 
 }  // namespace
 
-std::string full_name_of(std::string release_name, const Value& values) {
-  const auto name = text_or(values, "nameOverride", "tempo");
+std::string helm_fullname(std::string release_name, const Value& values) {
+  const auto name = text_at_or(values, "nameOverride", "tempo");
   if (!has_any_word(release_name, {name})) release_name += '-' + name;
-  return text_or(values, "fullnameOverride", std::move(release_name));
+  return text_at_or(values, "fullnameOverride", std::move(release_name));
 }
 
-ReleaseAccess access_of_release(const Installation& release, Documents& documents) {
+ReleaseAccess read_release_access(const Installation& release, Documents& documents) {
   const MergedValues merged = merge_values(release.release.value(), documents);
   if (!merged.is_enabled || !merged.failures.empty()) return {};
   ReleaseAccess access{.is_complete = std::ranges::none_of(release.gaps, may_hide_keys) &&
                                       std::ranges::none_of(merged.gaps, may_hide_keys)};
   ChartAccess chart(release, documents, access);
-  if (const Value* values = helm::values_of_tenants_chart(merged.values))
+  if (const Value* values = helm::find_tenants_chart_values(merged.values))
     chart.add_tenants_chart(*values);
   const Value none{};
   const Value* own = find_path(merged.values.merged, merged.values.release.subchart);

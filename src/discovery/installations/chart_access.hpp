@@ -29,9 +29,9 @@ struct ReleaseAccess {
   bool is_complete = true;  // false: values are missing that may add or remove any of them
 };
 
-[[nodiscard]] ReleaseAccess access_of_release(const Installation& release, Documents& documents);
+[[nodiscard]] ReleaseAccess read_release_access(const Installation& release, Documents& documents);
 
 // "tempo.fullname" of the charts' _helpers.tpl.
-[[nodiscard]] std::string full_name_of(std::string release_name, const yaml::Value& values);
+[[nodiscard]] std::string helm_fullname(std::string release_name, const yaml::Value& values);
 
 }  // namespace tempo_admission::discovery

@@ -29,7 +29,7 @@ void correct(InstallationDraft& found, const Correction& comment, const std::str
     installation.release->chart = {chart,
                                    at == std::string::npos ? "" : comment.value.substr(at + 1)};
     installation.release->is_chart_unknown = installation.needs_rendering = false;
-    unpack_bundle(*installation.release);
+    resolve_lgtm_subchart(*installation.release);
     found.is_tempos = true;
   } else if (comment.key == "tempo-version" && tempo::parse_version(comment.value)) {
     installation.tempo_version = comment.value;
@@ -102,14 +102,14 @@ void describe_chart(Installation& installation) {
     installation.gaps.push_back({.place = installation.place,
                                  .reason = "this version of the chart is not known here; try "
                                            "--render, or check what helm template prints",
-                                 .is_of_later_chart = true});
+                                 .is_from_newer_chart = true});
 }
 
 }  // namespace
 
 // Two clusters that deploy one directory are told apart by their own kustomizations.
-void finish(std::vector<InstallationDraft>& found, const Repository& repository,
-            std::vector<Gap>& unread) {
+void finalize_drafts(std::vector<InstallationDraft>& found, const Repository& repository,
+                     std::vector<Gap>& unread) {
   apply_corrections(repository, found, unread);
   std::erase_if(found, [](const InstallationDraft& one) { return !one.is_tempos; });
   std::map<std::string, std::set<const Scope*>> scopes;  // by place

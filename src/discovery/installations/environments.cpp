@@ -36,7 +36,7 @@ void add_lines_of_env(const std::string& file, Repository& repository, helm::Env
 void add_generated_env(const std::string& kustomization, const ConfigObject& store,
                        Repository& repository, helm::Environment& data) {
   const char* list = store.name.starts_with("Secret/") ? "secretGenerator" : "configMapGenerator";
-  for (const Value& generator : items_at(repository.documents.top_of(kustomization), list)) {
+  for (const Value& generator : items_at(repository.documents.root_value_of(kustomization), list)) {
     if (text_at(generator, "name") != name_of(store.name)) continue;
     for (const Value& item : items_at(generator, "envs")) {
       const auto path = text_at(item, "");
@@ -69,7 +69,7 @@ std::set<std::string> objects_of_env(const Release& release, Documents& document
 
 }  // namespace
 
-helm::Environment data_of_store(const ConfigObject* store, Repository& repository) {
+helm::Environment fingerprint_config_object(const ConfigObject* store, Repository& repository) {
   if (store == nullptr) return helm::unknown_data();
   helm::Environment data;
   // The entries of a store lack what `envs` gives it, which is why it has a gap there.
@@ -86,17 +86,18 @@ helm::Environment data_of_store(const ConfigObject* store, Repository& repositor
   return data;
 }
 
-void add_data_of_stores(InstallationDraft& found, const Scopes& scopes, Repository& repository) {
+void add_config_object_fingerprints(InstallationDraft& found, const Scopes& scopes,
+                                    Repository& repository) {
   Installation& one = found.installation;
   if (one.tool == Tool::tempo_operator)
-    one.storage_data =
-        data_of_store(scopes.store(one.storage_secret, {one.place}, *found.scope), repository);
+    one.storage_data = fingerprint_config_object(
+        scopes.store(one.storage_secret, {one.place}, *found.scope), repository);
   if (!found.is_tempos || !one.release || !one.recipe) return;
   Origin from{.place = one.place};
   from.place.namespace_name = one.recipe->namespace_name;
   for (const std::string& object : objects_of_env(*one.release, repository.documents))
     if (const ConfigObject* store = scopes.store(object, from, *found.scope))
-      one.release->objects[object] = data_of_store(store, repository);
+      one.release->objects[object] = fingerprint_config_object(store, repository);
 }
 
 }  // namespace tempo_admission::discovery

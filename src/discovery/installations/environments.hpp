@@ -10,9 +10,11 @@
 namespace tempo_admission::discovery {
 
 // Returns fingerprints by the keys of the store, which is null if it is not among the files.
-[[nodiscard]] helm::Environment data_of_store(const ConfigObject* store, Repository& repository);
+[[nodiscard]] helm::Environment fingerprint_config_object(const ConfigObject* store,
+                                                          Repository& repository);
 
 // Gives a release of one of Tempo's charts the data of the stores that its values refer to.
-void add_data_of_stores(InstallationDraft& found, const Scopes& scopes, Repository& repository);
+void add_config_object_fingerprints(InstallationDraft& found, const Scopes& scopes,
+                                    Repository& repository);
 
 }  // namespace tempo_admission::discovery

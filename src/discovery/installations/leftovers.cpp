@@ -99,13 +99,13 @@ bool declares_tempo(const Declarations& declared) {
   const auto is_tempos = [](const auto& one) { return installs_tempo(one.chart.name); };
   return std::ranges::any_of(declared.releases, is_tempos) ||
          std::ranges::any_of(declared.sources, is_tempos) ||
-         std::ranges::any_of(declared.containers, &Container::is_evident);
+         std::ranges::any_of(declared.containers, &Container::is_clearly_tempo);
 }
 
 std::optional<Gap> leftover_in(const std::string& file, const Repository& repository) {
   const FileFacts& facts = repository.facts_of(file);
   if (declares_tempo(facts.declared)) return std::nullopt;
-  Documents once = repository.documents.without_files();
+  Documents once = repository.documents.with_empty_cache();
   const auto text = once.text(file).value_or("");
   if (!has_any_word(text, {"tempo", "lgtm-"}) && facts.content != Content::values)
     return std::nullopt;
@@ -114,7 +114,7 @@ std::optional<Gap> leftover_in(const std::string& file, const Repository& reposi
     return Gap{{file, *line},
                "names Tempo's chart or image in a way that is not followed; check what it deploys",
                GapKind::file};
-  if (facts.file.empty() || facts.has_commands || !has_values_of_tempo(once.top_of(file)))
+  if (facts.file.empty() || facts.has_commands || !has_values_of_tempo(once.root_value_of(file)))
     return std::nullopt;
   return Gap{{file},
              "looks like Helm values for Tempo, but no release that uses them was found",
@@ -142,8 +142,9 @@ std::optional<Place> mention_of_tempo(const std::string& file, const ReadFile& r
   return line ? std::optional(Place{file, *line}) : std::nullopt;
 }
 
-void add_leftovers(std::span<const Installation> installations, std::set<std::string> taken,
-                   const Repository& repository, std::vector<Gap>& unread) {
+void add_gaps_for_leftover_files(std::span<const Installation> installations,
+                                 std::set<std::string> taken, const Repository& repository,
+                                 std::vector<Gap>& unread) {
   std::set<std::string> listed_charts;
   for (const Installation& one : installations) add_files_of(one, taken);
   for (const Gap& gap : unread) {
@@ -155,7 +156,7 @@ void add_leftovers(std::span<const Installation> installations, std::set<std::st
     if (taken.contains(file) || is_ruled_out(file, repository) || !may_deploy(file)) continue;
     auto gap = leftover_in(file, repository);
     if (!gap || is_in_vendored_chart(file, repository)) continue;
-    const auto chart = chart_of_values(file, repository);
+    const auto chart = find_chart_for_values(file, repository);
     if (!chart || !listed_charts.contains(std::string(*chart))) unread.push_back(*std::move(gap));
   }
 }

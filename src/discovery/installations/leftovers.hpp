@@ -16,7 +16,8 @@ namespace tempo_admission::discovery {
 // Adds a gap to `unread` for each file that has values for Tempo, or that deploys something and
 // names Tempo's chart or image. Left out are the files that are `taken`, that the installations
 // consist of, or that `unread` has already.
-void add_leftovers(std::span<const Installation> installations, std::set<std::string> taken,
-                   const Repository& repository, std::vector<Gap>& unread);
+void add_gaps_for_leftover_files(std::span<const Installation> installations,
+                                 std::set<std::string> taken, const Repository& repository,
+                                 std::vector<Gap>& unread);
 
 }  // namespace tempo_admission::discovery

@@ -52,7 +52,8 @@ bool has_other_values_nearby(std::string_view directory, const Directories& dire
 
 }  // namespace
 
-void mark_only_values_files(std::vector<InstallationDraft>& drafts, const Repository& repository) {
+void mark_standalone_values_files(std::vector<InstallationDraft>& drafts,
+                                  const Repository& repository) {
   Directories directories;
   for (const FileFacts& facts : repository.facts)
     if (may_be_values_for_tempo(facts)) directories.insert(directory_of(facts.file));

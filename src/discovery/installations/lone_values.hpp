@@ -11,6 +11,7 @@ namespace tempo_admission::discovery {
 // Sets Release::is_only_values_file for the values that no release refers to. A file may be a layer
 // if other values for Tempo are in its directory, above it or below it, or if any such values are
 // in a directory with a name like "base".
-void mark_only_values_files(std::vector<InstallationDraft>& drafts, const Repository& repository);
+void mark_standalone_values_files(std::vector<InstallationDraft>& drafts,
+                                  const Repository& repository);
 
 }  // namespace tempo_admission::discovery

@@ -42,13 +42,13 @@ void add_mounter(Installation& one, Documents& documents, Users& mounters) {
     auto& users = mounters[std::string(name_of(mount.object))];
     if (users.empty() || users.back().installation != &one) users.push_back({&one});
     const auto file = mount.source.empty() ? '/' + std::string(key_of_limits) : "";
-    users.back().paths.insert(shortest_path('/' + mount.path + file));
+    users.back().paths.insert(normalize_path('/' + mount.path + file));
   }
 }
 
 }  // namespace
 
-bool has_in_values(const Installation& one, Words words, Documents& documents) {
+bool values_files_contain(const Installation& one, Words words, Documents& documents) {
   return one.release && !one.is_rendered &&
          std::ranges::any_of(files_of(*one.release), [&](const std::string& file) {
            return has_any_word(documents.text(file).value_or(""), words);
@@ -58,7 +58,7 @@ bool has_in_values(const Installation& one, Words words, Documents& documents) {
 std::vector<Mount> mounts_of(const Installation& one, Documents& documents) {
   std::vector<Mount> mounts;
   for (const WorkloadContainer& reader : one.readers) append(mounts, reader.mounts);
-  if (!has_in_values(one, {"extraVolumeMounts"}, documents)) return mounts;
+  if (!values_files_contain(one, {"extraVolumeMounts"}, documents)) return mounts;
   const Value values = merge_values(*one.release, documents).values.merged;
   std::vector<const Value*> volumes;
   std::vector<const Value*> uses;
@@ -68,15 +68,15 @@ std::vector<Mount> mounts_of(const Installation& one, Documents& documents) {
   for (const Value* volume : volumes) by_name.try_emplace(text_at(*volume, "name"), volume);
   for (const Value* use : uses)
     if (const auto volume = by_name.find(text_at(*use, "name")); volume != by_name.end())
-      add_volume(*volume->second, *use, mounts);
+      add_volume_mounts(*volume->second, *use, mounts);
   return mounts;
 }
 
 void add_mounted_limits(std::span<Installation> installations, Documents& documents) {
   Users makers;
   for (Installation& one : installations)
-    if (has_in_values(one, {"tenantsByName", "otherTenants"}, documents))
-      makers[helm::config_map_of_limits(merge_values(*one.release, documents).values)].push_back(
+    if (values_files_contain(one, {"tenantsByName", "otherTenants"}, documents))
+      makers[helm::limits_config_map_name(merge_values(*one.release, documents).values)].push_back(
           {&one});
   makers.erase("");
   if (makers.empty()) return;

@@ -11,7 +11,8 @@
 namespace tempo_admission::discovery {
 
 // Whether a file with values of the release has one of the words. It is cheaper than merging them.
-[[nodiscard]] bool has_in_values(const Installation& one, helm::Words words, Documents& documents);
+[[nodiscard]] bool values_files_contain(const Installation& one, helm::Words words,
+                                        Documents& documents);
 
 // Those of its containers, or those that its values add.
 [[nodiscard]] std::vector<Mount> mounts_of(const Installation& one, Documents& documents);

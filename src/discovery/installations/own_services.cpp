@@ -28,13 +28,13 @@ std::string release_selected_by(const Service& service) {
 helm::OwnService as_own_service(const Service& service) {
   helm::OwnService own{service.name, service.selector};
   for (const auto& [port, target] : service.targets)
-    if (const auto number = tempo::port_in(target)) own.target_ports.insert(*number);
+    if (const auto number = tempo::parse_port_number(target)) own.target_ports.insert(*number);
   return own;
 }
 
 }  // namespace
 
-void add_own_services(std::span<InstallationDraft> releases, const Scopes& scopes) {
+void add_user_written_services(std::span<InstallationDraft> releases, const Scopes& scopes) {
   std::map<const Scope*, Nearest<Installation>> by_scope;
   for (InstallationDraft& found : releases) {
     Installation& one = found.installation;
@@ -49,7 +49,7 @@ void add_own_services(std::span<InstallationDraft> releases, const Scopes& scope
     Installation* one = by_scope[&scope].find(release_selected_by(service), place);
     if (one == nullptr || service.selector.empty()) return;
     // Outside of kustomize, a Service in another branch of the tree may be for another cluster.
-    if (scope.root || are_on_one_path(place.file, one->place.file))
+    if (scope.root || are_in_nested_directories(place.file, one->place.file))
       one->release->own_services.push_back(as_own_service(service));
   });
 }

@@ -10,6 +10,6 @@ namespace tempo_admission::discovery {
 
 // Gives each Service to the nearest release of its namespace. Whether it selects that release's
 // pods depends on the values, and is left open.
-void add_own_services(std::span<InstallationDraft> releases, const Scopes& scopes);
+void add_user_written_services(std::span<InstallationDraft> releases, const Scopes& scopes);
 
 }  // namespace tempo_admission::discovery

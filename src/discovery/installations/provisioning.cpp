@@ -149,7 +149,7 @@ class ProvisioningSurvey {
              .is_complete = std::ranges::count(one.gaps, GapKind::patch, &Gap::kind) == 0});
       return;
     }
-    ReleaseAccess access = access_of_release(one, documents_);
+    ReleaseAccess access = read_release_access(one, documents_);
     for (AccessObject& object : access.shared)
       objects_.push_back({std::move(object), site_of(one), access.is_complete});
     if (!access.tempo.pods.empty())
@@ -216,7 +216,8 @@ void add_provisioning(std::span<Installation> installations, const Scopes& scope
   ProvisioningSurvey survey(documents);
   scopes.for_each(&Declarations::access, [&](auto& one, auto& scope) { survey.add(one, scope); });
   const auto may_have_teams = [&](const Installation& one) {
-    return has_in_values(one, {"tenantsByName", "access_policies", "otherTenants"}, documents);
+    return values_files_contain(one, {"tenantsByName", "access_policies", "otherTenants"},
+                                documents);
   };
   if (!survey.has_teams() && std::ranges::none_of(installations, may_have_teams)) return;
   for (Installation& one : installations) survey.add(one);

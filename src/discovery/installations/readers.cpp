@@ -45,7 +45,7 @@ struct MountedFile {
 
 // The rest of `path` below the mount, or the mount's own source; nullopt if it is elsewhere.
 std::optional<std::string> source_of(const Mount& mount, std::string_view path) {
-  std::string directory = shortest_path('/' + mount.path);
+  std::string directory = normalize_path('/' + mount.path);
   if (path == directory) return mount.source;
   if (directory != "/") directory += '/';
   if (!path.starts_with(directory)) return std::nullopt;
@@ -66,8 +66,9 @@ Gap missing_file(const Place& place, const std::string& path, const MountedFile&
 std::int64_t number_of(const std::string& target, const Container& container) {
   for (const auto& [name, number] : container.ports)
     if (target == name || target == std::to_string(number)) return number;
-  return container.reader.process.is_alone ? static_cast<std::int64_t>(index_of(target).value_or(0))
-                                           : 0;
+  return container.reader.process.is_alone
+             ? static_cast<std::int64_t>(parse_index(target).value_or(0))
+             : 0;
 }
 
 // Which ports of a container the Services of its scope send clients to.
@@ -120,7 +121,7 @@ class ServicePorts {
                              .pods = container.reader.process.replicas.value_or(1)};
     std::set<std::int64_t> reached;
     for (const auto& [port, target] : service.targets) {
-      const auto own_number = static_cast<std::int64_t>(index_of(port).value_or(0));
+      const auto own_number = static_cast<std::int64_t>(parse_index(port).value_or(0));
       const auto target_number = number_of(target, container);
       endpoint.targets[own_number] = target_number;
       if (target_number != 0) reached.insert(target_number);
@@ -137,7 +138,8 @@ class ServicePorts {
     const Place& own = container.origin.place;
     const Container* twin =
         unbuilt_.find(container.reader.process.name, {place.file, 1, own.namespace_name});
-    return twin && closeness(twin->origin.place.file, place.file) > closeness(own.file, place.file);
+    return twin && path_closeness(twin->origin.place.file, place.file) >
+                       path_closeness(own.file, place.file);
   }
 
  private:
@@ -164,10 +166,10 @@ class ReaderSurvey {
     });
     scopes_.for_each(&Declarations::containers,
                      [this](auto& one, auto& scope) { add_container(one, one.origin, scope); });
-    scopes_.for_each(&Declarations::stores, [this](auto& one, auto& scope) {
+    scopes_.for_each(&Declarations::config_objects, [this](auto& one, auto& scope) {
       if (!scope.root) add_variant(one);
     });
-    scopes_.for_each(&Declarations::stores,
+    scopes_.for_each(&Declarations::config_objects,
                      [this](auto& one, auto& scope) { add_unread(one, scope); });
     std::vector<InstallationDraft> found;
     for (Tempo& tempo : tempos_) found.push_back(std::move(tempo.found));
@@ -192,14 +194,14 @@ class ReaderSurvey {
   // The deepest mount counts. A projected volume has several at one path.
   [[nodiscard]] MountedFile find_mounted(const Container& container, std::string_view path,
                                          const Origin& origin, const Scope& scope) const {
-    const auto absolute = shortest_path(
+    const auto absolute = normalize_path(
         '/' + (path.starts_with('/') ? "" : container.reader.process.directory + '/') +
         std::string(path));
     MountedFile best{.source = absolute};
     std::size_t depth = 0;
     for (const Mount& mount : container.reader.mounts) {
       const auto source = source_of(mount, absolute);
-      const auto own_depth = shortest_path('/' + mount.path).size();
+      const auto own_depth = normalize_path('/' + mount.path).size();
       if (!source || own_depth < depth || (own_depth == depth && best)) continue;
       depth = own_depth;
       best = mounted_from(mount, *source, origin, scope);
@@ -250,7 +252,7 @@ class ReaderSurvey {
     used_.insert(mounted.file);
     const auto add_unread_text = [&](const char* reason) {
       installation.gaps.push_back(
-          {.place = place, .reason = reason, .kind = GapKind::file, .is_unread_text = true});
+          {.place = place, .reason = reason, .kind = GapKind::file, .has_unread_settings = true});
     };
     if (repository_.facts_of(mounted.file).content == Content::unrendered)
       add_unread_text("is a template; render it first");
@@ -271,9 +273,9 @@ class ReaderSurvey {
     if (config) installation.config = text_of(config);
     installation.is_config_secret = config.source.starts_with("Secret/");
     tempo::ConfigExcerpt excerpt;
-    excerpt.add(tempo::overrides_path_field, overrides_path_in(installation.config));
+    excerpt.add(tempo::overrides_path_field, find_overrides_path(installation.config));
     const tempo::Setting path =
-        excerpt.with({&container.reader.process, 1}).value(tempo::overrides_path_field);
+        excerpt.effective_config({&container.reader.process, 1}).value(tempo::overrides_path_field);
     if (!path.text.empty()) add_overrides(tempo, *path.as_written(), origin);
   }
 
@@ -326,9 +328,10 @@ class ReaderSurvey {
                                        &scope}});
   }
 
-  [[nodiscard]] helm::DataOfObject data_seen_from(const Origin& origin, const Scope& scope) const {
+  [[nodiscard]] helm::ObjectDataLookup data_seen_from(const Origin& origin,
+                                                      const Scope& scope) const {
     return [this, &origin, &scope](const std::string& object) {
-      return data_of_store(scopes_.store(object, origin, scope), repository_);
+      return fingerprint_config_object(scopes_.store(object, origin, scope), repository_);
     };
   }
 
@@ -338,7 +341,7 @@ class ReaderSurvey {
     const bool reads_config = config.file.empty()
                                   ? config.entry && config.entry->is_config
                                   : repository_.facts_of(config.file).content == Content::config;
-    if (!container.is_evident && !reads_config) return;
+    if (!container.is_clearly_tempo && !reads_config) return;
     Tempo& tempo = tempo_of(container, config, origin, scope);
     Installation& installation = tempo.found.installation;
     tempo.containers.push_back(&container);
@@ -375,7 +378,7 @@ class ReaderSurvey {
     const Place& place = store.origin.place;
     Tempo* tempo = by_release_[&scope].find(store.release, place);
     if (tempo != nullptr &&
-        (scope.root || are_on_one_path(tempo->found.installation.place.file, place.file)))
+        (scope.root || are_in_nested_directories(tempo->found.installation.place.file, place.file)))
       return add_store(store, tempo->found.installation);
     // Under another name label, only the pairing of its files shows that a release is Tempo's.
     if (!store.tempo_version && store.release.empty()) return;
@@ -385,7 +388,7 @@ class ReaderSurvey {
                                          .gaps = store.origin.gaps},
                         .scope = &scope,
                         .is_tempos = store.tempo_version.has_value(),
-                        .unmounted = &store}});
+                        .unmounted_config_map = &store}});
     // The object is checked in the namespace that kustomize gives it.
     if (scope.root && store.tempo_version) add_store(store, tempos_.back().found.installation);
   }
@@ -415,8 +418,9 @@ class ReaderSurvey {
 
 }  // namespace
 
-std::vector<InstallationDraft> containers_with_files(const Scopes& scopes, Repository& repository,
-                                                     std::set<std::string>& used) {
+std::vector<InstallationDraft> find_container_installations(const Scopes& scopes,
+                                                            Repository& repository,
+                                                            std::set<std::string>& used) {
   return ReaderSurvey(scopes, repository, used).run();
 }
 

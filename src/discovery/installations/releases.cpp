@@ -46,7 +46,7 @@ bool may_add_values_to(std::string_view directory, const ReleaseReference& relea
   const auto is_outside = [](const LayerReference& layer) {
     return layer.by != By::chart_file || has_any_word(layer.name, {".."});
   };
-  return directory.find(shortest_path(release.directory.substr(0, open))) != directory.npos &&
+  return directory.find(normalize_path(release.directory.substr(0, open))) != directory.npos &&
          std::ranges::any_of(release.layers, is_outside);
 }
 
@@ -64,7 +64,7 @@ class Resolver {
       : scopes_(scopes),
         unbuilt_(scopes.all().back()),
         repository_(repository),
-        charts_(local_charts(repository)),
+        charts_(find_local_charts(repository)),
         used_(used) {}
 
   std::vector<InstallationDraft> run() {
@@ -77,7 +77,7 @@ class Resolver {
     scopes_.for_each(&Declarations::releases, [this](auto& one, auto& scope) {
       if (is_patch(one)) add_patch(one, scope);
     });
-    scopes_.for_each(&Declarations::stores,
+    scopes_.for_each(&Declarations::config_objects,
                      [this](auto& one, auto& scope) { add_unused_values(one, scope); });
     for (const FileFacts& facts : repository_.facts) add_environment(facts);
     add_charts_alone();
@@ -111,7 +111,7 @@ class Resolver {
     if (is_patch(reference) && reference.tool == Tool::k3s)
       chart_configs_.add(reference.name, reference.origin.place, reference);
     if (reference.is_chart || is_patch(reference)) return;
-    const auto chart_file = chart_file_of(reference, repository_.names);
+    const auto chart_file = find_chart_file(reference, repository_.names);
     const auto charts = charts_.find(directory_of(chart_file));
     if (chart_file.empty() || charts == charts_.end())
       return declared_.push_back({&reference, &scope, nullptr, chart_file});
@@ -129,7 +129,7 @@ class Resolver {
       append(gaps, source->origin.gaps);
       return source->chart;
     }
-    helm::ChartVersion chart = locked_chart(reference, repository_, gaps);
+    helm::ChartVersion chart = resolve_locked_version(reference, repository_, gaps);
     if (const ChartSource* address = scopes_.source(reference.repository, from, scope))
       chart.repository = address->chart.repository;
     return chart;
@@ -138,7 +138,8 @@ class Resolver {
   [[nodiscard]] ChartRecipe recipe_of(const Declared& declared) const {
     const ReleaseReference& own = *declared.own;
     const auto here = directory_of(own.origin.place.file);
-    if (own.is_chart) return {own.origin.place, {}, repository_.first_of(here, {"Chart.yaml"})};
+    if (own.is_chart)
+      return {own.origin.place, {}, repository_.find_first_file(here, {"Chart.yaml"})};
     std::vector<Gap> known;  // choose_chart() adds them
     ChartRecipe recipe{
         own.origin.place, chart_of(own, *declared.scope, known), declared.chart_file,
@@ -157,7 +158,7 @@ class Resolver {
     release.chart = chart_of(reference, *declared.scope, found.installation.gaps);
     release.subchart = reference.subchart;
     release.conditions = {reference.condition};
-    unpack_bundle(release);
+    resolve_lgtm_subchart(release);
     const bool is_own_chart = !declared.chart_file.empty() && declared.chart == nullptr;
     const bool is_bitnamis = helm::base_name(release.chart.name) == "grafana-tempo";
     found.installation.needs_rendering = is_own_chart || is_bitnamis;
@@ -229,7 +230,8 @@ class Resolver {
         return file;
     auto file = layer.by == By::repository_file ? "" : repository_.names.from(here, layer.name);
     const bool may_be_from_root = layer.by == By::repository_file || layer.by == By::any_file;
-    return file.empty() && may_be_from_root ? repository_.names.from_root(here, layer.name) : file;
+    return file.empty() && may_be_from_root ? repository_.names.resolve_from_root(here, layer.name)
+                                            : file;
   }
 
   void add_layers(const ReleaseReference& reference, std::string_view chart_file,
@@ -237,7 +239,7 @@ class Resolver {
     if (reference.has_tempo_values) found.is_tempos = true;
     const std::string& subchart = found.installation.release->subchart;
     for (Gap gap : reference.origin.gaps) {
-      gap.only_value = within_subchart(gap.only_value, subchart);
+      gap.only_value = relative_to_subchart(gap.only_value, subchart);
       found.installation.gaps.push_back(std::move(gap));
     }
     for (const LayerReference& named : reference.layers) {
@@ -263,7 +265,8 @@ class Resolver {
             {.place = reference.origin.place,
              .reason = "its values " + in_quotes(named.name) +
                        " are not among the files; the others are judged",
-             .only_value = within_subchart(value_set_by(named.layer.parameter), subchart)});
+             .only_value =
+                 relative_to_subchart(value_path_of_parameter(named.layer.parameter), subchart)});
     }
   }
 
@@ -351,7 +354,7 @@ class Resolver {
   // A file below a chart that has values for its Tempo is deployed with the chart's values.yaml.
   void add_environment(const FileFacts& values) {
     auto directory = directory_of(values.file);
-    while (!directory.empty() && repository_.first_of(directory, {"Chart.yaml"}).empty())
+    while (!directory.empty() && repository_.find_first_file(directory, {"Chart.yaml"}).empty())
       directory = parent_of(directory);
     const auto charts = charts_.find(directory);
     if (charts == charts_.end() || used_.contains(values.file) || values.is_compose ||
@@ -414,7 +417,8 @@ class Resolver {
                    "no Helm release refers to this file; it is judged with the chart of "
                    "the other values in its directory"}}},
         &unbuilt_};
-    found.installation.gaps.front().is_spare_file = !with_unknown_readers_.contains(beside->first);
+    found.installation.gaps.front().is_unused_values_file =
+        !with_unknown_readers_.contains(beside->first);
     add_file(values.file, {}, found_.emplace_back(std::move(found)));
   }
 
@@ -444,8 +448,9 @@ class Resolver {
 
 }  // namespace
 
-std::vector<InstallationDraft> releases_in(const Scopes& scopes, Repository& repository,
-                                           std::set<std::string>& used) {
+std::vector<InstallationDraft> find_release_installations(const Scopes& scopes,
+                                                          Repository& repository,
+                                                          std::set<std::string>& used) {
   return Resolver(scopes, repository, used).run();
 }
 

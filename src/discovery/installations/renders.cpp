@@ -38,7 +38,7 @@ using OwnCharts = std::map<std::string, std::set<std::string>>;
 std::string chart_above(std::string_view file, const Repository& repository) {
   std::string found;
   for (auto at = directory_of(file);; at = parent_of(at)) {
-    auto chart = repository.first_of(at, {"Chart.yaml"});
+    auto chart = repository.find_first_file(at, {"Chart.yaml"});
     if (!chart.empty() && (found.empty() || found.starts_with(std::string(at) + "charts/")))
       found = std::move(chart);
     if (at.empty()) return found;
@@ -90,7 +90,7 @@ void add_own_charts(OwnCharts& charts, const Repository& repository,
                     std::vector<InstallationDraft>& found) {
   for (InstallationDraft& one : found) {
     const auto& gaps = one.installation.gaps;
-    const auto parent = std::ranges::find(gaps, std::optional(Renderer::helm), &Gap::closed_by);
+    const auto parent = std::ranges::find(gaps, std::optional(Renderer::helm), &Gap::resolvable_by);
     if (parent == gaps.end() || one.installation.tool > Tool::chart ||
         one.installation.tool < Tool::umbrella_chart)
       continue;
@@ -136,7 +136,7 @@ bool is_partial(const Installation& one, const OwnCharts& charts, Documents& doc
 bool needs_build(const Installation& one) {
   const auto& gaps = one.recipe ? one.recipe->gaps : one.gaps;
   return one.build && (!one.recipe || std::ranges::count(gaps, std::optional(Renderer::kustomize),
-                                                         &Gap::closed_by) > 0);
+                                                         &Gap::resolvable_by) > 0);
 }
 
 Gap not_run(Place place, const std::string& tool, const std::string& command) {
@@ -154,7 +154,7 @@ Gap not_run_by_helmfile(const Place& place) {
 std::optional<Gap> left_to_user(const Installation& one) {
   if (one.tool == Tool::helmfile) return not_run_by_helmfile(one.place);
   if (one.tool != Tool::terraform && one.tool != Tool::script) return std::nullopt;
-  const auto command = one.recipe->gaps.empty() ? helm_command(*one.recipe) : "";
+  const auto command = one.recipe->gaps.empty() ? format_helm_command(*one.recipe) : "";
   return not_run(one.place, one.tool == Tool::script ? "scripts" : "Terraform",
                  command.empty()
                      ? ShellCommand{"helm", "get", "manifest", path_argument(one.name)}.text()
@@ -168,7 +168,7 @@ void add_files_left_to_user(Repository& repository, std::vector<Gap>& unread) {
   for (const std::string_view name : repository.names.below("")) {
     if (!name.ends_with(".jsonnet") || has_any_word(name, {"vendor/"})) continue;
     const std::string file(name);
-    const bool is_tankas = !repository.first_of(directory_of(file), {"spec.json"}).empty();
+    const bool is_tankas = !repository.find_first_file(directory_of(file), {"spec.json"}).empty();
     if (!says_tempo(repository.documents.text(file).value_or(""))) continue;
     const ShellCommand command = is_tankas
                                      ? ShellCommand{"tk", "show", "--dangerous-allow-redirect",
@@ -255,9 +255,9 @@ std::vector<Render> with_installations(std::map<RenderKey, Render> renders,
 
 }  // namespace
 
-void conclude_with_renders(std::vector<InstallationDraft> found, const Scopes& scopes,
-                           const std::string& namespace_name, Repository& repository,
-                           Survey& result) {
+void finish_survey_with_renders(std::vector<InstallationDraft> found, const Scopes& scopes,
+                                const std::string& namespace_name, Repository& repository,
+                                Survey& result) {
   OwnCharts charts = own_charts(result.unread, repository);
   add_own_charts(charts, repository, found);
   InflatedCharts inflated;
@@ -267,7 +267,7 @@ void conclude_with_renders(std::vector<InstallationDraft> found, const Scopes& s
     if (installation.recipe && is_kustomization(installation.recipe->place.file))
       inflated[installation.build.get()].push_back(installation);
   }
-  conclude(std::move(found), scopes, repository, result);
+  finish_survey(std::move(found), scopes, repository, result);
   add_files_left_to_user(repository, result.unread);
   auto& all = result.installations;
   result.renders =

@@ -22,9 +22,9 @@ void add_services(const std::set<std::string>& built, const Repository& reposito
                   Declarations& declared) {
   for (const FileFacts& facts : repository.facts) {
     if (!facts.has_services || built.contains(facts.file)) continue;
-    Documents once = repository.documents.without_files();
-    for (const Object& object : objects_of(facts.file, once))
-      if (object.kind == "Service") declare(object, once, declared);
+    Documents once = repository.documents.with_empty_cache();
+    for (const Object& object : read_objects(facts.file, once))
+      if (object.kind == "Service") add_declarations(object, once, declared);
   }
 }
 
@@ -39,12 +39,13 @@ Scopes::Scopes(Repository& repository) {
   }
   built_ = std::move(builds.used);
   unfollowed_ = std::move(builds.unfollowed);
-  add_unbuilt(repository);
-  for_each(&Declarations::stores, [this](auto& one, auto& scope) { stores_.add(one, scope); });
+  add_unbuilt_scope(repository);
+  for_each(&Declarations::config_objects,
+           [this](auto& one, auto& scope) { config_objects_.add(one, scope); });
   for_each(&Declarations::sources, [this](auto& one, auto& scope) { sources_.add(one, scope); });
 }
 
-void Scopes::add_unbuilt(Repository& repository) {
+void Scopes::add_unbuilt_scope(Repository& repository) {
   Scope& scope = scopes_.emplace_back();
   Declarations& others = made_.emplace_back();
   std::vector<std::string> compose_files;
@@ -57,11 +58,11 @@ void Scopes::add_unbuilt(Repository& repository) {
     if (facts.has_commands && facts.file.ends_with(".tf"))
       terraform_files.push_back(facts.file);
     else if (facts.has_commands)
-      append(others.releases,
-             releases_in_script(facts.file, repository.documents.text(facts.file).value_or("")));
+      append(others.releases, find_releases_in_script(
+                                  facts.file, repository.documents.text(facts.file).value_or("")));
   }
-  append(others.releases, releases_in_terraform(terraform_files, repository));
-  others.containers = containers_of_compose(compose_files, repository);
+  append(others.releases, find_releases_in_terraform(terraform_files, repository));
+  others.containers = find_compose_containers(compose_files, repository);
   if (has_pods || !others.releases.empty()) add_services(built_, repository, others);
   scope.declared.push_back(&others);
 }

@@ -48,7 +48,7 @@ class Scopes {
   // scope is only another overlay of the same base.
   [[nodiscard]] const ConfigObject* store(const std::string& name, const Origin& from,
                                           const Scope& scope) const {
-    return stores_.find(name, from, scope);
+    return config_objects_.find(name, from, scope);
   }
   [[nodiscard]] const ChartSource* source(const std::string& name, const Origin& from,
                                           const Scope& scope) const {
@@ -87,13 +87,13 @@ class Scopes {
     std::map<const Item*, const Scope*> scope_of_;
   };
 
-  void add_unbuilt(Repository& repository);
+  void add_unbuilt_scope(Repository& repository);
 
   std::set<std::string> built_;
   std::vector<Gap> unfollowed_;
   std::deque<Declarations> made_;
   std::deque<Scope> scopes_;
-  Index<ConfigObject> stores_;
+  Index<ConfigObject> config_objects_;
   Index<ChartSource> sources_;
 };
 

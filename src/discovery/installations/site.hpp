@@ -31,8 +31,8 @@ struct Site {
   for (auto& item : items) {
     const std::string& space = item.site.namespace_name;
     if (!space.empty() && !site.namespace_name.empty() && space != site.namespace_name) continue;
-    const std::pair own(closeness(site.file, item.site.file),
-                        closeness(site.last_values, item.site.last_values));
+    const std::pair own(path_closeness(site.file, item.site.file),
+                        path_closeness(site.last_values, item.site.last_values));
     if (own < most) continue;
     if (own > most) nearest.clear();
     most = own;

@@ -37,17 +37,17 @@ bool is_meant_for_tempo(const Member& member) {
 
 bool is_read_by_chart(const std::string& key, const std::string& directory,
                       Repository& repository) {
-  const auto list = repository.first_of(directory, {"requirements.yaml", "Chart.yaml"});
+  const auto list = repository.find_first_file(directory, {"requirements.yaml", "Chart.yaml"});
   const auto is_its_key = [&](const Value& dependency) {
-    return text_or(dependency, "alias", text_at(dependency, "name")) == key;
+    return text_at_or(dependency, "alias", text_at(dependency, "name")) == key;
   };
   const auto reads_it = [&](std::string_view file) {
     return has_any_word(repository.documents.text(std::string(file)).value_or(""),
                         {"Values." + key, '"' + key + '"'});
   };
-  const auto dependencies = items_at(repository.documents.top_of(list), "dependencies");
+  const auto dependencies = items_at(repository.documents.root_value_of(list), "dependencies");
   const bool is_undeclared_subchart =
-      !repository.first_of(directory + "charts/" + key + '/', {"Chart.yaml"}).empty() &&
+      !repository.find_first_file(directory + "charts/" + key + '/', {"Chart.yaml"}).empty() &&
       std::ranges::none_of(dependencies, [&](auto& one) { return text_at(one, "name") == key; });
   return is_undeclared_subchart || std::ranges::any_of(dependencies, is_its_key) ||
          std::ranges::any_of(repository.names.below(directory + "templates/"), reads_it);
@@ -55,7 +55,7 @@ bool is_read_by_chart(const std::string& key, const std::string& directory,
 
 }  // namespace
 
-void note_stray_values(Installation& installation, Repository& repository) {
+void record_stray_values(Installation& installation, Repository& repository) {
   if (!installation.release || !installation.recipe || installation.release->subchart.empty())
     return;
   const std::string& subchart = installation.release->subchart;

@@ -7,6 +7,6 @@
 namespace tempo_admission::discovery {
 
 // Notes in the release each such key that no dependency or template of its chart reads.
-void note_stray_values(Installation& installation, Repository& repository);
+void record_stray_values(Installation& installation, Repository& repository);
 
 }  // namespace tempo_admission::discovery

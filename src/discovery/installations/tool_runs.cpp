@@ -101,7 +101,8 @@ Result<void> pull_dependency(const helm::ChartVersion& dependency, const std::st
                                    .origin = {.place = {directory + "Chart.yaml"}},
                                    .chart = dependency};
   std::vector<std::string> pull{"pull", "--destination=" + staged + "charts"};
-  const auto source = add_download(locked_chart(reference, repository, render.gaps), pull);
+  const auto source =
+      add_download(resolve_locked_version(reference, repository, render.gaps), pull);
   if (!source) return failure("a dependency of " + source.error().message);
   pull.push_back(*source);
   render.runs.push_back({.renderer = Renderer::helm, .arguments = std::move(pull)});
@@ -119,8 +120,8 @@ Result<void> stage_chart(const std::string& directory, const std::string& staged
     for (const std::string_view file : repository.names.below(directory + part))
       render.covered.insert(render.sources.emplace_back(file));
   std::set<std::string> done;  // one chart may have several aliases
-  const auto list = repository.first_of(directory, {"requirements.yaml", "Chart.yaml"});
-  for (const Value& item : items_at(repository.documents.top_of(list), "dependencies")) {
+  const auto list = repository.find_first_file(directory, {"requirements.yaml", "Chart.yaml"});
+  for (const Value& item : items_at(repository.documents.root_value_of(list), "dependencies")) {
     const helm::ChartVersion chart{text_at(item, "name"), text_at(item, "version"),
                                    text_at(item, "repository")};
     if (is_vendored(chart.name, directory, repository.names) ||
@@ -159,7 +160,7 @@ Result<std::string> add_chart_argument(const ChartRecipe& recipe, Repository& re
 // No path leads off the stage.
 std::string on_stage(std::string_view path) {
   std::string staged = "files";
-  const auto shortest = shortest_path(path);
+  const auto shortest = normalize_path(path);
   for (const auto name : split(shortest, '/'))
     if (!name.empty()) (staged += '/') += name == ".." ? "__" : name;
   return staged;
@@ -231,7 +232,7 @@ std::vector<std::string> chart_arguments(const ChartRecipe& recipe) {
 
 }  // namespace
 
-std::string helm_command(const ChartRecipe& recipe) {
+std::string format_helm_command(const ChartRecipe& recipe) {
   const std::vector<std::string> chart = chart_arguments(recipe);
   if (chart.empty()) return {};
   ShellCommand command{"helm", "template", release_name_of(recipe)};
@@ -251,13 +252,13 @@ Result<void> add_helm_runs(const ChartRecipe& recipe, Repository& repository, Re
   if (!merged.failures.empty()) return failure("its values cannot be read");
   append(merged.gaps, recipe.gaps);
   std::ranges::copy_if(merged.gaps, std::back_inserter(render.gaps), [&](const Gap& gap) {
-    return gap.closed_by != Renderer::helm && gap.closed_by != render.renderer;
+    return gap.resolvable_by != Renderer::helm && gap.resolvable_by != render.renderer;
   });
   render.has_secrets |= merged.values.is_secret;
-  render.command = helm_command(recipe);
+  render.command = format_helm_command(recipe);
   ToolRun run{.arguments = {"template", "--values=-"},
               .input = yaml::write_as_go(merged.values.merged).text};
-  append(run.arguments, set_flags(recipe.release, repository.documents));
+  append(run.arguments, build_set_flags(recipe.release, repository.documents));
   if (is_dns_name(recipe.namespace_name))
     run.arguments.push_back("--namespace=" + recipe.namespace_name);
   const auto chart = add_chart_argument(recipe, repository, render, run);
@@ -301,7 +302,7 @@ Result<void> add_build_runs(const BuildRecipe& build, std::span<const Installati
   });
 }
 
-bool substitute(const Variables& variables, std::string& output) {
+bool substitute_flux_variables(const Variables& variables, std::string& output) {
   const std::string text = std::exchange(output, {});
   bool is_known = true;
   for (std::size_t start = 0, end = 0; start < text.size(); start = end) {

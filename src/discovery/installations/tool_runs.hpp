@@ -19,6 +19,6 @@ namespace tempo_admission::discovery {
 
 // "helm template ...". Empty unless files have all the values, and it needs no URL, which a report
 // would cut.
-[[nodiscard]] std::string helm_command(const ChartRecipe& recipe);
+[[nodiscard]] std::string format_helm_command(const ChartRecipe& recipe);
 
 }  // namespace tempo_admission::discovery

@@ -31,8 +31,10 @@ std::vector<UnmountedFile> unmounted_files_of(InstallationDraft& found, Document
     return {{&found, one.files.front(), name_of(one.place.file),
              documents.text(one.place.file).value_or("")}};
   std::vector<UnmountedFile> files;
-  if (found.unmounted == nullptr || !found.unmounted->name.starts_with("ConfigMap/")) return files;
-  for (const Entry& entry : found.unmounted->entries) {
+  if (found.unmounted_config_map == nullptr ||
+      !found.unmounted_config_map->name.starts_with("ConfigMap/"))
+    return files;
+  for (const Entry& entry : found.unmounted_config_map->entries) {
     if (entry.is_replaced || entry.written.file.empty()) continue;
     files.push_back({&found, entry.written, entry.key, entry.text});
     files.back().file.kind =
@@ -77,7 +79,8 @@ class OverridesIndex {
   static Key key_of(const InstallationDraft& owner, std::string_view name) {
     const bool is_built = owner.scope != nullptr && owner.scope->root;
     return {is_built ? owner.scope : nullptr, owner.installation.place.namespace_name,
-            owner.unmounted != nullptr ? owner.unmounted->release : "", std::string(name)};
+            owner.unmounted_config_map != nullptr ? owner.unmounted_config_map->release : "",
+            std::string(name)};
   }
 
   std::map<Key, std::multimap<std::string, UnmountedFile>> files_;  // by directory
@@ -97,9 +100,9 @@ void put_beside(const UnmountedFile& config, const UnmountedFile& overrides, Con
 // Returns the owner of the file that Tempo reads, or null. A release's tenants that its tempo.yaml
 // does not name are checked against it all the same, which reports them.
 InstallationDraft* pair_with_overrides(const UnmountedFile& config, const OverridesIndex& index) {
-  const std::string path = overrides_path_in(config.text);
+  const std::string path = find_overrides_path(config.text);
   const UnmountedFile* named = index.find(config, name_of(path));
-  const ConfigObject* store = config.owner->unmounted;
+  const ConfigObject* store = config.owner->unmounted_config_map;
   const bool is_of_release = store != nullptr && !store->release.empty();
   const UnmountedFile* other =
       named == nullptr && is_of_release ? index.find(config, "overrides.yaml") : named;
@@ -125,7 +128,7 @@ void pair_unmounted_files(std::vector<InstallationDraft>& found, Documents& docu
   for (const UnmountedFile& config : configs) merged.erase(config.owner);
   std::vector<InstallationDraft> kept;
   for (InstallationDraft& one : found) {
-    const bool is_of_other_product = one.unmounted != nullptr && !one.is_tempos;
+    const bool is_of_other_product = one.unmounted_config_map != nullptr && !one.is_tempos;
     if (!merged.contains(&one) && !is_of_other_product) kept.push_back(std::move(one));
   }
   found = std::move(kept);

@@ -9,7 +9,7 @@
 namespace tempo_admission::discovery {
 
 // Whether their paths part where people tell clusters apart: "clusters/a" and "clusters/b".
-[[nodiscard]] inline bool are_of_two_clusters(std::string_view a, std::string_view b) {
+[[nodiscard]] inline bool are_in_different_clusters(std::string_view a, std::string_view b) {
   constexpr std::string_view lists = "clusters cluster envs env environments overlays examples";
   constexpr std::string_view stages = "dev development test stage staging prod production";
   const auto first = split(directory_of(a), '/');

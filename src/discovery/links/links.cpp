@@ -62,10 +62,10 @@ class Linker {
     for (const AddressReference& own : exposed.addresses) {
       Link link{.reference = own, .endpoints = exposed.endpoints};
       std::erase_if(link.endpoints, [&](const ServiceEndpoint& endpoint) {
-        return !names_service(own, endpoint) || !endpoint.instead.empty();
+        return !names_service(own, endpoint) || !endpoint.suggested_service.empty();
       });
       if (own.use == AddressUse::remote_write) {
-        link.endpoints = write_targets_.endpoints_for(own, exposed.place.file);
+        link.endpoints = write_targets_.find_endpoints(own, exposed.place.file);
         for (ServiceEndpoint& endpoint : link.endpoints) endpoint.place = exposed.place;
       }
       if (own.use == AddressUse::ring)
@@ -77,7 +77,8 @@ class Linker {
         links_.push_back(std::move(link));
     }
     for (const ServiceEndpoint& endpoint : exposed.endpoints)
-      if (endpoint.instead.empty() || !external_references_.service_names.contains(endpoint.name))
+      if (endpoint.suggested_service.empty() ||
+          !external_references_.service_names.contains(endpoint.name))
         endpoints_.emplace(endpoint.name + ' ' + endpoint.place.file, &endpoint);
   }
 
@@ -95,7 +96,7 @@ class Linker {
       const std::string& home = endpoint->place.file;
       if (projects.empty() ? names_service(reference, *endpoint) && !are_apart(file, home)
                            : is_in_project(reference, *endpoint, projects))
-        by_closeness[{endpoint->instead.empty(), closeness(home, file), home == file,
+        by_closeness[{endpoint->suggested_service.empty(), path_closeness(home, file), home == file,
                       endpoint->is_known}]
             .push_back(*endpoint);
     }
@@ -128,21 +129,22 @@ class Linker {
   }
 
   [[nodiscard]] bool are_apart(std::string_view file, std::string_view other) const {
-    return !external_references_.is_one_cluster && are_of_two_clusters(file, other);
+    return !external_references_.is_one_cluster && are_in_different_clusters(file, other);
   }
 
   [[nodiscard]] bool is_second(const Ring& a, const Ring& b) const {
     const auto& [one, other] = std::tie(a.tempo->namespace_name, b.tempo->namespace_name);
     if (a.reference.name != b.reference.name) return true;
     if (one == other || one.empty() || other.empty()) return false;
-    return external_references_.is_one_cluster || are_on_one_path(a.tempo->file, b.tempo->file);
+    return external_references_.is_one_cluster ||
+           are_in_nested_directories(a.tempo->file, b.tempo->file);
   }
 
   // The directories of the Compose files that mount the file.
   [[nodiscard]] std::set<std::string> projects_of(std::string_view file) const {
     const auto& mounted = external_references_.mounted;
     for (; !file.empty(); file = parent_of(file))
-      if (const auto found = mounted.find(shortest_path(file)); found != mounted.end())
+      if (const auto found = mounted.find(normalize_path(file)); found != mounted.end())
         return found->second;
     return {};
   }
@@ -160,14 +162,15 @@ void add_project(const std::string& file, Documents& documents,
   const std::string directory(directory_of(file));
   const auto mount = [&](const std::string& path) {
     if (!path.empty())
-      external_references.mounted[shortest_path(directory + path)].insert(directory);
+      external_references.mounted[normalize_path(directory + path)].insert(directory);
   };
   mount(std::string(name_of(file)));
-  const Value& project = documents.top_of(file);
+  const Value& project = documents.root_value_of(file);
   for (const Member& config : members_at(project, "configs")) mount(text_at(config.value, "file"));
   for (const Member& service : members_at(project, "services"))
     for (const Value& volume : items_at(service.value, "volumes"))
-      if (const auto text = text_or(volume, "source", text_at(volume, "")); text.starts_with('.'))
+      if (const auto text = text_at_or(volume, "source", text_at(volume, ""));
+          text.starts_with('.'))
         mount(text.substr(0, text.find(':')));
 }
 
@@ -176,18 +179,18 @@ void add_exposed_services(std::vector<InstallationDraft>& found, const Repositor
   std::string file;
   for (InstallationDraft& one : found) {
     if (std::exchange(file, one.declared.file) != one.declared.file)
-      documents = repository.documents.without_files();
-    one.installation.exposed = services_as_written(one, documents);
+      documents = repository.documents.with_empty_cache();
+    one.installation.exposed = describe_declared_services(one, documents);
   }
 }
 
 }  // namespace
 
-void conclude(std::vector<InstallationDraft> found, const Scopes& scopes, Repository& repository,
-              Survey& result) {
-  finish(found, repository, result.unread);
+void finish_survey(std::vector<InstallationDraft> found, const Scopes& scopes,
+                   Repository& repository, Survey& result) {
+  finalize_drafts(found, repository, result.unread);
   std::set<std::string> replaced;  // files with a text for which an overlay has another
-  scopes.for_each(&Declarations::stores, [&](const ConfigObject& store, const Scope&) {
+  scopes.for_each(&Declarations::config_objects, [&](const ConfigObject& store, const Scope&) {
     for (const Entry& entry : store.entries)
       if (entry.is_replaced) replaced.insert({entry.place.file, repository.source_of(entry)});
   });
@@ -202,7 +205,7 @@ void conclude(std::vector<InstallationDraft> found, const Scopes& scopes, Reposi
   for (InstallationDraft& one : found) result.installations.push_back(std::move(one.installation));
 }
 
-std::vector<Link> links_between(std::span<const ExposedServices> exposed_services,
+std::vector<Link> resolve_links(std::span<const ExposedServices> exposed_services,
                                 const ExternalReferences& external_references) {
   Linker linker(external_references);
   for (const ExposedServices& exposed : exposed_services) linker.add(exposed);

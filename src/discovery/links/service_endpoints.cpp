@@ -40,7 +40,7 @@ struct Process {
 // `otherwise` is for no text at all; a variable gives 0.
 std::int64_t last_number(const std::string& text, std::size_t otherwise) {
   const auto last = text.substr(text.rfind(':') + 1);
-  return static_cast<std::int64_t>(text.empty() ? otherwise : index_of(last).value_or(0));
+  return static_cast<std::int64_t>(text.empty() ? otherwise : parse_index(last).value_or(0));
 }
 
 const Value* mapping_on_line(const Value& value, std::uint32_t line, const Documents& documents) {
@@ -76,8 +76,9 @@ ServiceEndpoint release_endpoint(const InstallationDraft& found, Documents& docu
     if (own == nullptr) continue;
     const auto target = text_at(*object, "spec.targetNamespace");
     if (one.tool == Tool::flux && !target.empty()) endpoint.name.insert(0, target + '-');
-    endpoint.name = text_or(*own, "releaseName", text_or(*own, "helm.releaseName", endpoint.name));
-    endpoint.namespace_name = text_or(*own, "namespace", target_namespace(*object));
+    endpoint.name =
+        text_at_or(*own, "releaseName", text_at_or(*own, "helm.releaseName", endpoint.name));
+    endpoint.namespace_name = text_at_or(*own, "namespace", target_namespace(*object));
   }
   if (endpoint.namespace_name.empty()) endpoint.namespace_name = found.declared.namespace_name;
   return endpoint;
@@ -100,7 +101,7 @@ std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Val
   endpoint.name += "-distributor";
   frontend.name += "-query-frontend";
   const auto http =
-      text_or(values, "queryFrontend.service.httpMetricsPort", std::to_string(ports[0].number));
+      text_at_or(values, "queryFrontend.service.httpMetricsPort", std::to_string(ports[0].number));
   frontend.targets[last_number(http, 0)] = ports[0].number;
   frontend.pods = last_number(text_at(values, "queryFrontend.replicas"), 1);
   return {endpoint, frontend};
@@ -109,12 +110,13 @@ std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Val
 void add_names_of_other_chart(const ServiceEndpoint& named,
                               std::vector<ServiceEndpoint>& endpoints) {
   if (endpoints.size() == 2) {
-    endpoints.emplace_back(named).instead = in_quotes(endpoints[0].name) + " for spans, and " +
-                                            in_quotes(endpoints[1].name) + " for queries";
+    endpoints.emplace_back(named).suggested_service = in_quotes(endpoints[0].name) +
+                                                      " for spans, and " +
+                                                      in_quotes(endpoints[1].name) + " for queries";
   } else if (endpoints.size() == 1) {
     for (const char* suffix : {"-distributor", "-query-frontend", "-gateway"}) {
       endpoints.emplace_back(named).name += suffix;
-      endpoints.back().instead = in_quotes(named.name);
+      endpoints.back().suggested_service = in_quotes(named.name);
     }
   }
 }
@@ -128,11 +130,11 @@ std::vector<ServiceEndpoint> possible_endpoints(const ServiceEndpoint& endpoint)
 }
 
 // Null unless the chart's release and all that it makes of the values are known.
-const helm::TenantFile* known_config(const MadeRelease& release) {
+const helm::TenantFile* known_config(const RenderedRelease& release) {
   const helm::TenantFiles& made = release.made;
   const auto is_variable = [](const Gap& gap) { return gap.kind == GapKind::variable; };
   if (release.installation.tool == Tool::values || !made.unread.empty() || made.configs.empty() ||
-      !std::ranges::all_of(release.gaps_of_values, is_variable))
+      !std::ranges::all_of(release.values_gaps, is_variable))
     return nullptr;
   const helm::TenantFile& config = made.configs.front().back();
   return config.chart.empty() ? nullptr : &config;
@@ -167,7 +169,7 @@ bool clients_need_tenant(const Process& process) {
   tempo::ConfigExcerpt excerpt;
   for (const std::string_view field : tempo::multitenancy_fields)
     excerpt.add(field, is_listed(text_at(config, field), "true True yes on"));
-  const tempo::EffectiveConfig effective = excerpt.with(process.containers);
+  const tempo::EffectiveConfig effective = excerpt.effective_config(process.containers);
   const bool is_enterprise = find_member(config, "auth") || find_member(config, "license");
   return !is_enterprise && effective.multitenancy().is_on() && !effective.has_unknown_flags();
 }
@@ -189,10 +191,10 @@ std::map<AddressUse, bool> tls_of_receivers(const Value& config) {
 void add_settings(const Process& process, const std::string& tag, ServiceEndpoint& endpoint) {
   endpoint.needs_tenant = clients_need_tenant(process);
   endpoint.has_tls = tls_of_receivers(*process.config);
-  endpoint.listens = listeners_of(process, tag);
+  endpoint.listeners = listeners_of(process, tag);
   if (endpoint.kind < ServiceEndpoint::Kind::headless) return;
   endpoint.targets.clear();
-  for (const auto& [port, use] : endpoint.listens) endpoint.targets[port] = port;
+  for (const auto& [port, use] : endpoint.listeners) endpoint.targets[port] = port;
 }
 
 // A single binary does not gossip, and has its query-frontend in the same process.
@@ -202,17 +204,17 @@ std::vector<AddressReference> own_addresses(const Process& process, const Place&
   std::vector<AddressReference> own;
   const auto add = [&](AddressUse use, const Value* address) {
     if (address == nullptr) return;
-    AddressReference& reference =
-        own.emplace_back(address_reference_of(use, *address, {}, documents));
+    AddressReference& reference = own.emplace_back(parse_address(use, *address, {}, documents));
     if (reference.place.file.empty()) reference.place = place;  // the chart has written it
   };
   tempo::ConfigExcerpt excerpt;
-  excerpt.add("target", text_or(config, "target", "all"));
-  if (process.containers.empty() || excerpt.with(process.containers).is_single_binary()) return own;
+  excerpt.add("target", text_at_or(config, "target", "all"));
+  if (process.containers.empty() || excerpt.effective_config(process.containers).is_single_binary())
+    return own;
   add(AddressUse::frontends, find_path(config, "querier.frontend_worker.frontend_address"));
   for (const Value& member : items_at(config, "memberlist.join_members"))
     add(AddressUse::members, &member);
-  add(AddressUse::ring, unlabelled_ring(config));
+  add(AddressUse::ring, find_unlabelled_ring(config));
   return own;
 }
 
@@ -224,7 +226,7 @@ void add_remote_writes(const Installation& one, const Value& config, const Docum
   for (const Value& target : items_at(config, "metrics_generator.storage.remote_write")) {
     const Value* url = find_member(target, "url");
     if (url == nullptr || has_any_path(target, {"proxy_url"})) continue;
-    AddressReference write = address_reference_of(AddressUse::remote_write, *url, space, documents);
+    AddressReference write = parse_address(AddressUse::remote_write, *url, space, documents);
     if (one.tool == Tool::compose && write.is_in_cluster) continue;
     write.is_in_cluster = one.tool != Tool::compose;
     if (write.place.file.empty()) {  // the chart has written it
@@ -261,7 +263,7 @@ ExposedServices described_services(const Installation& one, const Process& proce
 
 }  // namespace
 
-ExposedServices services_as_written(const InstallationDraft& found, Documents& documents) {
+ExposedServices describe_declared_services(const InstallationDraft& found, Documents& documents) {
   const Installation& one = found.installation;
   if (one.release) return {.place = one.place, .endpoints = {release_endpoint(found, documents)}};
   Process process{.config = documents.find(found.config)};
@@ -269,14 +271,14 @@ ExposedServices services_as_written(const InstallationDraft& found, Documents& d
   return described_services(one, process, found.endpoints, documents);
 }
 
-ExposedServices services_of_release(const MadeRelease& release, Documents& documents) {
+ExposedServices find_release_services(const RenderedRelease& release, Documents& documents) {
   const Installation& one = release.installation;
   if (one.exposed.endpoints.empty()) return {};
   const Value none{};
   const Value* of_subchart = find_path(release.values.merged, one.release->subchart);
   const Value& values = of_subchart == nullptr ? none : *of_subchart;
   ServiceEndpoint endpoint = one.exposed.endpoints.front();
-  endpoint.name = full_name_of(endpoint.name, values);
+  endpoint.name = helm_fullname(endpoint.name, values);
   const helm::TenantFile* config = known_config(release);
   if (config == nullptr)
     return described_services(one, {}, possible_endpoints(endpoint), documents);

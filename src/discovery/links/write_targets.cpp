@@ -31,7 +31,7 @@ bool selects(const AddressReference& service, const AddressReference& server) {
 AddressReferences nearest_to(const std::string& file, const AddressReferences& all) {
   std::map<std::pair<std::size_t, bool>, AddressReferences> by_closeness;
   for (const AddressReference* one : all)
-    by_closeness[{closeness(one->place.file, file), one->place.file == file}].push_back(one);
+    by_closeness[{path_closeness(one->place.file, file), one->place.file == file}].push_back(one);
   return by_closeness.empty() ? AddressReferences() : by_closeness.rbegin()->second;
 }
 
@@ -51,38 +51,39 @@ WriteTargets::WriteTargets(const ExternalReferences& external_references)
   }
 }
 
-bool WriteTargets::may_meet(const AddressReference& write, const std::string& home,
-                            const AddressReference& other) const {
+bool WriteTargets::may_reach(const AddressReference& write, const std::string& home,
+                             const AddressReference& other) const {
   if (!write.is_in_cluster)
     return !other.is_in_cluster && directory_of(other.place.file) == directory_of(home);
   return other.is_in_cluster && may_share_namespace(write, other) &&
-         (is_one_cluster_ || !are_of_two_clusters(home, other.place.file));
+         (is_one_cluster_ || !are_in_different_clusters(home, other.place.file));
 }
 
-bool WriteTargets::may_be_patched(const AddressReference& write, const std::string& home) const {
+bool WriteTargets::may_receiver_be_enabled(const AddressReference& write,
+                                           const std::string& home) const {
   return std::ranges::any_of(flags_, [&](const AddressReference* flag) {
-    return write.is_in_cluster ? !are_of_two_clusters(home, flag->place.file)
-                               : are_on_one_path(home, flag->place.file);
+    return write.is_in_cluster ? !are_in_different_clusters(home, flag->place.file)
+                               : are_in_nested_directories(home, flag->place.file);
   });
 }
 
-std::vector<ServiceEndpoint> WriteTargets::endpoints_for(const AddressReference& write,
-                                                         const std::string& home) const {
+std::vector<ServiceEndpoint> WriteTargets::find_endpoints(const AddressReference& write,
+                                                          const std::string& home) const {
   AddressReferences services;
   const auto [first, end] = services_.equal_range(write.name);
   for (const auto& [name, service] : std::ranges::subrange(first, end))
-    if (may_meet(write, home, *service) && has_port_of(write, *service))
+    if (may_reach(write, home, *service) && has_port_of(write, *service))
       services.push_back(service);
   std::vector<ServiceEndpoint> endpoints;
   for (const AddressReference* service : nearest_to(home, services)) {
     AddressReferences servers;
     for (const AddressReference* server : servers_)
-      if (may_meet(write, home, *server) && selects(*service, *server)) servers.push_back(server);
+      if (may_reach(write, home, *server) && selects(*service, *server)) servers.push_back(server);
     if (servers.empty()) return {};
     for (const AddressReference* server : nearest_to(service->place.file, servers))
       endpoints.push_back({.name = write.name, .is_known = true, .receiver = server->receiver});
   }
-  if (may_be_patched(write, home))
+  if (may_receiver_be_enabled(write, home))
     for (ServiceEndpoint& endpoint : endpoints) endpoint.receiver.how_to_enable.clear();
   return endpoints;
 }

@@ -15,13 +15,14 @@ class WriteTargets {
 
   // One for each Prometheus behind the nearest Services of that name; none if the files have none.
   // `home` is the file that declares the Tempo.
-  [[nodiscard]] std::vector<ServiceEndpoint> endpoints_for(const AddressReference& write,
-                                                           const std::string& home) const;
+  [[nodiscard]] std::vector<ServiceEndpoint> find_endpoints(const AddressReference& write,
+                                                            const std::string& home) const;
 
  private:
-  [[nodiscard]] bool may_meet(const AddressReference& write, const std::string& home,
-                              const AddressReference& other) const;
-  [[nodiscard]] bool may_be_patched(const AddressReference& write, const std::string& home) const;
+  [[nodiscard]] bool may_reach(const AddressReference& write, const std::string& home,
+                               const AddressReference& other) const;
+  [[nodiscard]] bool may_receiver_be_enabled(const AddressReference& write,
+                                             const std::string& home) const;
 
   bool is_one_cluster_;
   std::multimap<std::string, const AddressReference*> services_;  // by name

@@ -23,17 +23,17 @@ void Documents::add(const std::string& file, std::string_view text, std::uint32_
   names_.try_emplace(lines_before, file);
 }
 
-void Documents::forget_files() {
+void Documents::clear_cache() {
   const auto has_text = [](const auto& file) { return file.second.text.has_value(); };
   const bool were_all_read =
       std::cmp_equal(std::ranges::count_if(files_, has_text), read_texts_.size());
-  if (were_all_read) *this = without_files();
+  if (were_all_read) *this = with_empty_cache();
 }
 
 Documents::File& Documents::file_of(const std::string& name) {
   if (const auto known = files_.find(name); known != files_.end()) return known->second;
   if (auto text = read_ ? read_(name) : std::nullopt) {
-    add(name, read_texts_.emplace_back(without_surrogates(*text).value_or(std::move(*text))),
+    add(name, read_texts_.emplace_back(replace_surrogate_escapes(*text).value_or(std::move(*text))),
         lines_);
     lines_ += LineIndex(read_texts_.back()).line_count();
   }
@@ -67,7 +67,7 @@ const Value* Documents::step(const Value& value, const Address::Step& step) {
   const bool is_string = std::holds_alternative<std::string>(value.scalar);
   if (is_string && !inside(value)) return nullptr;
   const auto& items = is_string ? *inside(value) : value.items;
-  const auto index = index_of(step.key);
+  const auto index = parse_index(step.key);
   return index && *index < items.size() ? &items[*index] : nullptr;
 }
 
@@ -81,7 +81,7 @@ const Value* Documents::find(const Address& address) {
   return value;
 }
 
-const Value& Documents::top_of(const std::string& file) {
+const Value& Documents::root_value_of(const std::string& file) {
   static const Value none;
   const Value* top = find({file});
   return top == nullptr ? none : *top;

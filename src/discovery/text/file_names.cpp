@@ -25,7 +25,7 @@ std::vector<std::string_view> directories_of(std::string_view file) {
 
 }  // namespace
 
-std::string shortest_path(std::string_view path) {
+std::string normalize_path(std::string_view path) {
   const std::string root = path.starts_with('/') ? "/" : "";
   std::vector<std::string_view> names;
   for (const std::string_view name : split(path, '/')) {
@@ -41,24 +41,25 @@ FileNames::FileNames(std::vector<std::string_view> files) : files_(std::move(fil
   std::ranges::sort(files_);
   for (const std::string_view file : files_)
     if (file.find("./") != file.npos || file.find("//") != file.npos)
-      if (auto shortest = shortest_path(file); shortest != file)
-        longer_.emplace(std::move(shortest), file);
+      if (auto shortest = normalize_path(file); shortest != file)
+        by_normalized_name_.emplace(std::move(shortest), file);
 }
 
 std::string FileNames::from(std::string_view directory, std::string_view path) const {
   if (path.starts_with('/')) return {};
-  auto file = shortest_path(std::string(directory).append(path));
+  auto file = normalize_path(std::string(directory).append(path));
   if (std::ranges::binary_search(files_, std::string_view(file))) return file;
-  const auto found = longer_.find(file);
-  if (found != longer_.end()) return std::string(found->second);
+  const auto found = by_normalized_name_.find(file);
+  if (found != by_normalized_name_.end()) return std::string(found->second);
   const auto is_hidden = [](std::string_view name) {
     return name.starts_with('.') && name != "..";
   };
-  if (std::ranges::any_of(split(file, '/'), is_hidden)) missed_hidden_.insert(std::move(file));
+  if (std::ranges::any_of(split(file, '/'), is_hidden))
+    missing_hidden_paths_.insert(std::move(file));
   return {};
 }
 
-std::string FileNames::from_root(std::string_view directory, std::string_view path) const {
+std::string FileNames::resolve_from_root(std::string_view directory, std::string_view path) const {
   if (path.starts_with('/')) path.remove_prefix(1);
   for (std::size_t end = 0;; end = directory.find('/', end) + 1) {
     auto file = from(directory.substr(0, end), path);
@@ -72,7 +73,7 @@ std::span<const std::string_view> FileNames::below(std::string_view start) const
                                       [&](auto file) { return file.starts_with(start); })};
 }
 
-std::size_t closeness(std::string_view a, std::string_view b) {
+std::size_t path_closeness(std::string_view a, std::string_view b) {
   constexpr std::ptrdiff_t for_one_above = 1000;  // paths have fewer parts
   const auto first = directories_of(a);
   const auto second = directories_of(b);
@@ -84,7 +85,7 @@ std::size_t closeness(std::string_view a, std::string_view b) {
                                   (first == second ? for_one_above / 2 : shared));
 }
 
-bool are_on_one_path(std::string_view a, std::string_view b) {
+bool are_in_nested_directories(std::string_view a, std::string_view b) {
   const auto first = directories_of(a);
   const auto second = directories_of(b);
   const auto [rest, other] = std::ranges::mismatch(first, second);

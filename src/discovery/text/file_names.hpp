@@ -26,7 +26,7 @@ namespace tempo_admission::discovery {
 }
 
 // Without ".", empty names, and ".." behind a name.
-[[nodiscard]] std::string shortest_path(std::string_view path);
+[[nodiscard]] std::string normalize_path(std::string_view path);
 
 class FileNames {
  public:
@@ -37,18 +37,21 @@ class FileNames {
   [[nodiscard]] std::string from(std::string_view directory, std::string_view path) const;
   // The same for a path from the root of the repository that contains the directory. The root is
   // not known: it is the outermost directory from which the path leads to a file.
-  [[nodiscard]] std::string from_root(std::string_view directory, std::string_view path) const;
+  [[nodiscard]] std::string resolve_from_root(std::string_view directory,
+                                              std::string_view path) const;
   // The files whose names start with this text, such as a directory, sorted.
   [[nodiscard]] std::span<const std::string_view> below(std::string_view start) const;
 
   // The paths with a hidden file or directory for which from() has found nothing so far.
-  [[nodiscard]] const std::set<std::string>& missed_hidden() const { return missed_hidden_; }
+  [[nodiscard]] const std::set<std::string>& missing_hidden_paths() const {
+    return missing_hidden_paths_;
+  }
 
  private:
-  mutable std::set<std::string> missed_hidden_;
+  mutable std::set<std::string> missing_hidden_paths_;
   std::vector<std::string_view> files_;  // sorted
   std::map<std::string, std::string_view>
-      longer_;  // those with "./" or "//", by their shortest names
+      by_normalized_name_;  // those with "./" or "//", by their shortest names
 };
 
 }  // namespace tempo_admission::discovery

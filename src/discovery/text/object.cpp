@@ -33,7 +33,7 @@ void add_objects(const Value& tree, const Address& address, const Documents& doc
                      .origin = {std::move(place)},
                      .kind = std::move(kind),
                      .name = text_at(tree, "metadata.name"),
-                     .first_namespace = text_at(tree, "metadata.namespace"),
+                     .original_namespace = text_at(tree, "metadata.namespace"),
                      .manifests = {{&tree, address}}});
 }
 
@@ -54,22 +54,23 @@ bool is_harmless_key(const std::string& path, const Value& value, std::string_vi
          is_empty(value) || path.starts_with("x-");
 }
 
-void note_unknown_keys(const Value& mapping, const std::string& prefix, std::string_view known,
-                       const Documents& documents, std::vector<Gap>& gaps) {
+void add_gaps_for_unknown_keys(const Value& mapping, const std::string& prefix,
+                               std::string_view known, const Documents& documents,
+                               std::vector<Gap>& gaps) {
   for (const Member& member : mapping.members) {
     const std::string path = prefix + member.key;
     if (is_harmless_key(path, member.value, known)) continue;
     const bool has_known_keys =
         member.value.kind == NodeKind::mapping && has_any_word(known, {' ' + path + '.'});
     if (has_known_keys) {
-      note_unknown_keys(member.value, path + '.', known, documents, gaps);
+      add_gaps_for_unknown_keys(member.value, path + '.', known, documents, gaps);
       continue;
     }
     const bool is_patch = is_listed(path, keys_of_patches);
     if (is_patch && !may_change_tempo(member.value)) continue;
     const bool may_change_anything = is_patch || is_listed(path, keys_of_programs);
-    gaps.push_back(unfollowed(documents.place(member), path,
-                              may_change_anything ? GapKind::patch : GapKind::values));
+    gaps.push_back(unfollowed_key_gap(documents.place(member), path,
+                                      may_change_anything ? GapKind::patch : GapKind::values));
   }
 }
 
@@ -90,7 +91,7 @@ Installation resource_of(const Object& object) {
 
 }  // namespace
 
-std::vector<Object> objects_of(const std::string& file, Documents& documents) {
+std::vector<Object> read_objects(const std::string& file, Documents& documents) {
   std::vector<Object> objects;
   const Documents::Parsed& parsed = documents.parsed(file);
   for (std::size_t number = 0; parsed && number < parsed->size(); ++number)
@@ -104,17 +105,17 @@ std::string release_label_of(const Value& object) {
   return name.empty() || instance.empty() ? "" : name + '/' + instance;
 }
 
-Gap unfollowed(Place place, std::string_view key, GapKind kind) {
+Gap unfollowed_key_gap(Place place, std::string_view key, GapKind kind) {
   return {std::move(place), in_quotes(key) + " is not followed, and may change Tempo's settings",
           kind};
 }
 
-std::string value_set_by(std::string_view parameter) {
+std::string value_path_of_parameter(std::string_view parameter) {
   if (has_any_word(parameter, {"$", "{{"})) return {};
   return std::string(parameter.substr(0, parameter.find('[')));
 }
 
-std::string within_subchart(const std::string& path, const std::string& subchart) {
+std::string relative_to_subchart(const std::string& path, const std::string& subchart) {
   if (path == subchart) return {};
   return path.starts_with(subchart + '.') ? path.substr(subchart.size() + 1) : path;
 }
@@ -123,21 +124,21 @@ bool may_change_tempo(const Value& patch) {
   return mentions(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
 }
 
-void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,
-                       std::vector<Gap>& gaps) {
-  note_unknown_keys(mapping, {}, ' ' + std::string(known), documents, gaps);
+void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known,
+                               const Documents& documents, std::vector<Gap>& gaps) {
+  add_gaps_for_unknown_keys(mapping, {}, ' ' + std::string(known), documents, gaps);
 }
 
-void declare(const Object& object, Documents& documents, Declarations& declared) {
+void add_declarations(const Object& object, Documents& documents, Declarations& declared) {
   add_access_object(*object.tree, object.origin.place, declared.access);
   if (object.kind == "ConfigMap" || object.kind == "Secret")
-    return declared.stores.push_back(store_of(object, documents));
+    return declared.config_objects.push_back(read_config_object(object, documents));
   if (object.kind == "PersistentVolumeClaim")
     return declared.claims.push_back({object.origin, "claim " + in_quotes(object.name),
                                       text_at(*object.tree, "spec.storageClassName")});
-  if (object.kind == "Service") return declared.services.push_back(service_of(object));
+  if (object.kind == "Service") return declared.services.push_back(read_service_object(object));
   if (helm::is_for_operator(*object.tree)) return declared.resources.push_back(resource_of(object));
-  append(declared.containers, containers_in(object, documents));
+  append(declared.containers, find_tempo_containers(object, documents));
   add_references(object, documents, declared);
 }
 

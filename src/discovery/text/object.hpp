@@ -33,15 +33,16 @@ struct Object {
   Origin origin = {};
   std::string kind = {};
   std::string name = {};  // without prefix and suffix
-  std::string first_namespace = {};
+  std::string original_namespace = {};
   std::vector<Manifest> manifests = {};
   std::vector<Entry> generated = {};               // they win over the keys in `tree`
   std::map<std::string, std::string> labels = {};  // that kustomize adds
-  bool is_element = false;  // of an ApplicationSet, whose place stands for all that it declares
+  bool is_application_set_element =
+      false;  // of an ApplicationSet, whose place stands for all that it declares
 };
 
 // The documents of a file, with the items of Lists in their place. None if it is not valid YAML.
-[[nodiscard]] std::vector<Object> objects_of(const std::string& file, Documents& documents);
+[[nodiscard]] std::vector<Object> read_objects(const std::string& file, Documents& documents);
 
 // "NAME/INSTANCE" of the labels app.kubernetes.io/name and instance; empty if one is missing.
 [[nodiscard]] std::string release_label_of(const yaml::Value& object);
@@ -50,22 +51,24 @@ struct Object {
 [[nodiscard]] bool may_change_tempo(const Value& patch);
 
 // The gap that a key or a flag leaves which is not understood.
-[[nodiscard]] Gap unfollowed(Place place, std::string_view key, GapKind kind = GapKind::values);
+[[nodiscard]] Gap unfollowed_key_gap(Place place, std::string_view key,
+                                     GapKind kind = GapKind::values);
 
 // Gap::only_value for the name of a parameter: "a.b" of "a.b" and of "a.b[0].c". Empty if the name
 // has a variable.
-[[nodiscard]] std::string value_set_by(std::string_view parameter);
+[[nodiscard]] std::string value_path_of_parameter(std::string_view parameter);
 
 // The same from the values of a subchart. A path that leads elsewhere stays as it is.
-[[nodiscard]] std::string within_subchart(const std::string& path, const std::string& subchart);
+[[nodiscard]] std::string relative_to_subchart(const std::string& path,
+                                               const std::string& subchart);
 
 // Adds a gap for each key of the mapping that is not among the `known` ones. A known key is "key",
 // "key.inner" if only some keys below it are known, or "key=value" if only that value is.
-void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,
-                       std::vector<Gap>& gaps);
+void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known,
+                               const Documents& documents, std::vector<Gap>& gaps);
 
 // No other chart than Tempo's has these values.
-inline constexpr auto paths_of_tempo_values = std::to_array<std::string_view>(
+inline constexpr auto tempo_only_value_paths = std::to_array<std::string_view>(
     {"per_tenant_overrides", "global_overrides", "traces.otlp.grpc.enabled",
      "traces.otlp.http.enabled", "traces.jaeger", "storage.trace", "metricsGenerator", "tempoQuery",
      "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"});
@@ -73,8 +76,8 @@ inline constexpr auto paths_of_tempo_values = std::to_array<std::string_view>(
 // Whether values have a setting that only Tempo's charts have, also below the name of a subchart.
 [[nodiscard]] bool has_tempo_values(const yaml::Value& values);
 // The same for a mapping, or for a string that holds one.
-[[nodiscard]] bool holds_tempo_values(const yaml::Value& value, helm::Packing packing,
-                                      Documents& documents);
+[[nodiscard]] bool contains_tempo_values(const yaml::Value& value, helm::Packing packing,
+                                         Documents& documents);
 
 // Whether the chart is one of Tempo's, or has one of them as a subchart.
 [[nodiscard]] bool installs_tempo(std::string_view chart);
@@ -85,32 +88,33 @@ void set_chart_name(const std::string& name, ReleaseReference& release);
 // Adds the releases and chart sources of a document.
 void add_references(const Object& object, Documents& documents, Declarations& declared);
 
-[[nodiscard]] ConfigObject store_of(const Object& object, Documents& documents);
+[[nodiscard]] ConfigObject read_config_object(const Object& object, Documents& documents);
 
-struct Generated {
+struct GeneratedObject {
   Object object;
   std::string behavior;  // "merge" and "replace" change an object of a base
 };
 
 // What the configMapGenerator and secretGenerator of a kustomization make.
-[[nodiscard]] std::vector<Generated> generated_by(const yaml::Value& kustomization,
-                                                  Documents& documents);
+[[nodiscard]] std::vector<GeneratedObject> read_generators(const yaml::Value& kustomization,
+                                                           Documents& documents);
 
 // The value of per_tenant_override_config in the text of a tempo.yaml, which need not be valid.
-[[nodiscard]] std::string overrides_path_in(std::string_view config);
+[[nodiscard]] std::string find_overrides_path(std::string_view config);
 
 // Adds what a container's `mount` shows of `source`: a volume, or a source of a projected one.
-void add_volume(const yaml::Value& source, const yaml::Value& mount, std::vector<Mount>& mounts);
+void add_volume_mounts(const yaml::Value& source, const yaml::Value& mount,
+                       std::vector<Mount>& mounts);
 
 // Anything but an object with pods has none.
-[[nodiscard]] std::vector<Container> containers_in(const Object& object,
-                                                   const Documents& documents);
-[[nodiscard]] Service service_of(const Object& object);
+[[nodiscard]] std::vector<Container> find_tempo_containers(const Object& object,
+                                                           const Documents& documents);
+[[nodiscard]] Service read_service_object(const Object& object);
 
 // Sets the image and the command line, of which it reads a shell's. Returns false if the container
 // cannot be one that reads a tempo.yaml. `name` is the container's own.
-[[nodiscard]] bool describe_process(Container& container, std::string_view name, std::string image,
-                                    std::vector<std::string> words);
+[[nodiscard]] bool set_image_and_command(Container& container, std::string_view name,
+                                         std::string image, std::vector<std::string> words);
 
 // "registry:5000/grafana/tempo" of "registry:5000/grafana/tempo:2.10.1@sha256:...".
 [[nodiscard]] std::string_view image_name(std::string_view image);
@@ -123,12 +127,12 @@ void add_access_object(const yaml::Value& object, const Place& place,
 [[nodiscard]] kube::LabelSelector selector_for_labels(std::span<const yaml::Member> labels);
 
 // Whether one of a NetworkPolicy's peers stands for all pods, or for all addresses.
-[[nodiscard]] bool is_everybody(const yaml::Value& peer);
+[[nodiscard]] bool is_allow_all_peer(const yaml::Value& peer);
 
 // `ours` is the nginx.conf of a gateway that takes declared tokens.
-[[nodiscard]] AccessObject::Kind kind_of_gateway(std::string_view ours);
+[[nodiscard]] AccessObject::Kind classify_gateway(std::string_view ours);
 
 // Adds what the object says about releases, their values and containers.
-void declare(const Object& object, Documents& documents, Declarations& declared);
+void add_declarations(const Object& object, Documents& documents, Declarations& declared);
 
 }  // namespace tempo_admission::discovery

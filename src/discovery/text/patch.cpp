@@ -113,14 +113,14 @@ std::string unescaped_token(std::string_view token) {
 }
 
 Value* child_of(Value& value, const std::string& key) {
-  const auto index = index_of(key);
+  const auto index = parse_index(key);
   if (value.kind != NodeKind::sequence) return find_member(value, key);
   return index && *index < value.items.size() ? &value.items[*index] : nullptr;
 }
 
 // `added` is null to remove the item.
 bool change_item(Value& list, const std::string& key, std::string_view op, const Value* added) {
-  const auto index = key == "-" ? list.items.size() : index_of(key).value_or(key.npos);
+  const auto index = key == "-" ? list.items.size() : parse_index(key).value_or(key.npos);
   if (index > list.items.size() || (op != "add" && index == list.items.size())) return false;
   auto at = list.items.begin() + static_cast<std::ptrdiff_t>(index);
   if (op != "add") at = list.items.erase(at);

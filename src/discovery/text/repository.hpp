@@ -23,8 +23,8 @@ class Repository {
       : facts(examined), names(std::move(files)), documents(parsed) {
     for (const FileFacts& one : facts) {
       by_file_.emplace(one.file, &one);
-      for (const ConfigObject& store : one.declared.stores)
-        stores.add(store.name, store.origin.place, store);
+      for (const ConfigObject& store : one.declared.config_objects)
+        config_objects.add(store.name, store.origin.place, store);
     }
   }
 
@@ -36,8 +36,8 @@ class Repository {
   }
 
   // The first of these files that the directory has; empty if it has none.
-  [[nodiscard]] std::string first_of(std::string_view directory,
-                                     std::initializer_list<std::string_view> files) const {
+  [[nodiscard]] std::string find_first_file(std::string_view directory,
+                                            std::initializer_list<std::string_view> files) const {
     for (const std::string_view name : files)
       if (auto file = names.from(directory, name); !file.empty()) return file;
     return {};
@@ -53,7 +53,7 @@ class Repository {
   std::span<const FileFacts> facts;
   FileNames names;
   Documents& documents;
-  Nearest<const ConfigObject> stores;  // as they are written
+  Nearest<const ConfigObject> config_objects;  // as they are written
 
  private:
   std::map<std::string_view, const FileFacts*> by_file_;

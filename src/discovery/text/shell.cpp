@@ -147,7 +147,7 @@ class ShellReader {
 
 }  // namespace
 
-std::vector<ShellCommand> shell_commands(std::string_view text) {
+std::vector<ShellCommand> parse_shell_commands(std::string_view text) {
   return ShellReader(text).run();
 }
 

@@ -15,6 +15,6 @@ struct ShellCommand {
 };
 
 // Comments, redirections and here-documents are left out. Total, and takes linear time.
-[[nodiscard]] std::vector<ShellCommand> shell_commands(std::string_view text);
+[[nodiscard]] std::vector<ShellCommand> parse_shell_commands(std::string_view text);
 
 }  // namespace tempo_admission::discovery

@@ -18,7 +18,7 @@ bool is_listed(std::string_view word, std::string_view list) {
          word.find(' ') == word.npos;
 }
 
-std::optional<std::string> without_surrogates(std::string_view json) {
+std::optional<std::string> replace_surrogate_escapes(std::string_view json) {
   static const RE2 surrogate(R"(\\u[dD][89a-fA-F]\w\w)", RE2::Latin1);
   if (!without_blanks_around(json).starts_with('{') || !has_any_word(json, {"\\ud", "\\uD"}))
     return {};
@@ -27,11 +27,11 @@ std::optional<std::string> without_surrogates(std::string_view json) {
   return text;
 }
 
-std::string yaml_string(std::string_view text) {
+std::string quote_for_yaml(std::string_view text) {
   return '"' + yaml::go_double_quoted(text) + '"';
 }
 
-std::string text_or(const Value& value, std::string_view path, std::string otherwise) {
+std::string text_at_or(const Value& value, std::string_view path, std::string otherwise) {
   auto text = text_at(value, path);
   return text.empty() ? std::move(otherwise) : std::move(text);
 }

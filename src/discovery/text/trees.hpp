@@ -35,7 +35,7 @@ using yaml::Member;
 using yaml::NodeKind;
 using yaml::Value;
 
-[[nodiscard]] inline std::optional<std::size_t> index_of(std::string_view text) {
+[[nodiscard]] inline std::optional<std::size_t> parse_index(std::string_view text) {
   std::size_t index = 0;
   const auto [at, error] = std::from_chars(text.begin(), text.end(), index);
   return error == std::errc() && at == text.end() ? std::optional(index) : std::nullopt;
@@ -44,11 +44,12 @@ using yaml::Value;
 // Whether a list that is written with a blank between its words has this one.
 [[nodiscard]] bool is_listed(std::string_view word, std::string_view list);
 // JSON with the escapes of surrogates replaced, which the YAML reader refuses. nullopt without any.
-[[nodiscard]] std::optional<std::string> without_surrogates(std::string_view json);
+[[nodiscard]] std::optional<std::string> replace_surrogate_escapes(std::string_view json);
 // As a YAML string.
-[[nodiscard]] std::string yaml_string(std::string_view text);
+[[nodiscard]] std::string quote_for_yaml(std::string_view text);
 
-[[nodiscard]] std::string text_or(const Value& value, std::string_view path, std::string otherwise);
+[[nodiscard]] std::string text_at_or(const Value& value, std::string_view path,
+                                     std::string otherwise);
 // Whether a key or a scalar in the value contains one of the words.
 [[nodiscard]] bool mentions(const Value& value, Words words);
 

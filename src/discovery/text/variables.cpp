@@ -42,7 +42,7 @@ std::size_t variable_length(std::string_view text, const Variables& variables) {
   if (text.starts_with("${")) return variables.has_braces ? bracketed_length(text, '}') : 0;
   if (text.starts_with("$(")) return variables.has_parentheses ? bracketed_length(text, ')') : 0;
   const auto name = name_length(text.substr(1));
-  return variables.has_bare && name > 0 ? name + 1 : 0;
+  return variables.has_bare_names && name > 0 ? name + 1 : 0;
 }
 
 Expanded expand(std::string_view text, const Variables& variables, int depth);
@@ -97,7 +97,7 @@ Expanded expand(std::string_view text, const Variables& variables, int depth) {
     const auto written = text.substr(0, variable_length(text, variables));
     if (written.empty()) {
       const bool is_escape =
-          text.starts_with(variables.has_braces && !variables.has_bare ? "$${" : "$$");
+          text.starts_with(variables.has_braces && !variables.has_bare_names ? "$${" : "$$");
       result.text += '$';
       text.remove_prefix(is_escape ? 2 : 1);
       continue;

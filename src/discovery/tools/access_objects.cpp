@@ -57,7 +57,7 @@ bool admits_everybody(const Value& rule) {
   const auto is_gossip = [](const Value& port) {
     return is_listed(text_at(port, "port"), "7946 http-memberlist");
   };
-  return (peers.empty() || std::ranges::any_of(peers, is_everybody)) &&
+  return (peers.empty() || std::ranges::any_of(peers, is_allow_all_peer)) &&
          (ports.empty() || !std::ranges::all_of(ports, is_gossip));
 }
 
@@ -93,8 +93,8 @@ void add_access_config_map(const Value& object, const Place& place,
   if (std::ranges::count(files, "nginx.conf", &Member::key) == 0) return;
   std::string config;
   for (const Member& file : files) config += text_at(file.value, "") + '\n';
-  if (helm::is_our_gateway(config, helm::Passwords::unknown))
-    all.push_back({kind_of_gateway(config), place, {}, pods_of_release(object)});
+  if (helm::is_token_gateway(config, helm::Passwords::unknown))
+    all.push_back({classify_gateway(config), place, {}, pods_of_release(object)});
 }
 
 bool mounts_passwords(const Value& workload) {
@@ -115,7 +115,7 @@ kube::LabelSelector selector_for_labels(std::span<const Member> labels) {
   return selector;
 }
 
-bool is_everybody(const Value& peer) {
+bool is_allow_all_peer(const Value& peer) {
   const auto selects_all = [&](const std::string& selector) {
     return members_at(peer, selector + ".matchLabels").empty() &&
            items_at(peer, selector + ".matchExpressions").empty();
@@ -125,7 +125,7 @@ bool is_everybody(const Value& peer) {
          selects_all("podSelector");
 }
 
-AccessObject::Kind kind_of_gateway(std::string_view ours) {
+AccessObject::Kind classify_gateway(std::string_view ours) {
   return helm::check_gateway(ours).empty() ? AccessKind::gateway_rules : AccessKind::gateway;
 }
 

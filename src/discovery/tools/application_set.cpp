@@ -66,7 +66,7 @@ std::vector<const Value*> literal_elements(const Value& set) {
 
 }  // namespace
 
-std::vector<Object> applications_of_set(const Object& set, Documents& documents) {
+std::vector<Object> expand_application_set(const Object& set, Documents& documents) {
   if (set.kind != "ApplicationSet" || !has_any_path(*set.tree, {"spec.template.spec"})) return {};
   Value bare = *set.tree;
   std::erase_if(find_member(bare, "spec")->members,
@@ -77,10 +77,10 @@ std::vector<Object> applications_of_set(const Object& set, Documents& documents)
     fill_template(filled, *element);
     Object& one = applications.emplace_back(set);
     one.tree = &documents.keep(std::move(filled));
-    one.name = text_or(*one.tree, "spec.template.metadata.name", set.name);
+    one.name = text_at_or(*one.tree, "spec.template.metadata.name", set.name);
     if (const auto place = documents.place(*element); place.file == set.origin.place.file)
       one.origin.place.line = place.line;
-    one.is_element = true;
+    one.is_application_set_element = true;
   }
   return applications;
 }

@@ -55,7 +55,7 @@ std::optional<bool> exporter_uses_tls(AddressUse use, const Value& exporter,
     return address.starts_with("http://") ? std::optional(false) : std::nullopt;
   if (has_any_path(exporter, {"tls.ca_file", "tls.ca_pem"})) return true;
   const auto insecure =
-      lower_case(text_or(exporter, "tls.insecure", text_at(exporter, "insecure")));
+      lower_case(text_at_or(exporter, "tls.insecure", text_at(exporter, "insecure")));
   if (insecure == "true") return false;
   const bool is_off = insecure == "false" || (insecure.empty() && text_at(exporter, "tls").empty());
   return is_off ? std::optional(true) : std::nullopt;
@@ -71,8 +71,7 @@ struct AddressReader {
                   const Value& file) const {
     const Value* address = find_member(client, key);
     if (address == nullptr) return;
-    AddressReference reference =
-        address_reference_of(use, *address, target_namespace(object), documents);
+    AddressReference reference = parse_address(use, *address, target_namespace(object), documents);
     reference.is_in_cluster = reference.is_in_cluster || is_object(object);
     reference.may_name_tenant = may_name_tenant(client);
     if (!members_at(file, "service.pipelines").empty())
@@ -106,9 +105,9 @@ struct AddressReader {
 
   // Only a whole configuration shows that it has no label: a chart may add one to its values.
   void visit_document(const Value& document, int depth) const {
-    const Value* ring = unlabelled_ring(document);
+    const Value* ring = find_unlabelled_ring(document);
     if (ring && (find_member(document, "schema_config") || find_member(document, "blocks_storage")))
-      found.push_back(address_reference_of(AddressUse::ring, *ring, {}, documents));
+      found.push_back(parse_address(AddressUse::ring, *ring, {}, documents));
     visit(document, depth);
   }
 };
@@ -116,8 +115,8 @@ struct AddressReader {
 }  // namespace
 
 // Sources: Kubernetes' "DNS for Services and Pods", gRPC's naming.md, and dskit's dns/provider.go.
-AddressReference address_reference_of(AddressUse use, const Value& address,
-                                      std::string namespace_name, const Documents& documents) {
+AddressReference parse_address(AddressUse use, const Value& address, std::string namespace_name,
+                               const Documents& documents) {
   static const RE2 form(
       R"((?:(https?)://(?:[^/]*@)?|dns:///|dns[a-z]*\+(?:_[\w-]+\._tcp\.)?)?([\w-]+))"
       R"((?:\.([\w-]+)(\.svc(?:\.cluster\.local\.?)?)?)?(?::(\d{1,5}))?(?:(/[^?#]*).*)?)");
@@ -129,7 +128,7 @@ AddressReference address_reference_of(AddressUse use, const Value& address,
   RE2::FullMatch(lower_case(text_at(address, "")), form, &scheme, &reference.name, &space, &domain,
                  &port, &reference.path);
   if (port.empty() && !scheme.empty()) port = scheme == "http" ? "80" : "443";
-  reference.port = static_cast<std::int64_t>(index_of(port).value_or(0));
+  reference.port = static_cast<std::int64_t>(parse_index(port).value_or(0));
   reference.is_in_cluster = !space.empty();
   reference.may_be_outside = !space.empty() && domain.empty();
   reference.place.namespace_name = space.empty() ? std::move(namespace_name) : space;
@@ -137,28 +136,29 @@ AddressReference address_reference_of(AddressUse use, const Value& address,
 }
 
 std::string target_namespace(const Value& object) {
-  return text_or(object, "spec.destination.namespace",
-                 text_or(object, "spec.targetNamespace", text_at(object, "metadata.namespace")));
+  return text_at_or(
+      object, "spec.destination.namespace",
+      text_at_or(object, "spec.targetNamespace", text_at(object, "metadata.namespace")));
 }
 
-const Value* unlabelled_ring(const Value& config) {
+const Value* find_unlabelled_ring(const Value& config) {
   const Value* members = find_path(config, "memberlist.join_members");
   if (members == nullptr || !text_at(config, "memberlist.cluster_label").empty()) return nullptr;
   if (!members->items.empty()) return members->items.data();
   return text_at(*members, "").empty() ? nullptr : members;
 }
 
-std::vector<AddressReference> addresses_in(const std::string& file, Documents& documents) {
+std::vector<AddressReference> find_addresses(const std::string& file, Documents& documents) {
   std::vector<AddressReference> found;
   const auto text = documents.text(file).value_or("");
   if (has_any_word(text, {"-memberlist.cluster-label"}))
     found.push_back({AddressUse::ring_flag, {file}});
   if (may_have_addresses(text))
-    for (const Object& object : objects_of(file, documents))
+    for (const Object& object : read_objects(file, documents))
       AddressReader{documents, *object.tree, found}.visit_document(*object.tree, 0);
   if (may_concern_prometheus(text))
-    for (const Object& object : objects_of(file, documents))
-      add_prometheus(*object.tree, documents, found);
+    for (const Object& object : read_objects(file, documents))
+      add_prometheus_references(*object.tree, documents, found);
   return found;
 }
 

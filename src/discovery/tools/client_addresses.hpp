@@ -10,18 +10,18 @@
 
 namespace tempo_admission::discovery {
 
-[[nodiscard]] std::vector<AddressReference> addresses_in(const std::string& file,
-                                                         Documents& documents);
+[[nodiscard]] std::vector<AddressReference> find_addresses(const std::string& file,
+                                                           Documents& documents);
 
 // `namespace_name` is that of whoever uses the address.
-[[nodiscard]] AddressReference address_reference_of(AddressUse use, const yaml::Value& address,
-                                                    std::string namespace_name,
-                                                    const Documents& documents);
+[[nodiscard]] AddressReference parse_address(AddressUse use, const yaml::Value& address,
+                                             std::string namespace_name,
+                                             const Documents& documents);
 
 // Where the object is, or where it deploys to; empty if it does not say.
 [[nodiscard]] std::string target_namespace(const yaml::Value& object);
 
 // The members that a configuration joins without a cluster label; null if there are none.
-[[nodiscard]] const yaml::Value* unlabelled_ring(const yaml::Value& config);
+[[nodiscard]] const yaml::Value* find_unlabelled_ring(const yaml::Value& config);
 
 }  // namespace tempo_admission::discovery

@@ -153,9 +153,10 @@ class HelmCommand {
       for (const auto& assignment : assignments_in(value)) add_parameter(flag, assignment);
     } else {
       const GapKind kind = flag == "--post-renderer" ? GapKind::patch : GapKind::values;
-      release_.origin.gaps.push_back(unfollowed(release_.origin.place, flag, kind));
+      release_.origin.gaps.push_back(unfollowed_key_gap(release_.origin.place, flag, kind));
       if (flag.starts_with("--set-") && assignments_in(value).size() == 1)
-        release_.origin.gaps.back().only_value = value_set_by(value.substr(0, value.find('=')));
+        release_.origin.gaps.back().only_value =
+            value_path_of_parameter(value.substr(0, value.find('=')));
     }
   }
 
@@ -176,7 +177,7 @@ class HelmCommand {
                    .text = assignment.substr(equals + 1),
                    .line = place.line,
                    .parameter = assignment.substr(0, equals),
-                   .typing = flag == "--set" ? Layer::Typing::as_set : Layer::Typing::string,
+                   .typing = flag == "--set" ? Layer::Typing::infer : Layer::Typing::string,
                    .variables = variables_}});
   }
 
@@ -235,13 +236,14 @@ std::string as_for_shell(std::string_view text) {
 
 }  // namespace
 
-std::vector<ReleaseReference> releases_in_script(const std::string& file, std::string_view text) {
+std::vector<ReleaseReference> find_releases_in_script(const std::string& file,
+                                                      std::string_view text) {
   const bool is_script = file.ends_with("sh");
-  const auto commands = shell_commands(is_script ? std::string(text) : as_for_shell(text));
+  const auto commands = parse_shell_commands(is_script ? std::string(text) : as_for_shell(text));
   auto variables =
       std::make_shared<Variables>(Variables{.has_braces = true,
                                             .has_parentheses = true,
-                                            .has_bare = true,
+                                            .has_bare_names = true,
                                             .marks = {"{{"},
                                             .unset = Variables::Unset::default_or_unknown});
   for (const ShellCommand& command : commands) note_assignment(command.words, *variables);

@@ -11,17 +11,17 @@
 
 namespace tempo_admission::discovery {
 
-[[nodiscard]] std::vector<ReleaseReference> releases_in_script(const std::string& file,
-                                                               std::string_view text);
+[[nodiscard]] std::vector<ReleaseReference> find_releases_in_script(const std::string& file,
+                                                                    std::string_view text);
 
 // Variables and local values come from the other files of the module.
-[[nodiscard]] std::vector<ReleaseReference> releases_in_terraform(
+[[nodiscard]] std::vector<ReleaseReference> find_releases_in_terraform(
     std::span<const std::string> files, Repository& repository);
 
 // The services that may run Tempo, as `docker compose config` prints them without an environment.
 // `files` are those with `services`. An override file, or a service that only others extend, gives
 // no container of its own.
-[[nodiscard]] std::vector<Container> containers_of_compose(std::span<const std::string> files,
-                                                           Repository& repository);
+[[nodiscard]] std::vector<Container> find_compose_containers(std::span<const std::string> files,
+                                                             Repository& repository);
 
 }  // namespace tempo_admission::discovery

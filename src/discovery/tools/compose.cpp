@@ -68,7 +68,7 @@ helm::Environment read_env_file(std::string_view text, Variables& variables) {
 // `text` is that of the project's .env file.
 Variables variables_of_project(std::string_view text) {
   Variables variables{
-      .has_braces = true, .has_bare = true, .unset = Variables::Unset::default_or_unknown};
+      .has_braces = true, .has_bare_names = true, .unset = Variables::Unset::default_or_unknown};
   variables.defined["PWD"] = ".";
   read_env_file(text, variables);
   return variables;
@@ -77,7 +77,7 @@ Variables variables_of_project(std::string_view text) {
 // Compose splits a string as a shell would, but runs none.
 std::vector<std::string> words_in(const std::string& text) {
   std::vector<std::string> words;
-  for (const ShellCommand& command : shell_commands(text)) append(words, command.words);
+  for (const ShellCommand& command : parse_shell_commands(text)) append(words, command.words);
   return words;
 }
 
@@ -102,12 +102,13 @@ struct ComposeService {
 
   void mount(const std::string& path, const std::string& from, const std::string& source) {
     const bool is_here = !source.empty() && source.find_first_of("/~$") != 0;
-    mounts[shortest_path(path)] = {path, is_here ? "" : "Volume/", is_here ? from + source : ""};
+    mounts[normalize_path(path)] = {path, is_here ? "" : "Volume/", is_here ? from + source : ""};
   }
 
   void set_access(const std::string& path, bool is_read_only) {
     file_systems[path] = {
-        .path = path, .is = is_read_only ? FileSystem::Is::read_only : FileSystem::Is::writable};
+        .path = path,
+        .access = is_read_only ? FileSystem::Access::read_only : FileSystem::Access::writable};
   }
 };
 
@@ -128,9 +129,9 @@ void add_instruction(const std::string& verb, const std::vector<std::string>& wo
 // "FROM", "COPY", "CMD" and "ENTRYPOINT" of the last stage, where the service says nothing else.
 void add_dockerfile(std::string_view text, ComposeService& service) {
   Variables arguments{
-      .has_braces = true, .has_bare = true, .unset = Variables::Unset::default_or_unknown};
+      .has_braces = true, .has_bare_names = true, .unset = Variables::Unset::default_or_unknown};
   ComposeService stage{.context = service.context};
-  for (auto& [words, line] : shell_commands(text)) {
+  for (auto& [words, line] : parse_shell_commands(text)) {
     const auto verb = lower_case(words[0]);
     words.erase(words.begin());
     if (verb == "from") std::erase_if(words, [](auto& word) { return word.starts_with("--"); });
@@ -155,7 +156,7 @@ class Project {
         documents_(repository.documents),
         extended_(extended),
         variables_(variables_of_project(
-            documents_.text(repository.first_of(directory_, {".env"})).value_or(""))) {}
+            documents_.text(repository.find_first_file(directory_, {".env"})).value_or(""))) {}
 
   // `declared` is one of its services in one of its files.
   std::optional<Container> container(const Member& declared) {
@@ -176,8 +177,8 @@ class Project {
     auto words = service.entrypoint.value_or(std::vector<std::string>());
     if (service.command) append(words, *service.command);
     if (!service.dockerfile.empty() && service.image.empty())
-      container.origin.gaps.push_back(unfollowed(place, "build"));
-    if (!describe_process(container, declared.key, service.image, std::move(words))) return {};
+      container.origin.gaps.push_back(unfollowed_key_gap(place, "build"));
+    if (!set_image_and_command(container, declared.key, service.image, std::move(words))) return {};
     TempoContainer& process = container.reader.process;
     process.name = "the service " + in_quotes(declared.key);
     process.ports = std::move(service.ports);
@@ -216,11 +217,11 @@ class Project {
     read_.insert(file);
     if (const Value* base = find_member(*written, "extends"))
       extend(*base, file, from, service, depth);
-    note_unknown_keys(*written, keys_of_service, documents_, service.gaps);
+    add_gaps_for_unknown_keys(*written, keys_of_service, documents_, service.gaps);
     for (const Member& member : written->members) {
       if (is_one_of(member.value.source.tag(), {"!reset", "!override"}))
-        service.gaps.push_back(
-            unfollowed(documents_.place(member), member.value.source.tag(), GapKind::patch));
+        service.gaps.push_back(unfollowed_key_gap(documents_.place(member),
+                                                  member.value.source.tag(), GapKind::patch));
       merge_key(member, from, service);
       merge_file_systems(member, service);
       if (member.key == "environment") merge_environment(member.value, service);
@@ -239,7 +240,7 @@ class Project {
     const auto path = text_of(base, "file");
     const auto other = path.empty() ? file : repository_.names.from(from, path);
     if (other.empty() || depth == max_extends)
-      return service.gaps.push_back(unfollowed(documents_.place(base), "extends"));
+      return service.gaps.push_back(unfollowed_key_gap(documents_.place(base), "extends"));
     if (other != file) extended_.insert(other + ':' + name);
     merge(other, name, other == file ? from : std::string(directory_of(other)), service, depth + 1);
   }
@@ -254,8 +255,8 @@ class Project {
   // `build` is the path of the context, or a mapping that has it.
   void merge_build(const Value& build, const std::string& from, ComposeService& service) const {
     service.context = from + "./" + text_of(build, "context") + text_of(build, "") + '/';
-    service.dockerfile = text_or(build, "dockerfile", "Dockerfile");
-    note_unknown_keys(build, "context dockerfile", documents_, service.gaps);
+    service.dockerfile = text_at_or(build, "dockerfile", "Dockerfile");
+    add_gaps_for_unknown_keys(build, "context dockerfile", documents_, service.gaps);
   }
 
   // `test` is a script, or a list that starts with CMD, CMD-SHELL or NONE. Docker gives a script to
@@ -315,7 +316,7 @@ class Project {
     for (const Value& item : is_one ? std::span(&written, 1) : std::span(written.items)) {
       const auto path = text_of(item, "path") + text_of(item, "");
       const auto text = documents_.text(repository_.names.from(from, path));
-      if (!text) service.of_env_files[helm::any_variable] += shortest_path(path) + '\n';
+      if (!text) service.of_env_files[helm::any_variable] += normalize_path(path) + '\n';
       for (auto& [name, value] : read_env_file(text.value_or(""), variables))
         service.of_env_files[name] = std::move(value);
     }
@@ -356,7 +357,7 @@ class Project {
            std::ranges::none_of(files_, [&](const std::string& file) {
              const Value* defined = documents_.find({file, {}, {{"volumes"}, {source}}});
              return defined != nullptr && (has_any_path(*defined, {"external", "driver_opts"}) ||
-                                           text_or(*defined, "driver", "local") != "local");
+                                           text_at_or(*defined, "driver", "local") != "local");
            });
   }
 
@@ -364,11 +365,11 @@ class Project {
   [[nodiscard]] bool may_be_prepared(const std::string& source) const {
     const auto is_written = [&](const Value& volume) {
       const auto text = text_of(volume, "");
-      return text_or(volume, "source", text.substr(0, text.find(':'))) == source &&
+      return text_at_or(volume, "source", text.substr(0, text.find(':'))) == source &&
              !text.ends_with(":ro") && text_of(volume, "read_only") != "true";
     };
     for (const std::string& file : files_)
-      for (const Member& one : members_at(documents_.top_of(file), "services")) {
+      for (const Member& one : members_at(documents_.root_value_of(file), "services")) {
         const bool changes_owner = mentions(one.value, {"chown", "chmod"});
         const bool is_other =
             has_any_path(one.value, {"image", "build"}) && !mentions(one.value, {"config.file"});
@@ -384,7 +385,7 @@ class Project {
   [[nodiscard]] std::string storage_named(const std::string& source) const {
     if (source.empty()) return {};
     if (source.starts_with('.') || source.find_first_of("/~") != std::string::npos) {
-      const auto path = shortest_path(source);
+      const auto path = normalize_path(source);
       return "directory " + in_quotes(path.empty() ? "." : path);
     }
     std::string name = source;
@@ -401,7 +402,7 @@ class Project {
   void add_port(const Value& port, ComposeService& service) const {
     const auto text = text_of(port, "target") + text_of(port, "");
     const auto last = text.substr(text.rfind(':') + 1);
-    if (const auto number = index_of(last.substr(0, last.find_first_of("-/"))))
+    if (const auto number = parse_index(last.substr(0, last.find_first_of("-/"))))
       service.ports.push_back({static_cast<std::int64_t>(*number), "a published port"});
   }
 
@@ -425,8 +426,9 @@ class Project {
 };
 
 std::string main_file_beside(const std::string& file, const Repository& repository) {
-  return repository.first_of(directory_of(file), {"compose.yaml", "compose.yml",
-                                                  "docker-compose.yml", "docker-compose.yaml"});
+  return repository.find_first_file(
+      directory_of(file),
+      {"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"});
 }
 
 // A file of another name that only changes a service of the main file is used with it: -f MAIN -f
@@ -434,7 +436,7 @@ std::string main_file_beside(const std::string& file, const Repository& reposito
 std::vector<std::string> files_of_project(const std::string& file, const Member& service,
                                           Repository& repository) {
   const auto main = main_file_beside(file, repository);
-  const auto overrides = repository.first_of(
+  const auto overrides = repository.find_first_file(
       directory_of(file), {"compose.override.yml", "compose.override.yaml",
                            "docker-compose.override.yml", "docker-compose.override.yaml"});
   if (main.empty()) return {file};
@@ -451,9 +453,9 @@ std::vector<std::string> files_of_project(const std::string& file, const Member&
 void note_includes(const std::string& file, Repository& repository,
                    std::vector<Container>& containers) {
   const auto here = directory_of(file);
-  for (const Value& item : items_at(repository.documents.top_of(file), "include")) {
+  for (const Value& item : items_at(repository.documents.root_value_of(file), "include")) {
     // Looking a hidden file up makes the search read it.
-    std::ignore = repository.names.from(here, text_or(item, "path", text_at(item, "")));
+    std::ignore = repository.names.from(here, text_at_or(item, "path", text_at(item, "")));
     for (const Value& path : items_at(item, "path"))
       std::ignore = repository.names.from(here, text_at(path, ""));
     const bool has_more =
@@ -461,11 +463,11 @@ void note_includes(const std::string& file, Repository& repository,
     for (Container& container : containers) {
       const std::string& own = container.origin.place.file;
       const bool has_other_variables = directory_of(own) != here &&
-                                       !repository.first_of(here, {".env"}).empty() &&
+                                       !repository.find_first_file(here, {".env"}).empty() &&
                                        has_any_word(*repository.documents.text(own), {"$"});
       if (!(has_more || has_other_variables) || !mentions(item, {name_of(own)})) continue;
       container.origin.gaps.push_back(
-          unfollowed(repository.documents.place(item), "include", GapKind::patch));
+          unfollowed_key_gap(repository.documents.place(item), "include", GapKind::patch));
       container.origin.build =
           std::make_shared<BuildRecipe>(BuildRecipe{Renderer::compose, {file}});
     }
@@ -474,13 +476,13 @@ void note_includes(const std::string& file, Repository& repository,
 
 }  // namespace
 
-std::vector<Container> containers_of_compose(std::span<const std::string> files,
-                                             Repository& repository) {
+std::vector<Container> find_compose_containers(std::span<const std::string> files,
+                                               Repository& repository) {
   std::vector<Container> containers;
   std::set<std::string> extended;
   std::set<std::string> done;
   for (const std::string& file : files) {
-    for (const Member& service : members_at(repository.documents.top_of(file), "services")) {
+    for (const Member& service : members_at(repository.documents.root_value_of(file), "services")) {
       auto project = files_of_project(file, service, repository);
       if (!done.insert(joined(project) + ':' + service.key).second) continue;
       if (auto container = Project(std::move(project), repository, extended).container(service))

@@ -43,10 +43,10 @@ bool add_source(const Value& source, std::span<const Object> beside, const Place
   const auto own = std::ranges::find_if(
       beside, [&](const Object& object) { return object.kind == kind && object.name == name; });
   if (own != beside.end()) {
-    define_all(store_of(*own, repository.documents), repository.documents, variables);
+    define_all(read_config_object(*own, repository.documents), repository.documents, variables);
     return own->origin.gaps.empty();
   }
-  if (const ConfigObject* nearest = repository.stores.find(kind + '/' + name, root))
+  if (const ConfigObject* nearest = repository.config_objects.find(kind + '/' + name, root))
     define_all(*nearest, repository.documents, variables);
   return false;
 }
@@ -56,10 +56,10 @@ std::string path_at(const Object& object, const Value& value, std::string_view k
   return object.origin.variables ? expand(path, *object.origin.variables).text : path;
 }
 
-std::vector<Deployment> deployments_of_argo(const Object& object) {
+std::vector<DeployedDirectory> deployments_of_argo(const Object& object) {
   const Value& tree = *object.tree;
   const Address spec = object.address.below("spec");
-  std::vector<Deployment> all;
+  std::vector<DeployedDirectory> all;
   const auto add = [&](const Value* source, const Address& at) {
     if (source != nullptr && !text_at(*source, "path").empty())
       all.push_back({path_at(object, *source, "path"), at.below("kustomize")});
@@ -77,24 +77,27 @@ std::vector<Deployment> deployments_of_argo(const Object& object) {
 
 }  // namespace
 
-std::vector<Deployment> deployments_in(const Object& object) {
+std::vector<DeployedDirectory> find_deployed_directories(const Object& object) {
   const Value& tree = *object.tree;
   const Address spec = object.address.below("spec");
   if (object.kind == "Kustomization" &&
       text_at(tree, "apiVersion").starts_with("kustomize.toolkit.")) {
     // The top of another repository would be taken for that of this one.
     const auto path = path_at(object, tree, "spec.path");
-    const bool is_elsewhere = shortest_path(path).size() <= 1 &&
-                              text_or(tree, "spec.sourceRef.name", "flux-system") != "flux-system";
-    std::vector<Deployment> deployments;
+    const bool is_elsewhere =
+        normalize_path(path).size() <= 1 &&
+        text_at_or(tree, "spec.sourceRef.name", "flux-system") != "flux-system";
+    std::vector<DeployedDirectory> deployments;
     if (!is_elsewhere) deployments.push_back({.path = path, .options = spec, .is_flux = true});
     return deployments;
   }
   return deployments_of_argo(object);
 }
 
-std::shared_ptr<const Variables> post_build(const Object& deployer, std::span<const Object> beside,
-                                            const Place& root, Repository& repository) {
+std::shared_ptr<const Variables> read_post_build_variables(const Object& deployer,
+                                                           std::span<const Object> beside,
+                                                           const Place& root,
+                                                           Repository& repository) {
   const auto sources = items_at(*deployer.tree, "spec.postBuild.substituteFrom");
   const auto written = members_at(*deployer.tree, "spec.postBuild.substitute");
   if (sources.empty() && written.empty()) return std::make_shared<const Variables>();
@@ -114,7 +117,7 @@ std::shared_ptr<const Variables> post_build(const Object& deployer, std::span<co
   return std::make_shared<const Variables>(std::move(variables));
 }
 
-bool has_substitution(const Object& object) {
+bool allows_substitution(const Object& object) {
   return std::ranges::none_of(Words{"metadata.labels", "metadata.annotations"}, [&](auto path) {
     return std::ranges::any_of(members_at(*object.tree, path), [](const Member& member) {
       return member.key == "kustomize.toolkit.fluxcd.io/substitute" &&

@@ -13,22 +13,21 @@
 
 namespace tempo_admission::discovery {
 
-struct Deployment {
+struct DeployedDirectory {
   std::string path;  // from the root of the repository
   Address options;   // of the mapping with kustomize's keys, which need not exist
   bool is_flux = false;
 };
 
-[[nodiscard]] std::vector<Deployment> deployments_in(const Object& object);
+[[nodiscard]] std::vector<DeployedDirectory> find_deployed_directories(const Object& object);
 
 // Without `postBuild` there are none. Its ConfigMaps are among the objects `beside` it, or else
 // those nearest to `root`. The values of Secrets stay unknown, because findings would show them.
-[[nodiscard]] std::shared_ptr<const Variables> post_build(const Object& deployer,
-                                                          std::span<const Object> beside,
-                                                          const Place& root,
-                                                          Repository& repository);
+[[nodiscard]] std::shared_ptr<const Variables> read_post_build_variables(
+    const Object& deployer, std::span<const Object> beside, const Place& root,
+    Repository& repository);
 
 // False if a label or an annotation keeps Flux from filling in the object's variables.
-[[nodiscard]] bool has_substitution(const Object& object);
+[[nodiscard]] bool allows_substitution(const Object& object);
 
 }  // namespace tempo_admission::discovery

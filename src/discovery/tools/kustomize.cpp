@@ -61,7 +61,7 @@ bool is_relevant(const FileFacts& facts) {
   const Declarations& declared = facts.declared;
   const auto is_tempos = [](const auto& store) { return store.tempo_version.has_value(); };
   return !declared.releases.empty() || !declared.containers.empty() ||
-         !declared.resources.empty() || std::ranges::any_of(declared.stores, is_tempos);
+         !declared.resources.empty() || std::ranges::any_of(declared.config_objects, is_tempos);
 }
 
 // Null unless all its keys are words, as a no-break space is not.
@@ -129,8 +129,8 @@ class Builder {
                                                               bool needs_no_kustomization) const {
     const auto here = directory_of(from);
     for (std::size_t end = 0;; end = here.find('/', end) + 1) {
-      auto directory = shortest_path(std::string(here.substr(0, end)) +
-                                     (path.starts_with('/') ? "." : "") + path);
+      auto directory = normalize_path(std::string(here.substr(0, end)) +
+                                      (path.starts_with('/') ? "." : "") + path);
       if (!directory.empty() && directory != "/") directory += '/';
       if (needs_no_kustomization ? !repository_.names.below(directory).empty()
                                  : !kustomization_in(directory).empty())
@@ -154,7 +154,7 @@ class Builder {
   }
 
   void add_edges_of(const FileFacts& facts) {
-    for (const auto& [path, is_flux] : facts.deployed) {
+    for (const auto& [path, is_flux] : facts.deployed_directories) {
       const auto directory = deployed_directory(facts.file, path, is_flux);
       if (!directory) continue;
       for (const std::string& file : files_deployed_from(*directory))
@@ -165,7 +165,7 @@ class Builder {
 
   // Few kustomizations lead to Tempo, so each is forgotten again here.
   void add_edges_of_kustomization(const std::string& file) {
-    Documents once = documents_.without_files();
+    Documents once = documents_.with_empty_cache();
     for (const std::string& path : included_paths(file, once)) {
       const auto included = resolve(directory_of(file), path);
       const bool gives_objects =
@@ -193,11 +193,12 @@ class Builder {
   void build_root(const std::string& file) {
     if (!relevant_.contains(file) || builds_.used.contains(file) || !roots_.insert(file).second)
       return;
-    if (roots_.size() % roots_per_cache == 0) documents_.forget_files();
+    if (roots_.size() % roots_per_cache == 0) documents_.clear_cache();
     root_ = {file};
     std::vector<Object> objects;
     if (!is_kustomization(file)) {
-      if (!repository_.facts_of(file).deployed.empty()) deploy_all(objects_of(file, documents_));
+      if (!repository_.facts_of(file).deployed_directories.empty())
+        deploy_all(read_objects(file, documents_));
       return;
     }
     if (const Value* tree = kustomization_at(file, documents_);
@@ -213,7 +214,7 @@ class Builder {
     const auto build = std::make_shared<BuildRecipe>(std::move(recipe));
     for (Object& object : objects) {
       object.origin.build = build;
-      for (Gap& gap : object.origin.gaps) gap.closed_by = Renderer::kustomize;
+      for (Gap& gap : object.origin.gaps) gap.resolvable_by = Renderer::kustomize;
       for (const Entry& entry : object.generated) build->files.insert(repository_.source_of(entry));
     }
     deploy_all(objects);
@@ -225,7 +226,7 @@ class Builder {
     if (gap_above_root_) add_gap(*gap_above_root_, objects);
     Build& build = builds_.all.emplace_back(Build{.root = root_});
     for (const Object& object : objects) {
-      declare(object, documents_, build.declared);
+      add_declarations(object, documents_, build.declared);
       build.files.insert(object.origin.place.file);
     }
   }
@@ -273,7 +274,7 @@ class Builder {
     if (is_kustomization(file)) return include_kustomization(file, objects);
     if (repository_.facts_of(file).file.empty()) return;
     files_.insert(file);
-    append(objects, objects_of(file, documents_));
+    append(objects, read_objects(file, documents_));
   }
 
   // A component works on the objects that are there. Any other kustomization only adds its own.
@@ -296,12 +297,12 @@ class Builder {
   }
 
   void customize(const Value& tree, const std::string& file, std::vector<Object>& objects) {
-    if (!items_at(tree, rendered_charts).empty())
+    if (!items_at(tree, helm_charts_kind).empty())
       objects.push_back({.tree = &tree,
                          .address = {file},
                          .origin = {{file}},
-                         .kind = std::string(rendered_charts)});
-    generate(tree, documents_, objects);
+                         .kind = std::string(helm_charts_kind)});
+    apply_generators(tree, documents_, objects);
     apply({file}, directory_of(file), keys_of_kustomization, objects);
   }
 
@@ -318,20 +319,20 @@ class Builder {
       else
         include(component, objects);
     }
-    transform(address, repository_, objects, files_);
+    apply_transformers(address, repository_, objects, files_);
     std::vector<Gap> gaps;
-    note_unknown_keys(*options, known, documents_, gaps);
+    add_gaps_for_unknown_keys(*options, known, documents_, gaps);
     for (const Gap& gap : gaps) add_gap(gap, objects);
     return gaps;
   }
 
   void deploy_all(const std::vector<Object>& objects) {
     for (const Object& object : objects)
-      for (const Deployment& deployment : deployments_in(object))
+      for (const DeployedDirectory& deployment : find_deployed_directories(object))
         deploy(deployment, object, objects);
   }
 
-  void deploy(const Deployment& deployment, const Object& deployer,
+  void deploy(const DeployedDirectory& deployment, const Object& deployer,
               const std::vector<Object>& beside) {
     const auto directory =
         deployed_directory(deployer.origin.place.file, deployment.path, deployment.is_flux);
@@ -347,10 +348,10 @@ class Builder {
     auto gaps = apply(deployment.options, *directory, keys_of_deployment, objects);
     append(gaps, deployer.origin.gaps);
     for (const Gap& gap : deployer.origin.gaps) add_gap(gap, objects);
-    const auto variables = post_build(deployer, beside, root_, repository_);
+    const auto variables = read_post_build_variables(deployer, beside, root_, repository_);
     for (Object& object : objects)
       object.origin.variables =
-          has_substitution(object) ? variables : std::make_shared<const Variables>();
+          allows_substitution(object) ? variables : std::make_shared<const Variables>();
     if (active_.size() == 1 && !is_kustomization(root_.file)) root_ = deployer.origin.place;
     finish(std::move(objects), {.inputs = files,
                                 .options = deployment.options,

@@ -33,14 +33,15 @@ struct Builds {
 [[nodiscard]] Builds run_kustomize(Repository& repository);
 
 // The kind of the object that stands for all that the `helmCharts` of a kustomization render.
-inline constexpr std::string_view rendered_charts = "helmCharts";
+inline constexpr std::string_view helm_charts_kind = "helmCharts";
 
 // Adds what the generators of a kustomization make, or merges it into the objects.
-void generate(const yaml::Value& kustomization, Documents& documents, std::vector<Object>& objects);
+void apply_generators(const yaml::Value& kustomization, Documents& documents,
+                      std::vector<Object>& objects);
 
 // Applies the patches, names, labels and images at the address, in kustomize's order. An object to
 // which something happens that is not understood gets a gap. Files that patch one are `used`.
-void transform(const Address& address, Repository& repository, std::vector<Object>& objects,
-               std::set<std::string>& used);
+void apply_transformers(const Address& address, Repository& repository,
+                        std::vector<Object>& objects, std::set<std::string>& used);
 
 }  // namespace tempo_admission::discovery

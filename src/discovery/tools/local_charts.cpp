@@ -33,9 +33,9 @@ constexpr auto bundled_versions =
 // Empty if the release's tool has none, or it is not among the files.
 std::string lock_file_of(const ReleaseReference& release, const Repository& repository) {
   const auto here = directory_of(release.origin.place.file);
-  if (release.tool == Tool::helmfile) return repository.first_of(here, {"helmfile.lock"});
+  if (release.tool == Tool::helmfile) return repository.find_first_file(here, {"helmfile.lock"});
   if (release.tool != Tool::umbrella_chart) return {};
-  return repository.first_of(here, {"Chart.lock", "requirements.lock"});
+  return repository.find_first_file(here, {"Chart.lock", "requirements.lock"});
 }
 
 }  // namespace
@@ -44,14 +44,15 @@ bool is_in_vendored_chart(std::string_view file, const Repository& repository) {
   for (auto at = directory_of(file); !at.empty(); at = parent_of(at)) {
     const auto above = parent_of(at);
     if (above.substr(parent_of(above).size()) != "charts/") continue;
-    const auto list = repository.first_of(parent_of(above), {"requirements.yaml", "Chart.yaml"});
+    const auto list =
+        repository.find_first_file(parent_of(above), {"requirements.yaml", "Chart.yaml"});
     for (const ReleaseReference& chart : repository.facts_of(list).declared.releases)
       if (chart.directory.empty() && at.substr(above.size()) == chart.name + '/') return true;
   }
   return false;
 }
 
-LocalCharts local_charts(const Repository& repository) {
+LocalCharts find_local_charts(const Repository& repository) {
   LocalCharts charts;
   std::vector<const ReleaseReference*> parents;
   for (const FileFacts& facts : repository.facts) {
@@ -73,21 +74,21 @@ LocalCharts local_charts(const Repository& repository) {
       chart.origin.gaps.push_back({.place = place,
                                    .reason = "the values of this chart for its subchart " +
                                              in_quotes(parent->name) + " are not followed",
-                                   .closed_by = Renderer::helm});
+                                   .resolvable_by = Renderer::helm});
   }
   return charts;
 }
 
 // `helm dependency build`, which Argo CD runs, installs the locked version.
-helm::ChartVersion locked_chart(const ReleaseReference& release, Repository& repository,
-                                std::vector<Gap>& gaps) {
+helm::ChartVersion resolve_locked_version(const ReleaseReference& release, Repository& repository,
+                                          std::vector<Gap>& gaps) {
   helm::ChartVersion chart = release.chart;
   const auto file = lock_file_of(release, repository);
   const auto wanted = kube::parse_constraint(chart.version.empty() ? "*" : chart.version);
   const bool is_exact = chart.version.find_first_not_of("0123456789.") == std::string::npos &&
                         std::ranges::count(chart.version, '.') == 2;
   if (file.empty() || !wanted || is_exact) return chart;
-  for (const Value& item : items_at(repository.documents.top_of(file), "dependencies"))
+  for (const Value& item : items_at(repository.documents.root_value_of(file), "dependencies"))
     if (text_at(item, "name") == helm::base_name(chart.name) &&
         kube::allows(*wanted, text_at(item, "version")))
       return {chart.name, text_at(item, "version"), chart.repository};
@@ -96,15 +97,15 @@ helm::ChartVersion locked_chart(const ReleaseReference& release, Repository& rep
   return chart;
 }
 
-std::string chart_file_of(const ReleaseReference& release, const FileNames& names) {
+std::string find_chart_file(const ReleaseReference& release, const FileNames& names) {
   if (release.directory.empty()) return {};
   const auto here = directory_of(release.origin.place.file);
   const auto path = release.directory + "/Chart.yaml";
   const auto file = release.directory.starts_with('.') ? names.from(here, path) : "";
-  return file.empty() ? names.from_root(here, path) : file;
+  return file.empty() ? names.resolve_from_root(here, path) : file;
 }
 
-void unpack_bundle(Release& release) {
+void resolve_lgtm_subchart(Release& release) {
   if (helm::base_name(release.chart.name) != "lgtm-distributed") return;
   const auto wanted =
       kube::parse_constraint(release.chart.version.empty() ? "*" : release.chart.version);

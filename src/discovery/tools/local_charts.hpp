@@ -18,17 +18,18 @@ namespace tempo_admission::discovery {
 
 // By directory: each of Tempo's charts that the chart there is or depends on.
 using LocalCharts = std::map<std::string, std::vector<ReleaseReference>, std::less<>>;
-[[nodiscard]] LocalCharts local_charts(const Repository& repository);
+[[nodiscard]] LocalCharts find_local_charts(const Repository& repository);
 
 // The Chart.yaml that a release installs; empty if it is not among the files.
-[[nodiscard]] std::string chart_file_of(const ReleaseReference& release, const FileNames& names);
+[[nodiscard]] std::string find_chart_file(const ReleaseReference& release, const FileNames& names);
 
 // The chart of a dependency or of a helmfile's release, in the version of the lock file beside it.
-[[nodiscard]] helm::ChartVersion locked_chart(const ReleaseReference& release,
-                                              Repository& repository, std::vector<Gap>& gaps);
+[[nodiscard]] helm::ChartVersion resolve_locked_version(const ReleaseReference& release,
+                                                        Repository& repository,
+                                                        std::vector<Gap>& gaps);
 
 // If the release is one of lgtm-distributed, makes it one of the tempo-distributed in that chart.
-void unpack_bundle(Release& release);
+void resolve_lgtm_subchart(Release& release);
 
 // Whether the file is in the copy of a dependency that a chart has below its charts/, and that it
 // declares as one of Tempo's charts from a repository.

@@ -79,7 +79,7 @@ WriteReceiver receiver_of(const std::string& image, const Value* arguments) {
       receiver.how_to_enable = add_flag + ": Prometheus 3 ignores the feature of that name";
     return receiver;
   }
-  const auto minor = tag.starts_with(":v2.") ? index_of(split(tag, '.')[1]) : std::nullopt;
+  const auto minor = tag.starts_with(":v2.") ? parse_index(split(tag, '.')[1]) : std::nullopt;
   receiver.how_to_enable = add_flag + " to its arguments" +
                            (minor && *minor < 33 ? ", with Prometheus 2.33 or later" : "");
   return receiver;
@@ -144,7 +144,7 @@ class PrometheusReader {
     add(AddressUse::prometheus, labels).receiver =
         receiver_of(image, find_member(service.value, "command"));
     for (const auto& name :
-         std::set{service.key, text_or(service.value, "container_name", service.key)})
+         std::set{service.key, text_at_or(service.value, "container_name", service.key)})
       add_name(name, 0, labels);
     return true;
   }
@@ -155,8 +155,8 @@ class PrometheusReader {
     for (const Value& port : items_at(document_, "spec.ports")) {
       const auto number = text_at(port, "port");
       auto labels = selector;
-      labels.insert(port_label(text_or(port, "targetPort", number)));
-      if (const auto own = index_of(number))
+      labels.insert(port_label(text_at_or(port, "targetPort", number)));
+      if (const auto own = parse_index(number))
         add_name(text_at(document_, "metadata.name"), static_cast<std::int64_t>(*own), labels);
     }
   }
@@ -211,12 +211,13 @@ class PrometheusReader {
       return false;
     const auto target = text_at(document_, "spec.targetNamespace");
     auto full = (target.empty() ? "" : target + '-') + text_at(document_, "metadata.name");
-    full = text_or(document_, "spec.releaseName",
-                   text_or(document_, "spec.source.helm.releaseName", full));
+    full = text_at_or(document_, "spec.releaseName",
+                      text_at_or(document_, "spec.source.helm.releaseName", full));
     const std::set labels = {"release " + full};
     if (!has_any_word(full, {name})) full += '-' + name;
-    full = text_or(document_, "spec.values.fullnameOverride",
-                   text_or(document_, "spec.source.helm.valuesObject.fullnameOverride", full));
+    full =
+        text_at_or(document_, "spec.values.fullnameOverride",
+                   text_at_or(document_, "spec.source.helm.valuesObject.fullnameOverride", full));
     full = full.substr(0, chart->max_full_name_bytes);
     if (full.ends_with('-')) full.pop_back();
     add_deployed(document_, labels, chart->hint);
@@ -238,8 +239,8 @@ bool may_concern_prometheus(std::string_view text) {
              "prometheus-stack", ": prometheus", "9090", receiver_feature, "RemoteWriteReceiver"});
 }
 
-void add_prometheus(const Value& document, Documents& documents,
-                    std::vector<AddressReference>& found) {
+void add_prometheus_references(const Value& document, Documents& documents,
+                               std::vector<AddressReference>& found) {
   if (!document.members.empty() || !document.items.empty())
     PrometheusReader(document, documents, found).read();
 }

@@ -13,7 +13,7 @@ namespace tempo_admission::discovery {
 [[nodiscard]] bool may_concern_prometheus(std::string_view text);
 
 // Adds the uses `receiver_flag`, `service` and `prometheus` of one document.
-void add_prometheus(const yaml::Value& document, Documents& documents,
-                    std::vector<AddressReference>& found);
+void add_prometheus_references(const yaml::Value& document, Documents& documents,
+                               std::vector<AddressReference>& found);
 
 }  // namespace tempo_admission::discovery

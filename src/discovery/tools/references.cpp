@@ -35,25 +35,25 @@ const Value* find_cell(const Value& mapping, std::string_view path) {
 }
 
 // A patch of an Application may have nothing but values.
-const ToolRow* row_of(const Value& mapping, std::string_view within, std::string_view kind) {
+const ReleaseSchema* row_of(const Value& mapping, std::string_view within, std::string_view kind) {
   if (kind.starts_with("Application") && find_path(mapping, "helm.values") != nullptr)
-    return tool_rows.data();
+    return release_schemas.data();
   if (within == "HelmChartConfig") within = "HelmChart";
-  const auto found = std::ranges::find_if(tool_rows, [&](const ToolRow& row) {
+  const auto found = std::ranges::find_if(release_schemas, [&](const ReleaseSchema& row) {
     const auto has = [&](std::string_view key) { return find_cell(mapping, key) != nullptr; };
     return (!within.empty() && row.within == within) || std::ranges::any_of(row.marks, has);
   });
-  return found == tool_rows.end() ? nullptr : &*found;
+  return found == release_schemas.end() ? nullptr : &*found;
 }
 
-std::string known_keys(const ToolRow& row) {
+std::string known_keys(const ReleaseSchema& row) {
   std::string known = joined(std::array{row.harmless, row.chart, row.version, row.repository}, " ");
   for (const LayerKey& key : row.layers) (known += ' ') += key.path;
   return known;
 }
 
-LayerReference file_reference(std::string name, Holds holds) {
-  if (holds != Holds::chart_files) return {By::file, std::move(name)};
+LayerReference file_reference(std::string name, KeyContent holds) {
+  if (holds != KeyContent::chart_files) return {By::file, std::move(name)};
   if (name.starts_with('$')) return {By::repository_file, name.substr(name.find('/') + 1)};
   const bool is_charts_own = name == "values.yaml";
   return {name.starts_with('/') ? By::repository_file : By::chart_file,
@@ -66,17 +66,17 @@ LayerReference file_reference(std::string name, Holds holds) {
 LayerReference object_reference(const Value& item) {
   return {.by = By::entry,
           .name = text_at(item, "kind") + '/' + text_at(item, "name") + '/' +
-                  text_or(item, "valuesKey", "values.yaml"),
+                  text_at_or(item, "valuesKey", "values.yaml"),
           .layer = {.address = {},
                     .parameter = text_at(item, "targetPath"),
-                    .typing = Layer::Typing::quotes_count}};
+                    .typing = Layer::Typing::infer_unless_quoted}};
 }
 
-Layer::Typing typing_of(const Value& value, Holds holds) {
+Layer::Typing typing_of(const Value& value, KeyContent holds) {
   const bool is_text = std::holds_alternative<std::string>(value.scalar) &&
                        !is_listed(text_at(value, ""), "true false null");
-  const bool is_string = holds == Holds::strings || (holds == Holds::typed && is_text);
-  return is_string ? Layer::Typing::string : Layer::Typing::as_set;
+  const bool is_string = holds == KeyContent::strings || (holds == KeyContent::typed && is_text);
+  return is_string ? Layer::Typing::string : Layer::Typing::infer;
 }
 
 class ReferenceReader {
@@ -94,7 +94,7 @@ class ReferenceReader {
       if (is_listed(object_.kind, "OCIRepository HelmChart HelmRepository"))
         declared_.sources.push_back({object_.origin,
                                      object_.kind + '/' + object_.name,
-                                     {text_or(value, "spec.chart", address), version, address}});
+                                     {text_at_or(value, "spec.chart", address), version, address}});
       return;
     }
     // A copy of one of Tempo's charts. Other charts may have the same name.
@@ -112,7 +112,7 @@ class ReferenceReader {
   [[nodiscard]] Origin origin_of(const Value& value) const {
     Origin origin = object_.origin;
     if (Place place = documents_.place(value);
-        place.file == origin.place.file && !object_.is_element)
+        place.file == origin.place.file && !object_.is_application_set_element)
       origin.place.line = place.line;
     return origin;
   }
@@ -132,7 +132,7 @@ class ReferenceReader {
     for (std::size_t i = 0; i < value.items.size(); ++i)
       descend(value.items[i], std::to_string(i), within);
     if (value.members.empty()) return;
-    const ToolRow* row = row_of(value, within, object_.kind);
+    const ReleaseSchema* row = row_of(value, within, object_.kind);
     if (row != nullptr) add_release(value, *row);
     const auto kind = text_at(value, "kind");
     const std::string no_name;
@@ -150,7 +150,7 @@ class ReferenceReader {
   }
 
   // The chart of a release may also be a directory, or be named by another object.
-  void read_chart(const Value& mapping, const ToolRow& row, ReleaseReference& release) const {
+  void read_chart(const Value& mapping, const ReleaseSchema& row, ReleaseReference& release) const {
     const auto name = text_of(mapping, row.chart);
     release.chart = {{}, text_of(mapping, row.version), text_of(mapping, row.repository)};
     release.directory = name.find('/') == name.npos ? text_at(mapping, "chartPath") : name;
@@ -160,7 +160,7 @@ class ReferenceReader {
         release.chart.address_of_alias = text_at(alias, "url");
     const auto reference = [&](const std::string& key, const std::string& kind) {
       const auto object = text_at(mapping, key + ".name");
-      return object.empty() ? "" : text_or(mapping, key + ".kind", kind) + '/' + object;
+      return object.empty() ? "" : text_at_or(mapping, key + ".kind", kind) + '/' + object;
     };
     release.source = reference("chartRef", "OCIRepository");
     release.repository = reference("chart.spec.sourceRef", "HelmRepository");
@@ -174,7 +174,7 @@ class ReferenceReader {
     release.directory = text_at(mapping, "path");
   }
 
-  void add_all_layers(const Value& mapping, const ToolRow& row, ReleaseReference& release) {
+  void add_all_layers(const Value& mapping, const ReleaseSchema& row, ReleaseReference& release) {
     for (const LayerKey& key : row.layers) {
       const Value* value = find_cell(mapping, key.path);
       if (value == nullptr || find_cell(mapping, key.unless) != nullptr) continue;
@@ -182,18 +182,19 @@ class ReferenceReader {
       for (const auto step : names_in_path(key.path)) at.steps.push_back({std::string(step)});
       add_layers(*value, key.holds, at, release);
     }
-    for (LayerReference& one : release.layers) one.layer.variables = variables_of(one, row.fills);
+    for (LayerReference& one : release.layers)
+      one.layer.variables = variables_of(one, row.substitution);
   }
 
   // The keys of an ApplicationSet's list element mean what its template makes of them, so those
   // that are not known share one gap, which lacks as much as the worst of them.
-  void add_gaps_of_keys(const Value& mapping, const ToolRow& row, Origin& origin) const {
+  void add_gaps_of_keys(const Value& mapping, const ReleaseSchema& row, Origin& origin) const {
     std::vector<Gap> gaps;
-    note_unknown_keys(mapping, known_keys(row), documents_, gaps);
+    add_gaps_for_unknown_keys(mapping, known_keys(row), documents_, gaps);
     const auto& steps = here_.steps;
-    const bool is_element = object_.kind == "ApplicationSet" && steps.size() > 1 &&
-                            steps[steps.size() - 2].key == "elements";
-    if (!is_element || gaps.empty()) return append(origin.gaps, gaps);
+    const bool is_application_set_element = object_.kind == "ApplicationSet" && steps.size() > 1 &&
+                                            steps[steps.size() - 2].key == "elements";
+    if (!is_application_set_element || gaps.empty()) return append(origin.gaps, gaps);
     origin.gaps.push_back(
         {documents_.place(mapping),
          "the ApplicationSet's template is not evaluated for this element, and may change Tempo's "
@@ -201,23 +202,24 @@ class ReferenceReader {
          std::ranges::max_element(gaps, {}, &Gap::kind)->kind});
   }
 
-  void add_release(const Value& mapping, const ToolRow& row) {
+  void add_release(const Value& mapping, const ReleaseSchema& row) {
     if (text_at(mapping, "installed") == "false") return;
     ReleaseReference release{.tool = row.tool,
                              .origin = origin_of(mapping),
-                             .name = text_or(mapping, "name", object_.name)};
+                             .name = text_at_or(mapping, "name", object_.name)};
     read_chart(mapping, row, release);
-    release.release_name = text_or(mapping, "helm.releaseName", text_of(mapping, "releaseName"));
+    release.release_name = text_at_or(mapping, "helm.releaseName", text_of(mapping, "releaseName"));
     release.target_namespace =
         text_of(mapping, "targetNamespace") + text_of(mapping, "namespace") +
-        text_of(*object_.tree, object_.is_element ? "spec.template.spec.destination.namespace"
-                                                  : "spec.destination.namespace");
+        text_of(*object_.tree, object_.is_application_set_element
+                                   ? "spec.template.spec.destination.namespace"
+                                   : "spec.destination.namespace");
     add_gaps_of_keys(mapping, row, release.origin);
     for (const auto& [path, word] : row.outer)
       if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))
-        release.origin.gaps.push_back(unfollowed(documents_.place(*outer), path));
+        release.origin.gaps.push_back(unfollowed_key_gap(documents_.place(*outer), path));
     if (row.tool == Tool::umbrella_chart) {
-      release.subchart = text_or(mapping, "alias", release.name);
+      release.subchart = text_at_or(mapping, "alias", release.name);
       release.condition = text_at(mapping, "condition");
       return add_chart(std::move(release));
     }
@@ -228,32 +230,33 @@ class ReferenceReader {
   }
 
   [[nodiscard]] std::shared_ptr<const Variables> variables_of(const LayerReference& layer,
-                                                              Fills fills) const {
+                                                              Substitution substitution) const {
     const bool is_here = layer.by == By::content;
     Variables variables;
-    if (fills == Fills::references) variables.marks.emplace_back("ref+");
-    if (is_here && (fills == Fills::references || fills == Fills::templates ||
-                    object_.kind == "ApplicationSet"))
+    if (substitution == Substitution::references) variables.marks.emplace_back("ref+");
+    if (is_here && (substitution == Substitution::references ||
+                    substitution == Substitution::templates || object_.kind == "ApplicationSet"))
       variables.marks.emplace_back("{{");
-    variables.has_bare = fills == Fills::environment && !layer.layer.parameter.empty();
-    variables.has_braces = variables.has_bare || fills == Fills::braces;
+    variables.has_bare_names =
+        substitution == Substitution::environment && !layer.layer.parameter.empty();
+    variables.has_braces = variables.has_bare_names || substitution == Substitution::braces;
     if (variables.marks.empty() && !variables.has_braces) return object_.origin.variables;
     return std::make_shared<const Variables>(std::move(variables));
   }
 
   // What an element of an ApplicationSet has filled in is not written at that address.
-  [[nodiscard]] Layer parameter_layer(const Value& value, Holds holds, const Address& at,
+  [[nodiscard]] Layer parameter_layer(const Value& value, KeyContent holds, const Address& at,
                                       const std::string& name) const {
     Layer layer{.address = at, .parameter = name, .typing = typing_of(value, holds)};
-    if (!object_.is_element || value.source) return layer;
+    if (!object_.is_application_set_element || value.source) return layer;
     layer.address = {object_.origin.place.file};
     layer.text = text_at(value, "");
     layer.line = object_.origin.place.line;
     return layer;
   }
 
-  void add_parameters(const Value& value, Holds holds, const Address& at, const std::string& name,
-                      ReleaseReference& release) {
+  void add_parameters(const Value& value, KeyContent holds, const Address& at,
+                      const std::string& name, ReleaseReference& release) {
     if (!name.empty() && value.kind != NodeKind::mapping)
       return release.layers.push_back({.layer = parameter_layer(value, holds, at, name)});
     for (const Member& member : value.members)
@@ -262,21 +265,22 @@ class ReferenceReader {
     for (std::size_t i = 0; i < value.items.size(); ++i) {
       const Value& item = value.items[i];
       std::vector<Gap> gaps;
-      note_unknown_keys(item, "name value forceString", documents_, gaps);
-      for (Gap& gap : gaps) gap.only_value = value_set_by(text_at(item, "name"));
+      add_gaps_for_unknown_keys(item, "name value forceString", documents_, gaps);
+      for (Gap& gap : gaps) gap.only_value = value_path_of_parameter(text_at(item, "name"));
       append(release.origin.gaps, gaps);
       const Value* given = find_member(item, "value");
       if (given == nullptr || text_at(item, "name").empty()) continue;
-      add_parameters(*given, text_at(item, "forceString") == "true" ? Holds::strings : holds,
+      add_parameters(*given, text_at(item, "forceString") == "true" ? KeyContent::strings : holds,
                      at.below(std::to_string(i)).below("value"), text_at(item, "name"), release);
     }
   }
 
-  void add_layers(const Value& value, Holds holds, const Address& at, ReleaseReference& release) {
-    if (holds >= Holds::parameters) return add_parameters(value, holds, at, {}, release);
+  void add_layers(const Value& value, KeyContent holds, const Address& at,
+                  ReleaseReference& release) {
+    if (holds >= KeyContent::parameters) return add_parameters(value, holds, at, {}, release);
     for (std::size_t i = 0; i < value.items.size(); ++i) {
       const Value& item = value.items[i];
-      if (holds == Holds::objects)
+      if (holds == KeyContent::objects)
         release.layers.push_back(object_reference(item));
       else if (const auto name = text_at(item, ""); !name.empty() && name.find('\n') == name.npos)
         release.layers.push_back(file_reference(name, holds));
@@ -284,10 +288,10 @@ class ReferenceReader {
         add_layers(item, holds, at.below(std::to_string(i)), release);
     }
     if (value.kind == NodeKind::sequence || is_null(value)) return;
-    if (holds > Holds::patch)
+    if (holds > KeyContent::patch)
       return release.layers.push_back(file_reference(text_at(value, ""), holds));
-    release.layers.push_back({.layer = {.address = at, .is_patch = holds == Holds::patch}});
-    if (holds_tempo_values(value, Packing::none, documents_)) release.has_tempo_values = true;
+    release.layers.push_back({.layer = {.address = at, .is_patch = holds == KeyContent::patch}});
+    if (contains_tempo_values(value, Packing::none, documents_)) release.has_tempo_values = true;
   }
 
   // A chart is a release of its own values.yaml. A dependency in a directory has only that.
@@ -317,11 +321,11 @@ bool has_tempo_values(const Value& values) {
     return installs_tempo(member.key) && has_tempo_values(member.value);
   };
   return helm::has_declaration(values) || helm::names_tokens_passwords(values) ||
-         std::ranges::any_of(paths_of_tempo_values, has_path) ||
+         std::ranges::any_of(tempo_only_value_paths, has_path) ||
          std::ranges::any_of(values.members, is_tempos_subchart);
 }
 
-bool holds_tempo_values(const Value& value, Packing packing, Documents& documents) {
+bool contains_tempo_values(const Value& value, Packing packing, Documents& documents) {
   if (!std::holds_alternative<std::string>(value.scalar)) return has_tempo_values(value);
   const Documents::Parsed& inner = documents.inside(value, packing);
   return inner && std::ranges::any_of(*inner, has_tempo_values);
@@ -345,7 +349,7 @@ void set_chart_name(const std::string& name, ReleaseReference& release) {
 }
 
 void add_references(const Object& object, Documents& documents, Declarations& declared) {
-  const std::vector<Object> applications = applications_of_set(object, documents);
+  const std::vector<Object> applications = expand_application_set(object, documents);
   if (applications.empty()) ReferenceReader(object, documents, declared).read();
   for (const Object& one : applications) ReferenceReader(one, documents, declared).read();
 }

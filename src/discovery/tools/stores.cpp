@@ -30,7 +30,7 @@ bool is_key_of_tempo(const Entry& entry) {
 void keep_if_tempos(std::string_view text, Entry& entry) {
   entry.is_config =
       tempo::recognize(text) == tempo::Recognition{tempo::Recognition::Kind::config, true};
-  if (entry.is_config || is_key_of_tempo(entry) || !overrides_path_in(text).empty())
+  if (entry.is_config || is_key_of_tempo(entry) || !find_overrides_path(text).empty())
     entry.text = text;
 }
 
@@ -72,7 +72,7 @@ Entry entry_of(const Object& object, std::string_view section, const Member& mem
   entry.has_variables = has_any_word(written, {"${"});
   entry.has_tempo_values =
       has_any_word(member.key, {"values"}) &&
-      holds_tempo_values(member.value, is_packed ? Packing::base64 : Packing::none, documents);
+      contains_tempo_values(member.value, is_packed ? Packing::base64 : Packing::none, documents);
   return entry;
 }
 
@@ -131,7 +131,7 @@ std::vector<Entry> generated_entries(const Object& object) {
 
 }  // namespace
 
-ConfigObject store_of(const Object& object, Documents& documents) {
+ConfigObject read_config_object(const Object& object, Documents& documents) {
   ConfigObject store{.origin = object.origin,
                      .name = object.kind + '/' + object.name,
                      .release = release_label_of(*object.tree),
@@ -168,12 +168,12 @@ FileFacts facts_of_config_map(const Place& place, const std::string& name,
   for (const auto& [key, value] : config_map.binary_data().entries())
     add(key, decode_base64(value.string_or_empty()).value_or(""));
   FileFacts facts{.file = place.file, .content = Content::manifests};
-  facts.declared.stores.push_back(std::move(store));
+  facts.declared.config_objects.push_back(std::move(store));
   return facts;
 }
 
-std::vector<Generated> generated_by(const Value& kustomization, Documents& documents) {
-  std::vector<Generated> all;
+std::vector<GeneratedObject> read_generators(const Value& kustomization, Documents& documents) {
+  std::vector<GeneratedObject> all;
   for (const std::string kind : {"ConfigMap", "Secret"}) {
     const bool is_secret = kind == "Secret";
     for (const Value& generator :
@@ -185,21 +185,22 @@ std::vector<Generated> generated_by(const Value& kustomization, Documents& docum
           .kind = kind,
           .name = text_at(generator, "name"),
           .generated = entries_of(generator, documents)};
-      object.first_namespace = object.origin.place.namespace_name = text_at(generator, "namespace");
+      object.original_namespace = object.origin.place.namespace_name =
+          text_at(generator, "namespace");
       for (const auto labels : {members_at(kustomization, "generatorOptions.labels"),
                                 members_at(generator, "options.labels")})
         for (const Member& label : labels) object.labels[label.key] = text_at(label.value, "");
       for (Entry& entry : object.generated)
         entry.layer.holder = is_secret ? Layer::Holder::secret : Layer::Holder::plain;
-      note_unknown_keys(generator, "name namespace files literals behavior options type", documents,
-                        object.origin.gaps);
+      add_gaps_for_unknown_keys(generator, "name namespace files literals behavior options type",
+                                documents, object.origin.gaps);
       all.push_back({std::move(object), text_at(generator, "behavior")});
     }
   }
   return all;
 }
 
-std::string overrides_path_in(std::string_view config) {
+std::string find_overrides_path(std::string_view config) {
   constexpr std::string_view key = "per_tenant_override_config";
   for (auto at = offset_of(config, key); at != config.npos; at = offset_of(config, key)) {
     const auto start = config.substr(0, at).find_last_of("\r\n") + 1;

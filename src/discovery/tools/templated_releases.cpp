@@ -65,10 +65,10 @@ bool may_print_release_of_tempo(std::string_view text, const Value& values) {
 
 }  // namespace
 
-std::optional<std::string_view> chart_of_values(std::string_view file,
-                                                const Repository& repository) {
+std::optional<std::string_view> find_chart_for_values(std::string_view file,
+                                                      const Repository& repository) {
   const auto is_chart = [&](std::string_view directory) {
-    return !repository.first_of(directory, {"Chart.yaml"}).empty();
+    return !repository.find_first_file(directory, {"Chart.yaml"}).empty();
   };
   const auto directory = directory_of(file);
   if (is_chart(directory)) return directory;
@@ -79,13 +79,13 @@ std::optional<std::string_view> chart_of_values(std::string_view file,
 }
 
 // Values that name Tempo's chart say "tempo", so they are among the files that were examined.
-std::set<std::string> templates_of_releases(const Repository& repository) {
+std::set<std::string> find_release_templates(const Repository& repository) {
   std::set<std::string> templates;
   for (const FileFacts& facts : repository.facts) {
-    const auto chart = chart_of_values(facts.file, repository);
+    const auto chart = find_chart_for_values(facts.file, repository);
     if (!chart || facts.has_commands || name_of(facts.file) == "Chart.yaml") continue;
-    Documents once = repository.documents.without_files();
-    const Value& values = once.top_of(facts.file);
+    Documents once = repository.documents.with_empty_cache();
+    const Value& values = once.root_value_of(facts.file);
     if (!has_name_of_tempos_chart(values)) continue;
     for (const std::string_view name : repository.names.below(std::string(*chart) + "templates/")) {
       const std::string file(name);

@@ -12,9 +12,9 @@
 namespace tempo_admission::discovery {
 
 // The directory of the chart that a file of values is for, by where the file is; nullopt if none.
-[[nodiscard]] std::optional<std::string_view> chart_of_values(std::string_view file,
-                                                              const Repository& repository);
+[[nodiscard]] std::optional<std::string_view> find_chart_for_values(std::string_view file,
+                                                                    const Repository& repository);
 
-[[nodiscard]] std::set<std::string> templates_of_releases(const Repository& repository);
+[[nodiscard]] std::set<std::string> find_release_templates(const Repository& repository);
 
 }  // namespace tempo_admission::discovery

@@ -111,11 +111,11 @@ class Module {
     const bool is_list = value.kind == Hcl::Kind::list;
     const bool has_items = is_list || value.kind == Hcl::Kind::object;
     if (!has_items || (is_reference && !follows))
-      return is_literal(value) ? value.text : yaml_string(template_of(&value));
+      return is_literal(value) ? value.text : quote_for_yaml(template_of(&value));
     std::vector<std::string> items;
     for (const Hcl& item : value.items) {
       const std::string text = yaml_of(item, follows && !is_reference);
-      items.push_back(is_list ? text : yaml_string(item.key) + ": " + text);
+      items.push_back(is_list ? text : quote_for_yaml(item.key) + ": " + text);
     }
     return is_list ? '[' + joined(items) + ']' : '{' + joined(items) + '}';
   }
@@ -239,8 +239,8 @@ class HelmResource {
 
   void add_gap(std::uint32_t line, const std::string& key) {
     release_.origin.gaps.push_back(
-        unfollowed({release_.origin.place.file, line}, key,
-                   key == "postrender" ? GapKind::patch : GapKind::values));
+        unfollowed_key_gap({release_.origin.place.file, line}, key,
+                           key == "postrender" ? GapKind::patch : GapKind::values));
   }
 
   const Module& module_;
@@ -249,8 +249,8 @@ class HelmResource {
 
 }  // namespace
 
-std::vector<ReleaseReference> releases_in_terraform(std::span<const std::string> files,
-                                                    Repository& repository) {
+std::vector<ReleaseReference> find_releases_in_terraform(std::span<const std::string> files,
+                                                         Repository& repository) {
   std::vector<ReleaseReference> releases;
   if (files.empty()) return releases;
   const Configuration all(repository);

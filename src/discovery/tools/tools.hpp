@@ -12,7 +12,7 @@
 namespace tempo_admission::discovery {
 
 // What a key of a release holds.
-enum class Holds : std::uint8_t {
+enum class KeyContent : std::uint8_t {
   values,       // a mapping, the text of a file, or a list of mappings and names of files
   patch,        // a mapping in which a null removes a key of the layers before it
   files,        // the name of a file, or a list of them
@@ -24,7 +24,7 @@ enum class Holds : std::uint8_t {
 };
 
 // What the tool fills in before Helm gets the values.
-enum class Fills : std::uint8_t {
+enum class Substitution : std::uint8_t {
   nothing,
   templates,   // "{{ }}" in the release itself
   references,  // those, and "ref+" in all values
@@ -34,13 +34,13 @@ enum class Fills : std::uint8_t {
 
 struct LayerKey {
   std::string_view path = {};
-  Holds holds = Holds::values;
+  KeyContent holds = KeyContent::values;
   std::string_view unless = {};  // a key that the tool reads instead
 };
 
 // A row is for a mapping that is the `spec` of the kind `within`, or an item of the list `within`,
 // or that has one of the keys `marks`. The first such row counts.
-struct ToolRow {
+struct ReleaseSchema {
   Tool tool;
   std::string_view within = {};
   std::array<std::string_view, 4> marks = {};
@@ -48,47 +48,47 @@ struct ToolRow {
   std::string_view version;
   std::string_view repository;
   std::array<LayerKey, 4> layers = {};  // a later one wins
-  // The other keys that cannot change the values, as note_unknown_keys() takes them.
+  // The other keys that cannot change the values, as add_gaps_for_unknown_keys() takes them.
   std::string_view harmless = {};
-  Fills fills = Fills::nothing;
+  Substitution substitution = Substitution::nothing;
   // Paths from the top of the document, each of which changes the release if the word is below it.
   std::array<std::pair<std::string_view, std::string_view>, 2> outer = {};
 };
 
 // clang-format off
-inline constexpr auto tool_rows = std::to_array<ToolRow>({
+inline constexpr auto release_schemas = std::to_array<ReleaseSchema>({
     // argo-cd: docs/user-guide/helm.md, util/helm/cmd.go, reposerver/repository/repository.go
     {Tool::argo_cd, "", {"repoURL", "targetRevision", "helm.valuesObject", "helm.parameters"},
      "chart", "targetRevision", "repoURL",
-     {{{"helm.valueFiles", Holds::chart_files}, {"helm.values", Holds::values, "helm.valuesObject"},
-       {"helm.valuesObject"}, {"helm.parameters", Holds::parameters}}},
+     {{{"helm.valueFiles", KeyContent::chart_files}, {"helm.values", KeyContent::values, "helm.valuesObject"},
+       {"helm.valuesObject"}, {"helm.parameters", KeyContent::parameters}}},
      "path ref name directory helm.releaseName helm.ignoreMissingValueFiles helm.passCredentials "
      "helm.skipCrds helm.skipSchemaValidation helm.skipTests helm.version helm.namespace "
      "helm.kubeVersion helm.apiVersions",
-     Fills::environment, {{{"spec.templatePatch", "helm"}}}},
+     Substitution::environment, {{{"spec.templatePatch", "helm"}}}},
     // Flux v1, Crossplane
     {Tool::helm, "", {"chart.name"}, "chart.name", "chart.version", "chart.repository",
-     {{{"values"}, {"set", Holds::parameters}}},
+     {{{"values"}, {"set", KeyContent::parameters}}},
      "chart.url chart.pullSecretRef namespace releaseName targetNamespace wait waitTimeout timeout "
      "skipCreateNamespace skipCRDs helmVersion rollback test"},
     // helm-controller: docs/spec/v2/helmreleases.md; fluxcd/pkg: chartutil/values.go
     {Tool::flux, "HelmRelease", {"chart.spec", "chartRef"}, "chart.spec.chart", "chart.spec.version", "",
-     {{{"valuesFrom", Holds::objects}, {"values"}}},
+     {{{"valuesFrom", KeyContent::objects}, {"values"}}},
      "chart.metadata chart.spec.sourceRef chart.spec.interval chart.spec.reconcileStrategy "
      "chart.spec.verify chartRef interval timeout releaseName targetNamespace storageNamespace "
      "dependsOn install upgrade rollback uninstall test driftDetection maxHistory suspend "
      "serviceAccountName kubeConfig persistentClient commonMetadata healthCheckExprs waitStrategy",
-     Fills::nothing, {{{"spec.upgrade", "preserveValues"}}}},
+     Substitution::nothing, {{{"spec.upgrade", "preserveValues"}}}},
     // k3s-io/helm-controller: pkg/controllers/chart/chart.go
     {Tool::k3s, "HelmChart", {"valuesContent"}, "chart", "version", "repo",
-     {{{"valuesContent"}, {"values"}, {"set", Holds::typed}}},
+     {{{"valuesContent"}, {"values"}, {"set", KeyContent::typed}}},
      "targetNamespace createNamespace helmVersion bootstrap jobImage backOffLimit timeout repoCA "
      "failurePolicy repoCAConfigMap authSecret authPassCredentials dockerRegistrySecret plainHTTP "
      "insecureSkipTLSVerify podSecurityContext securityContext takeOwnership"},
     // kustomize: api/types/helmchartargs.go
     {Tool::kustomize, "helmCharts", {"valuesInline"}, "name", "version", "repo",
-     {{{"valuesFile", Holds::files}, {"valuesInline", Holds::patch},
-       {"additionalValuesFiles", Holds::files}}},
+     {{{"valuesFile", KeyContent::files}, {"valuesInline", KeyContent::patch},
+       {"additionalValuesFiles", KeyContent::files}}},
      "releaseName namespace valuesMerge=override includeCRDs skipHooks skipTests apiVersions "
      "kubeVersion nameTemplate debug devel"},
     // Helm: docs/topics/charts.md
@@ -96,30 +96,30 @@ inline constexpr auto tool_rows = std::to_array<ToolRow>({
      "alias condition enabled import-values"},
     // skaffold: pkg/skaffold/helm/args.go
     {Tool::skaffold, "", {"remoteChart", "chartPath"}, "remoteChart", "version", "repo",
-     {{{"valuesFiles", Holds::files}, {"overrides"}, {"setValues", Holds::parameters}}},
+     {{{"valuesFiles", KeyContent::files}, {"overrides"}, {"setValues", KeyContent::parameters}}},
      "name chartPath namespace createNamespace wait recreatePods skipBuildDependencies skipTests "
      "useHelmSecrets upgradeOnChange dependsOn",
-     Fills::nothing, {{{"profiles", "patches"}, {"deploy.helm.flags", "--set"}}}},
+     Substitution::nothing, {{{"profiles", "patches"}, {"deploy.helm.flags", "--set"}}}},
     // helmfile: docs/index.md
     {Tool::helmfile, "releases", {}, "chart", "version", "",
-     {{{"values"}, {"set", Holds::parameters}, {"setString", Holds::strings}}},
+     {{{"values"}, {"set", KeyContent::parameters}, {"setString", KeyContent::strings}}},
      "name namespace labels needs installed condition createNamespace wait waitForJobs timeout "
      "atomic cleanupOnFail force historyMax hooks kubeContext disableValidation verify devel "
      "disableValidationOnInstall disableOpenAPIValidation missingFileHandler skipDeps recreatePods",
-     Fills::references, {{{"helmDefaults", "--set"}, {"helmDefaults", "postRenderer"}}}},
+     Substitution::references, {{{"helmDefaults", "--set"}, {"helmDefaults", "postRenderer"}}}},
     // kubernetes.core: plugins/modules/helm.py
     {Tool::ansible, "", {"chart_ref"}, "chart_ref", "chart_version", "chart_repo_url",
-     {{{"values_files", Holds::files}, {"values"}, {"release_values"}}},
+     {{{"values_files", KeyContent::files}, {"values"}, {"release_values"}}},
      "name release_name namespace release_namespace create_namespace state release_state wait "
      "wait_timeout timeout atomic force kubeconfig kubeconfig_path context kube_context "
      "update_repo_cache binary_path history_max skip_crds dependency_update validate_certs",
-     Fills::templates},
+     Substitution::templates},
     // rancher/fleet: internal/bundlereader/resources.go. Pulumi has the same keys.
     {Tool::helm, "", {"chart"}, "chart", "version", "repo",
-     {{{"values"}, {"valuesFiles", Holds::files}}},
+     {{{"values"}, {"valuesFiles", KeyContent::files}}},
      "name releaseName namespace repository repositoryOpts fetchOpts createNamespace force atomic "
      "takeOwnership timeoutSeconds waitForJobs maxHistory disableDependencyUpdate",
-     Fills::braces, {{{"targetCustomizations", "helm"}}}},
+     Substitution::braces, {{{"targetCustomizations", "helm"}}}},
 });
 // clang-format on
 

@@ -72,7 +72,7 @@ bool selects(const Value& target, const Object& object) {
          matches_either(text_at(target, "name"), object.name, current_name(object)) &&
          matches_either(text_at(target, "group"), group, group) &&
          matches_either(text_at(target, "version"), version, version) &&
-         matches_either(text_at(target, "namespace"), or_default(object.first_namespace),
+         matches_either(text_at(target, "namespace"), or_default(object.original_namespace),
                         or_default(object.origin.place.namespace_name)) &&
          meets(text_at(target, "labelSelector"), find_path(*object.tree, "metadata.labels"),
                object.labels) &&
@@ -87,7 +87,7 @@ bool names(const Value& patch, const Object& object) {
   const std::string& now = object.origin.place.namespace_name;
   return text_at(patch, "kind") == object.kind &&
          is_one_of(text_at(patch, "metadata.name"), {object.name, current_name(object)}) &&
-         (now.empty() || is_one_of(namespace_name, {"", object.first_namespace, now}));
+         (now.empty() || is_one_of(namespace_name, {"", object.original_namespace, now}));
 }
 
 // An overlay in another directory is where the installation is declared.
@@ -101,10 +101,10 @@ void note_for_charts(std::string_view name, const Gap& gap, std::vector<Object>&
   for (Object& object : objects) {
     const auto is_others = [&](const Value& chart) {
       return !installs_tempo(text_at(chart, "name")) && !says_tempo(name) &&
-             has_any_word(name, {text_or(chart, "releaseName", text_at(chart, "name"))});
+             has_any_word(name, {text_at_or(chart, "releaseName", text_at(chart, "name"))});
     };
-    if (object.kind != rendered_charts ||
-        std::ranges::any_of(items_at(*object.tree, rendered_charts), is_others))
+    if (object.kind != helm_charts_kind ||
+        std::ranges::any_of(items_at(*object.tree, helm_charts_kind), is_others))
       continue;
     object.origin.gaps.push_back(gap);
     note_change(object, gap.place);
@@ -120,13 +120,14 @@ Gap change_of_chart(Place place) {
 std::string changed_image(const std::string& image, const Value& change) {
   const auto text = text_at(change, "");
   const auto name =
-      text_or(change, "name", std::string(image_name(text.substr(0, text.find('=')))));
+      text_at_or(change, "name", std::string(image_name(text.substr(0, text.find('=')))));
   if (name != image_name(image)) return image;
   if (!text.empty()) return text.substr(text.find('=') + 1);
   const auto tag = text_at(change, "newTag");
   const auto digest = text_at(change, "digest");
   const auto version = (tag.empty() ? "" : ':' + tag) + (digest.empty() ? "" : '@' + digest);
-  return text_or(change, "newName", name) + (version.empty() ? image.substr(name.size()) : version);
+  return text_at_or(change, "newName", name) +
+         (version.empty() ? image.substr(name.size()) : version);
 }
 
 class Transformer {
@@ -171,7 +172,7 @@ class Transformer {
   // The text or the file of an item may have several patches, each in a document.
   void apply_item(const Value& item, const Address& at) {
     const Value* text = inline_text_of(item);
-    const auto file = file_at(text_or(item, "path", text_at(item, "")));
+    const auto file = file_at(text_at_or(item, "path", text_at(item, "")));
     const Documents::Parsed& patches = text ? documents_.inside(*text) : documents_.parsed(file);
     if (!patches) return apply(item, nullptr, {});
     const Address of_text = text == &item ? at : at.below("patch");
@@ -197,7 +198,7 @@ class Transformer {
     const auto name = target ? text_at(*target, "name") : text_at(written, "metadata.name");
     bool is_taken = false;
     for (Object& object : objects_) {
-      if (object.kind == rendered_charts) continue;
+      if (object.kind == helm_charts_kind) continue;
       // A patch that selects none of the objects of its kind is not for a base elsewhere.
       if (text_at(written, "kind") == object.kind) used_.insert(at.file);
       if (!is_meant(object, target, patch)) continue;
@@ -235,13 +236,13 @@ class Transformer {
           (patch->kind == NodeKind::sequence && mentions(*patch, {"/data/" + entry.key}));
     // Only the files that tempo-operator makes of a resource as it is written are judged.
     if (object.kind.starts_with("Tempo"))
-      object.origin.gaps.push_back(unfollowed(place, "patches"));
+      object.origin.gaps.push_back(unfollowed_key_gap(place, "patches"));
   }
 
   void rename(Object& object) const {
     Origin& origin = object.origin;
-    origin.place.namespace_name =
-        text_or(spec_, "namespace", text_or(spec_, "targetNamespace", origin.place.namespace_name));
+    origin.place.namespace_name = text_at_or(
+        spec_, "namespace", text_at_or(spec_, "targetNamespace", origin.place.namespace_name));
     origin.prefix.insert(0, text_at(spec_, "namePrefix"));
     origin.suffix += text_at(spec_, "nameSuffix");
     const auto add = [&](std::span<const Member> labels) {
@@ -257,7 +258,7 @@ class Transformer {
 
   void set_replicas(const Value& change) {
     const Value& patch = documents_.keep(
-        made("{spec: {replicas: " + yaml_string(text_at(change, "count")) + "}}", change));
+        made("{spec: {replicas: " + quote_for_yaml(text_at(change, "count")) + "}}", change));
     for (Object& object : objects_)
       if (object.name == text_at(change, "name") &&
           is_listed(object.kind, "Deployment StatefulSet"))
@@ -272,7 +273,7 @@ class Transformer {
       has_changed |= set_images_in(member.value, change);
       const auto old = member.key == "image" ? text_at(member.value, "") : "";
       if (old.empty() || changed_image(old, change) == old) continue;
-      member.value = made(yaml_string(changed_image(old, change)), change);
+      member.value = made(quote_for_yaml(changed_image(old, change)), change);
       has_changed = true;
     }
     return has_changed;
@@ -302,12 +303,13 @@ class Transformer {
     for (Object& object : objects_) {
       const auto is_hit = [&](const Value& target) {
         const Value* select = find_member(target, "select");
-        return select == nullptr || (object.kind == rendered_charts ? may_hit_chart(select, nullptr)
-                                                                    : selects(*select, object));
+        return select == nullptr ||
+               (object.kind == helm_charts_kind ? may_hit_chart(select, nullptr)
+                                                : selects(*select, object));
       };
       if ((!path.empty() && in_file == nullptr) ||
           std::ranges::any_of(items_at(written, "targets"), is_hit))
-        object.origin.gaps.push_back(unfollowed(place, "replacements", GapKind::patch));
+        object.origin.gaps.push_back(unfollowed_key_gap(place, "replacements", GapKind::patch));
     }
   }
 
@@ -321,8 +323,9 @@ class Transformer {
 
 }  // namespace
 
-void generate(const Value& kustomization, Documents& documents, std::vector<Object>& objects) {
-  for (auto& [made, behavior] : generated_by(kustomization, documents)) {
+void apply_generators(const Value& kustomization, Documents& documents,
+                      std::vector<Object>& objects) {
+  for (auto& [made, behavior] : read_generators(kustomization, documents)) {
     const auto base = std::ranges::find_if(objects, [&one = made](const Object& object) {
       return object.kind == one.kind && is_one_of(one.name, {object.name, current_name(object)});
     });
@@ -342,8 +345,8 @@ void generate(const Value& kustomization, Documents& documents, std::vector<Obje
   }
 }
 
-void transform(const Address& address, Repository& repository, std::vector<Object>& objects,
-               std::set<std::string>& used) {
+void apply_transformers(const Address& address, Repository& repository,
+                        std::vector<Object>& objects, std::set<std::string>& used) {
   if (!objects.empty()) Transformer(address, repository, objects, used).run();
 }
 

@@ -46,7 +46,7 @@ std::vector<std::string> without_shell(std::vector<std::string> words) {
   if (words.empty() || !is_listed(name_of(words[0]), "sh bash ash dash busybox") ||
       words.end() - flag < 2)
     return words;
-  for (ShellCommand& command : shell_commands(std::string(flag[1])))
+  for (ShellCommand& command : parse_shell_commands(std::string(flag[1])))
     if (has_config_flag(command.words)) words = std::move(command.words);
   return words;
 }
@@ -65,45 +65,48 @@ std::string storage_of(const Value& mount, const Value& owner, const Object& wor
     if (text_at(claim, "metadata.name") == name)
       return helm::claim_of_template(name, origin.prefix + workload.name + origin.suffix);
   for (const Value& volume : items_at(owner, "spec.volumes"))
-    if (text_at(volume, "name") == name) return helm::lasting_volume(volume);
+    if (text_at(volume, "name") == name) return helm::describe_persistent_volume(volume);
   return {};
 }
 
 std::optional<std::int64_t> number_at(const Value& value, std::string_view path) {
-  const auto number = index_of(text_at(value, path));
+  const auto number = parse_index(text_at(value, path));
   return number ? std::optional(static_cast<std::int64_t>(*number)) : std::nullopt;
 }
 
 void describe_claims(const Value& claim, const Value& stateful_set, FileSystem& mounted) {
   mounted.storage_class = text_at(claim, "spec.storageClassName");
   mounted.claims = number_at(stateful_set, "spec.replicas");
-  mounted.deletes_spare_claims =
+  mounted.deletes_claims_on_scale_down =
       text_at(stateful_set, "spec.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
 }
 
 // The kubelet mounts the volumes that it fills with keys read-only, whatever the mount says.
 void add_mount(const Value& mount, const Value& owner, const Object& workload,
                WorkloadContainer& reader) {
-  using Is = FileSystem::Is;
-  Is is = text_at(mount, "readOnly") == "true" ? Is::read_only : Is::writable;
+  using Access = FileSystem::Access;
+  Access access = text_at(mount, "readOnly") == "true" ? Access::read_only : Access::writable;
   for (const Value& volume : items_at(owner, "spec.volumes")) {
     if (text_at(volume, "name") != text_at(mount, "name")) continue;
-    add_volume(volume, mount, reader.mounts);
-    if (text_at(volume, "persistentVolumeClaim.readOnly") == "true") is = Is::read_only;
+    add_volume_mounts(volume, mount, reader.mounts);
+    if (text_at(volume, "persistentVolumeClaim.readOnly") == "true") access = Access::read_only;
     for (const Member& member : volume.members)
-      if (is_listed(member.key, "configMap secret projected downwardAPI")) is = Is::of_keys;
+      if (is_listed(member.key, "configMap secret projected downwardAPI"))
+        access = Access::projected_keys;
   }
   if (auto& paths = reader.process.mount_paths) paths->push_back(text_at(mount, "mountPath"));
   const auto storage = storage_of(mount, owner, workload);
-  FileSystem& added = reader.process.file_systems.emplace_back(FileSystem{
-      .path = text_at(mount, "mountPath"), .is = is, .volume = helm::mounted_part(storage, mount)});
+  FileSystem& added = reader.process.file_systems.emplace_back(
+      FileSystem{.path = text_at(mount, "mountPath"),
+                 .access = access,
+                 .volume = helm::describe_mounted_part(storage, mount)});
   for (const Value& claim : items_at(*workload.tree, "spec.volumeClaimTemplates"))
     if (text_at(claim, "metadata.name") == text_at(mount, "name"))
       describe_claims(claim, *workload.tree, added);
   if (storage.starts_with("claim "))
-    added.owner =
-        helm::owner_of_claim(text_at(mount, "name"), text_at(owner, "spec.securityContext.fsGroup"),
-                             items_at(owner, "spec.initContainers"));
+    added.owner = helm::initial_claim_owner(text_at(mount, "name"),
+                                            text_at(owner, "spec.securityContext.fsGroup"),
+                                            items_at(owner, "spec.initContainers"));
 }
 
 // "tempo-distributed-1.61.3", as the label helm.sh/chart has it.
@@ -165,7 +168,7 @@ void add_probed_ports(const Value& written, const Value& owner, Container& conta
   TempoContainer& process = container.reader.process;
   process.may_get_sidecar = helm::asks_for_injection(owner);
   for (const std::string_view key : helm::probe_keys) {
-    const auto port = helm::port_of_probe(written, key, container.ports);
+    const auto port = helm::find_probed_port(written, key, container.ports);
     if (!port || may_another_answer(port->number, owner, written)) continue;
     if (port->is_declared || process.is_alone) process.probed_ports.push_back(*port);
   }
@@ -178,9 +181,9 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
   const Variables& of_flux = workload.origin.variables ? *workload.origin.variables : none;
   Container container{
       .origin = workload.origin, .name = workload.name, .reader = {workload.origin.place}};
-  if (!describe_process(container, text_at(written, "name"),
-                        expand(text_at(written, "image"), of_flux).text,
-                        command_of(written, of_flux)))
+  if (!set_image_and_command(container, text_at(written, "name"),
+                             expand(text_at(written, "image"), of_flux).text,
+                             command_of(written, of_flux)))
     return std::nullopt;
   const auto command = items_at(written, "command");
   container.reader.process.has_flag_as_command =
@@ -198,12 +201,12 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
     if (const auto number = number_at(port, "containerPort"))
       container.ports.emplace(text_at(port, "name"), *number);
   if (text_at(written, "securityContext.readOnlyRootFilesystem") == "true")
-    container.reader.process.file_systems = {{"/", FileSystem::Is::read_only}};
+    container.reader.process.file_systems = {{"/", FileSystem::Access::read_only}};
   if (!helm::asks_for_injection(owner)) container.reader.process.mount_paths.emplace();
   for (const Value& mount : items_at(written, "volumeMounts"))
     add_mount(mount, owner, workload, container.reader);
-  container.reader.process.user = text_or(written, "securityContext.runAsUser",
-                                          text_at(owner, "spec.securityContext.runAsUser"));
+  container.reader.process.user = text_at_or(written, "securityContext.runAsUser",
+                                             text_at(owner, "spec.securityContext.runAsUser"));
   add_probes(written, documents, container.reader);
   add_probed_ports(written, owner, container);
   container.variables = helm::declared_variables(
@@ -218,7 +221,7 @@ bool only_prepares(const std::vector<std::string>& words) {
     return is_listed(name_of(command.words[0]), "chgrp chmod chown cp echo ls mkdir rm touch true");
   };
   const bool is_script = words.size() == 3 && words[0].ends_with("sh") && words[1].ends_with('c');
-  return std::ranges::all_of(shell_commands(words[is_script ? 2 : 0]), is_utility);
+  return std::ranges::all_of(parse_shell_commands(words[is_script ? 2 : 0]), is_utility);
 }
 
 // Such as a script that starts Tempo in its turn.
@@ -236,8 +239,9 @@ std::string tag_of_image(const std::string& image) {
 
 }  // namespace
 
-void add_volume(const Value& source, const Value& mount, std::vector<Mount>& mounts) {
-  for (const Value& part : items_at(source, "projected.sources")) add_volume(part, mount, mounts);
+void add_volume_mounts(const Value& source, const Value& mount, std::vector<Mount>& mounts) {
+  for (const Value& part : items_at(source, "projected.sources"))
+    add_volume_mounts(part, mount, mounts);
   const auto path = text_at(mount, "mountPath");
   const bool is_secret = find_member(source, "secret") != nullptr;
   const Value* from = find_member(source, is_secret ? "secret" : "configMap");
@@ -261,11 +265,11 @@ std::string_view image_name(std::string_view image) {
 }
 
 // Loki, Mimir and Tempo's own tools have -config.file, too.
-bool describe_process(Container& container, std::string_view name, std::string image,
-                      std::vector<std::string> words) {
+bool set_image_and_command(Container& container, std::string_view name, std::string image,
+                           std::vector<std::string> words) {
   const auto program = name_of(image_name(image));
   if (is_listed(program, "tempo-query tempo-cli tempo-vulture tempo-operator")) return false;
-  container.is_evident = is_tempos_image(image) || name == "tempo";
+  container.is_clearly_tempo = is_tempos_image(image) || name == "tempo";
   WorkloadContainer& reader = container.reader;
   reader.process.arguments = words = without_shell(std::move(words));
   reader.process.has_own_image = program != "tempo";
@@ -287,7 +291,7 @@ bool describe_process(Container& container, std::string_view name, std::string i
   return true;
 }
 
-std::vector<Container> containers_in(const Object& object, const Documents& documents) {
+std::vector<Container> find_tempo_containers(const Object& object, const Documents& documents) {
   std::vector<Container> found;
   if (!is_object(*object.tree)) return found;
   const Value* owner = find_path(*object.tree, "spec.jobTemplate.spec.template");
@@ -297,12 +301,12 @@ std::vector<Container> containers_in(const Object& object, const Documents& docu
     for (const Value& written : items_at(*owner, list))
       if (auto container = pod_container(object, *owner, written, documents))
         found.push_back(*std::move(container));
-  if (std::ranges::any_of(found, &Container::is_evident))
-    std::erase_if(found, [](const Container& sidecar) { return !sidecar.is_evident; });
+  if (std::ranges::any_of(found, &Container::is_clearly_tempo))
+    std::erase_if(found, [](const Container& sidecar) { return !sidecar.is_clearly_tempo; });
   return found;
 }
 
-Service service_of(const Object& object) {
+Service read_service_object(const Object& object) {
   Service service{object.origin, object.name, pairs_at(*object.tree, "spec.selector")};
   for (const Value& port : items_at(*object.tree, "spec.ports")) {
     const auto target = text_at(port, "targetPort");

@@ -66,7 +66,7 @@ bool is_trial_before_upgrade(const Decision& decision) {
 
 // Returns the label selector for the object's Helm release, or "" if that is not known.
 std::string selector_of_release(const kube::AdmissionRequest& request) {
-  const std::string_view release = release_of(request);
+  const std::string_view release = release_name_of(request);
   if (release.empty()) return {};
   return std::string(instance_label) + '=' + std::string(release);
 }
@@ -149,7 +149,8 @@ std::string take_owners_command(const Policy& policy, const Question& question,
     if (!is_one_of(finding.owners_entry, entries)) entries.push_back(finding.owners_entry);
     finding.confirmation.clear();
   }
-  return entries.empty() ? "" : command_to_confirm(question.request.namespace_name, entries);
+  return entries.empty() ? ""
+                         : build_confirmation_command(question.request.namespace_name, entries);
 }
 
 // Returns all advice for a denial. Helm appends its next error to the note's last line, so that

@@ -101,7 +101,7 @@ bool confirms_values(const Suppression& entry, const LossCause& cause) {
   if (!is_for_tenant(entry, cause) ||
       !(entry.paths.empty() || is_one_of(cause.after->field, entry.paths)))
     return false;
-  return (entry.code == code_of(cause) && has_value_of(entry, cause)) ||
+  return (entry.code == finding_code_of(cause) && has_value_of(entry, cause)) ||
          confirms_variable(entry, cause);
 }
 
@@ -116,7 +116,7 @@ std::string digest_word(const char* prefix, const ChangeContext& context) {
 // Returns whether the entry names this very write by its digest.
 bool confirms_write(const Suppression& entry, const LossCause& cause,
                     const ChangeContext& context) {
-  if (context.digest_of_write.empty() || entry.code != code_of(cause)) return false;
+  if (context.digest_of_write.empty() || entry.code != finding_code_of(cause)) return false;
   // This shortcut only saves building the two words, which both have a hyphen.
   if (entry.new_value.find('-') == std::string::npos) return false;
   // A workload's digest leaves out the volumes, so that one entry serves all of Tempo's components.
@@ -136,8 +136,8 @@ bool is_by_removal(const LossCause& cause, const ChangeContext& context) {
 bool confirms_removal(const Suppression& entry, const LossCause& cause,
                       const ChangeContext& context) {
   return is_by_removal(cause, context) && entry.new_value.starts_with("removal-") &&
-         entry.code == code_of(cause) && is_one_of(cause.edited_tenant, entry.tenants) &&
-         entry.new_value == context.removals->word_for(entry.tenants);
+         entry.code == finding_code_of(cause) && is_one_of(cause.edited_tenant, entry.tenants) &&
+         entry.new_value == context.removals->confirmation_value(entry.tenants);
 }
 
 // Returns whether the entry is for this namespace, ConfigMap and Helm release. Each is compared
@@ -183,7 +183,7 @@ void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry)
   entry.new_value = suggested_new_value(first);
   if (first.kind == LossCause::Kind::retention && first.is_certain() &&
       std::ranges::none_of(causes, hides_old_value))
-    entry.old_value = retention_text(*first.before);
+    entry.old_value = format_retention(*first.before);
 }
 
 // A new value such as "14d" or "unknown" fits several fields of tempo.yaml. This narrows such an
@@ -245,15 +245,15 @@ std::string as_owners_entry(const Suppression& entry) {
 
 }  // namespace
 
-const Suppression* confirmation_of(const LossCause& cause, const Model& model,
-                                   const ChangeContext& context) {
+const Suppression* find_confirmation(const LossCause& cause, const Model& model,
+                                     const ChangeContext& context) {
   for (const Suppression& entry : model.suppressions)
     if (!entry.has_expired(context.now) && covers(entry, cause, context)) return &entry;
   return nullptr;
 }
 
-std::size_t expired_confirmations_of(const LossCause& cause, const Model& model,
-                                     const ChangeContext& context) {
+std::size_t count_expired_confirmations(const LossCause& cause, const Model& model,
+                                        const ChangeContext& context) {
   return static_cast<std::size_t>(std::ranges::count_if(
       model.ignored_confirmations.expired,
       [&](const Suppression& entry) { return covers(entry, cause, context); }));
@@ -261,10 +261,10 @@ std::size_t expired_confirmations_of(const LossCause& cause, const Model& model,
 
 // Builds the narrowest entry that confirms the causes, and stores it in the finding in both
 // formats.
-void offer_confirmation(std::span<const LossCause> causes, Naming naming,
+void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
                         const ChangeContext& context, Finding& finding) {
   Suppression entry;
-  entry.code = code_of(causes.front());
+  entry.code = finding_code_of(causes.front());
   if (!context.namespace_name.empty()) entry.namespaces = {std::string(context.namespace_name)};
   if (kube::is_dns_subdomain(context.config_map)) entry.config_map = context.config_map;
   entry.release = context.release;
@@ -276,11 +276,11 @@ void offer_confirmation(std::span<const LossCause> causes, Naming naming,
     return is_by_removal(cause, context) && !hides_edited_tenant(cause) &&
            !context.has_fetched_entries;
   };
-  if (naming == Naming::by_values) {
+  if (style == ConfirmationStyle::by_values) {
     add_confirmed_values(causes, entry);
     add_confirmed_field(causes, entry);
   } else if (std::ranges::all_of(causes, is_visible_removal)) {
-    entry.new_value = context.removals->word_for(entry.tenants);
+    entry.new_value = context.removals->confirmation_value(entry.tenants);
   } else {
     const bool is_of_workload = causes.front().evidence.has(Evidence::workload);
     entry.new_value = digest_word(is_of_workload ? "rollout-" : "write-", context);

@@ -61,7 +61,7 @@ std::string_view text_without_variables(const Setting& setting) {
 // Compares two retentions, whose `number` is their length in nanoseconds.
 bool may_get_shorter(const Setting& before, const Setting& after) {
   if (before.is_known() && after.is_known()) return after.number < before.number;
-  const bool keeps_all = after.is_known() && after.number == for_ever;
+  const bool keeps_all = after.is_known() && after.number == infinite_retention;
   const bool kept_nothing = before.is_known() && before.number == 0;
   return !before.is_same(after) && !keeps_all && !kept_nothing;
 }
@@ -99,7 +99,7 @@ class Comparison {
     compare_storage();
     const bool storage_certainly_moves =
         !causes_.empty() && causes_[0].kind == Kind::storage && causes_[0].is_certain();
-    if (storage_certainly_moves) causes_[0].new_place = new_place();
+    if (storage_certainly_moves) causes_[0].new_storage_location = new_storage_location();
     if (!before_.multitenancy.is_same(after_.multitenancy))
       causes_.push_back(cause_in(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
     compare_tenant_ids();
@@ -120,7 +120,7 @@ class Comparison {
   void compare_storage() {
     if (is_known_to_be_unset(before_.backend)) return;
     // Traces in the container's own file system vanish with their pod anyway.
-    if (before_.is_on_no_volume) return;
+    if (before_.has_no_volume) return;
     if (add_if_backend_changed() || before_.address.empty() || add_if_address_changed()) return;
     compare_object_store();
     compare_volumes();
@@ -151,7 +151,7 @@ class Comparison {
 
   // Returns a text that identifies the new place of storage, with FIELD=VALUE for each changed
   // setting. A user confirms an intended move with a digest of this text.
-  [[nodiscard]] std::string new_place() const {
+  [[nodiscard]] std::string new_storage_location() const {
     // The text is only hashed, so this word means nothing. Changing it would void confirmations.
     constexpr const char* same_backend_marker = "in";
     const bool keeps_backend = before_.backend.is_same(after_.backend);
@@ -192,7 +192,7 @@ class Comparison {
   // A StatefulSet has one PersistentVolumeClaim for each replica. With `whenScaled: Delete`, a
   // scale-down deletes the claims of the removed pods, and the traces on them.
   [[nodiscard]] bool scale_down_deletes_claims() const {
-    return after_.deletes_spare_claims && after_.claims.number < before_.claims.number;
+    return after_.deletes_claims_on_scale_down && after_.claims.number < before_.claims.number;
   }
 
   // Compares the volume that holds the traces of the backend "local". Other backends have no
@@ -231,7 +231,8 @@ class Comparison {
   void compare_retentions() {
     if (before_.multitenancy.is_known() && !before_.multitenancy.is_on()) {
       constexpr std::string_view only_tenant = "single-tenant";
-      compare_tenant(only_tenant, before_.block_of(only_tenant), after_.block_of(only_tenant));
+      compare_tenant(only_tenant, before_.find_tenant_block(only_tenant),
+                     after_.find_tenant_block(only_tenant));
     } else {
       compare_named_tenants();
       constexpr std::string_view all_other_tenants;
@@ -252,11 +253,11 @@ class Comparison {
   void compare_other_deleting_module() {
     const bool was_module_guessed = before_.may_idle_module_run;
     if (!was_module_guessed) return;
-    const Setting& old_retention = *before_.of_idle_module;
+    const Setting& old_retention = *before_.idle_module_retention;
     const bool is_module_still_guessed = after_.may_idle_module_run;
     const Setting& retention_of_running_module = after_.of_process;
     const Setting& new_retention =
-        is_module_still_guessed ? *after_.of_idle_module : retention_of_running_module;
+        is_module_still_guessed ? *after_.idle_module_retention : retention_of_running_module;
     if (!may_get_shorter(old_retention, new_retention) || is_reported(new_retention)) return;
     causes_.push_back(cause_in(Kind::retention, old_retention, new_retention));
     mark_uncertain(causes_.back(), "it is not known whether backend workers run");
@@ -285,8 +286,8 @@ class Comparison {
   // An empty name stands for all tenants that have no block on either side.
   void compare_tenant(std::string_view name, const TenantBlock* old_block,
                       const TenantBlock* new_block) {
-    const Setting& before = before_.retention_with(old_block);
-    const Setting& after = after_.retention_with(new_block);
+    const Setting& before = before_.retention_for_block(old_block);
+    const Setting& after = after_.retention_for_block(new_block);
     // A name that a gateway replaces with an ID has no traces stored under it.
     if (!may_get_shorter(before, after) || before_.replaced_names.contains(std::string(name)))
       return;
@@ -294,13 +295,14 @@ class Comparison {
     cause.affects = name.empty() ? LossCause::Affects::others : LossCause::Affects::tenant;
     cause.tenant = name;
     // The edit to blame is in the tenant's own block, or else in "*" if the tenant has no block.
-    const TenantBlock* wildcard = after_.block_of("*");
+    const TenantBlock* wildcard = after_.find_tenant_block("*");
     if (!have_same_block_retention(old_block, new_block))
       cause.edited_tenant = name;
-    else if (new_block == nullptr && !have_same_block_retention(before_.block_of("*"), wildcard))
+    else if (new_block == nullptr &&
+             !have_same_block_retention(before_.find_tenant_block("*"), wildcard))
       cause.edited_tenant = "*";
     cause.removes_overrides =
-        !cause.edited_tenant.empty() && after_.block_of(cause.edited_tenant) == nullptr;
+        !cause.edited_tenant.empty() && after_.find_tenant_block(cause.edited_tenant) == nullptr;
     cause.adds_overrides = is_first_block(old_block, new_block);
     if (const TenantBlock* applied_block = new_block != nullptr ? new_block : wildcard)
       cause.block_position = applied_block->position;
@@ -310,8 +312,8 @@ class Comparison {
   void compare_unseen_blocks() {
     // Each of these settings holds the path of the file with the unseen blocks. Another file may
     // have any retentions.
-    const Setting& old_unseen_file = before_.more_blocks;
-    const Setting& new_unseen_file = after_.more_blocks;
+    const Setting& old_unseen_file = before_.unknown_tenants;
+    const Setting& new_unseen_file = after_.unknown_tenants;
     if (add_if_changed(Kind::unseen_overrides, old_unseen_file, new_unseen_file)) return;
     const std::string_view why_unseen = new_unseen_file.missing;
     const bool sees_all_blocks = why_unseen.empty();
@@ -320,8 +322,8 @@ class Comparison {
     // An unseen block may set no retention. A block inherits nothing from "*" or from the defaults,
     // so the retention of the compactor or backend worker then applies.
     const TenantBlock without_retention;
-    const Setting& before = before_.retention_with(&without_retention);
-    const Setting& after = after_.retention_with(&without_retention);
+    const Setting& before = before_.retention_for_block(&without_retention);
+    const Setting& after = after_.retention_for_block(&without_retention);
     if (!may_get_shorter(before, after) || is_reported(after)) return;
     LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
     cause.affects = LossCause::Affects::overrides_without_retention;
@@ -350,18 +352,18 @@ bool is_about_tenants_default(const LossCause& cause) {
 
 }  // namespace
 
-std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
-                                           const RetentionAndStorage& after,
-                                           std::string_view namespace_name) {
+std::vector<LossCause> find_loss_causes(const RetentionAndStorage& before,
+                                        const RetentionAndStorage& after,
+                                        std::string_view namespace_name) {
   return Comparison(before, after, namespace_name).causes();
 }
 
 // tempo.yaml and the overrides file may be in two ConfigMaps, each the other's neighbour. The
 // caller then compares twice: the reviewed ConfigMap `alone`, and both ConfigMaps `together`. This
 // merges the two results.
-std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
-                                             const std::vector<LossCause>& together,
-                                             NeighbourIs trust) {
+std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
+                                              const std::vector<LossCause>& together,
+                                              NeighbourTrust trust) {
   // First drop the causes about which the neighbour knows better.
   const auto subjects_together = subjects_of(together);
   std::erase_if(alone, [&](const LossCause& cause) {
@@ -370,7 +372,7 @@ std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
     if (!cause.is_certain()) return true;
     // The webhook does not refuse harmful edits of an unguarded neighbour, so such a neighbour
     // cannot prove a change harmless.
-    if (trust == NeighbourIs::unguarded) return false;
+    if (trust == NeighbourTrust::unguarded) return false;
     // If both files together show no loss from a shorter default, no tenant uses that default.
     return is_about_tenants_default(cause) && !subjects_together.contains(cause.subject());
   });

@@ -53,7 +53,7 @@ struct LossCause {
   EvidenceSet evidence = {};
   // If the storage certainly moves, this lists its new settings. Only a digest of the text is
   // printed, with which the user can confirm a move to exactly this place.
-  std::string new_place = {};
+  std::string new_storage_location = {};
 
   Affects affects = Affects::others;
   std::string_view tenant = {};
@@ -92,39 +92,40 @@ struct LossCause {
     return removes_overrides && edited_tenant == tenant && !hidden.tenant;
   }
   [[nodiscard]] bool is_certain() const { return missing.empty(); }
-  [[nodiscard]] bool rests_on_neighbour() const { return evidence.has(Evidence::neighbour); }
+  [[nodiscard]] bool is_revealed_by_neighbour() const { return evidence.has(Evidence::neighbour); }
   // Returns whether the write only takes back the previous change of the object, as in a rollback.
   [[nodiscard]] bool is_undo() const { return evidence.has(Evidence::undo); }
 };
 
 // Returns the causes in this order: storage, then tenants by name, then all other tenants.
-[[nodiscard]] std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
-                                                         const RetentionAndStorage& after,
-                                                         std::string_view namespace_name = {});
+[[nodiscard]] std::vector<LossCause> find_loss_causes(const RetentionAndStorage& before,
+                                                      const RetentionAndStorage& after,
+                                                      std::string_view namespace_name = {});
 
 // A neighbour is guarded if the webhook will refuse an edit of the neighbour that loses traces.
 // Only then can a review rely on what the neighbour says today.
-enum class NeighbourIs : bool { unguarded, guarded };
+enum class NeighbourTrust : bool { unguarded, guarded };
 
 // Merges the results of two comparisons: of the reviewed ConfigMap `alone`, and of both ConfigMaps
 // `together`. The second knows more, so its causes replace the uncertain causes about retention.
 //
 // If the neighbour is guarded and shows that no tenant uses the default retention, a cut of that
 // default is dropped as harmless.
-[[nodiscard]] std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
-                                                           const std::vector<LossCause>& together,
-                                                           NeighbourIs trust);
+[[nodiscard]] std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
+                                                            const std::vector<LossCause>& together,
+                                                            NeighbourTrust trust);
 
 // Returns a possible loss for a setting whose old and new values are both unknown. `unknown` stands
 // for both values, gives the reason for the doubt, and must outlive the cause.
-[[nodiscard]] inline LossCause unknown_cause(LossCause::Kind kind, const Setting& unknown) {
+[[nodiscard]] inline LossCause cause_for_unknown_setting(LossCause::Kind kind,
+                                                         const Setting& unknown) {
   return {.kind = kind, .before = &unknown, .after = &unknown, .missing = unknown.missing};
 }
 
 // Returns the cause for a change whose files do not fit the budget of a review.
-[[nodiscard]] inline LossCause too_large_to_compare() {
+[[nodiscard]] inline LossCause cause_for_oversized_files() {
   static const Setting unread{.missing = "the files are too large to compare"};
-  LossCause cause = unknown_cause(LossCause::Kind::unseen_overrides, unread);
+  LossCause cause = cause_for_unknown_setting(LossCause::Kind::unseen_overrides, unread);
   cause.evidence = {Evidence::certain_if_strict};
   return cause;
 }

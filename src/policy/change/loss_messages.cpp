@@ -115,7 +115,7 @@ std::string common_retention(std::span<const LossCause> causes, const Setting* L
   const bool is_common = std::ranges::all_of(causes, [&](const LossCause& cause) {
     return !(cause.hidden.*is_hidden) && (cause.*side)->is_same(first);
   });
-  return is_common && first.is_known() ? retention_text(first) : "";
+  return is_common && first.is_known() ? format_retention(first) : "";
 }
 
 // Returns " to 14d", or "" if there is neither a retention nor a name for it.
@@ -230,13 +230,14 @@ std::string other_loss_message(const LossCause& cause) {
 // Returns whether the user wrote the setting, and not a chart. tempo.yaml may be merged from
 // several texts, and `layer` is the text with this setting.
 bool has_place_in_users_file(const Setting& setting) {
-  return setting.layer != nullptr && setting.layer->in_users_file(setting.position).known();
+  return setting.layer != nullptr &&
+         setting.layer->position_in_users_file(setting.position).known();
 }
 
 // Returns whether this program rendered the setting from Helm values, and so has seen the values.
-// Only such a text records in `made_for` which version of Tempo its chart installs.
+// Only such a text records in `chart_tempo_version` which version of Tempo its chart installs.
 bool is_rendered_from_helm_values(const Setting& setting) {
-  return setting.layer != nullptr && setting.layer->made_for.has_value();
+  return setting.layer != nullptr && setting.layer->chart_tempo_version.has_value();
 }
 
 // Returns the key to recommend for a retention that was not found in the user's files.
@@ -273,10 +274,10 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view chart
   // The field that keeps the traces in Tempo 2 would stop Tempo 3.
   if (cause.is_only_in_tempo_2) return "Tempo 3 keeps them, so set app.kubernetes.io/version";
   if (!cause.before->is_known()) return "check that the retention does not get shorter";
-  if (cause.before->number == for_ever)
+  if (cause.before->number == infinite_retention)
     return "to keep them, leave compaction disabled, or set a retention that covers them all";
   const auto value =
-      in_largest_unit(static_cast<std::uint64_t>(cause.before->number), units_for_go);
+      format_in_largest_unit(static_cast<std::uint64_t>(cause.before->number), go_duration_units);
   if (chart_or_kind == "TempoStack" && !cause.edited_tenant.empty())
     return "to keep them, set 'spec.retention.perTenant." + std::string(cause.edited_tenant) +
            ".traces' to " + value + ", beside the tenant's limits";
@@ -334,20 +335,21 @@ std::string how_to_keep_hidden(const LossCause& cause, std::string_view chart_or
 
 }  // namespace
 
-std::string retention_text(const Setting& retention) {
+std::string format_retention(const Setting& retention) {
   if (!retention.is_known()) return "unknown";
-  if (retention.number == for_ever) return "unlimited";
-  return in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
+  if (retention.number == infinite_retention) return "unlimited";
+  return format_in_largest_unit(static_cast<std::uint64_t>(retention.number),
+                                display_duration_units);
 }
 
 // Returns the nanoseconds of a text such as "14d", "336h" or "unlimited", or else nullopt.
 std::optional<std::int64_t> retention_in(std::string_view text) {
   constexpr std::int64_t hours_of_day = 24;
-  if (text == "unlimited") return for_ever;
+  if (text == "unlimited") return infinite_retention;
   if (!text.ends_with('d')) return parse_go_duration(text);
   // Go durations have no days, so "14d" is parsed as "14h" and multiplied by 24.
   const auto hours = parse_go_duration(std::string(text.substr(0, text.size() - 1)) + 'h');
-  if (!hours || *hours < 0 || *hours > for_ever / hours_of_day) return std::nullopt;
+  if (!hours || *hours < 0 || *hours > infinite_retention / hours_of_day) return std::nullopt;
   return *hours * hours_of_day;
 }
 
@@ -359,7 +361,7 @@ std::string new_value_of_setting(const LossCause& cause) {
   if (const FixedWords* words = fixed_words_for(cause); words && words->new_value)
     return words->new_value;
   if (!after.is_known()) return "unknown";
-  if (cause.kind == LossCause::Kind::retention) return retention_text(after);
+  if (cause.kind == LossCause::Kind::retention) return format_retention(after);
   if (cause.kind == LossCause::Kind::multitenancy)
     return after.is_on() ? "multitenant" : "single-tenant";
   if (cause.kind == LossCause::Kind::claims) return "replicas-" + std::to_string(after.number);
@@ -369,11 +371,11 @@ std::string new_value_of_setting(const LossCause& cause) {
 }
 
 std::string suggested_new_value(const LossCause& cause) {
-  const bool storage_moves = !cause.new_place.empty();
+  const bool storage_moves = !cause.new_storage_location.empty();
   if (!storage_moves) return new_value_of_setting(cause);
   // A digest of the bucket alone would confirm the move too, but with any prefix or endpoint. A
   // digest of the whole new place is narrower.
-  return "place-" + short_digest(cause.new_place);
+  return "place-" + short_digest(cause.new_storage_location);
 }
 
 // Returns the finding for a group of causes in the usual case, where names and values may be shown.

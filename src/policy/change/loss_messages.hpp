@@ -28,7 +28,7 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::string suggested_new_value(const LossCause& cause);
 
 // Returns a text such as "14d", "unlimited" or "unknown".
-[[nodiscard]] std::string retention_text(const Setting& retention);
+[[nodiscard]] std::string format_retention(const Setting& retention);
 // Returns the nanoseconds of such a text or of a Go duration, and nullopt for any other text.
 [[nodiscard]] std::optional<std::int64_t> retention_in(std::string_view text);
 

@@ -82,7 +82,7 @@ struct CauseGroupKey {
   bool adds_an_entry;
   bool is_confirmed_as_removal;
   // The loss shows only together with the "neighbour", the ConfigMap with Tempo's other file.
-  bool rests_on_neighbour;
+  bool is_revealed_by_neighbour;
   bool hides_confirmation;
   bool hides_edited_tenant;  // The name of the edited entry is hidden.
   bool is_undo;              // The write only takes back the ConfigMap's last change.
@@ -107,7 +107,7 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .adds_an_entry = cause.shows_added_entry(),
           .is_confirmed_as_removal =
               cause.hidden.after && cause.removes_overrides && !hides_edited_tenant(cause),
-          .rests_on_neighbour = cause.rests_on_neighbour(),
+          .is_revealed_by_neighbour = cause.is_revealed_by_neighbour(),
           .hides_confirmation = hides_confirmation(cause),
           .hides_edited_tenant = hides_edited_tenant(cause),
           .is_undo = cause.is_undo(),
@@ -123,16 +123,16 @@ std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Mo
   std::map<CauseGroupKey, std::size_t> uniform_indexes;
   std::map<std::pair<bool, std::string_view>, std::size_t> mixed_indexes;
   for (const LossCause& cause : causes) {
-    const Suppression* confirmation = confirmation_of(cause, model, context);
+    const Suppression* confirmation = find_confirmation(cause, model, context);
     const bool is_confirmed = confirmation != nullptr;
     const CauseGroupKey key = grouping_key(cause, confirmation);
     const bool is_uniform =
         uniform_indexes.contains(key) || uniform_indexes.size() < max_loss_findings;
     const std::size_t new_index = groups.size();
     const std::size_t index =
-        is_uniform
-            ? uniform_indexes.try_emplace(key, new_index).first->second
-            : mixed_indexes.try_emplace({is_confirmed, code_of(cause)}, new_index).first->second;
+        is_uniform ? uniform_indexes.try_emplace(key, new_index).first->second
+                   : mixed_indexes.try_emplace({is_confirmed, finding_code_of(cause)}, new_index)
+                         .first->second;
     if (index == new_index)
       groups.push_back({.confirmed_by = confirmation, .is_uniform = is_uniform});
     groups[index].causes.push_back(cause);
@@ -229,14 +229,15 @@ EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& c
 // Returns how the offered confirmation identifies the change: by its values ("30d" to "7d"), or by
 // a digest of all that the request writes. Returns nullopt if neither is possible. There is no
 // digest outside the webhook, nor for a write that must be edited anyway because of other errors.
-std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& context) {
+std::optional<ConfirmationStyle> choose_confirmation_style(const CauseGroup& group,
+                                                           const ChangeContext& context) {
   const LossCause& first = group.causes.front();
   const bool can_show_values = group.is_uniform && !hides_confirmation(first);
   const bool has_digest = !context.digest_of_write.empty();
   // Overrides that could not be read have no values to quote, so a digest is more exact.
   const bool prefers_digest = !can_show_values || first.kind == LossCause::Kind::unseen_overrides;
-  if (has_digest && prefers_digest) return Naming::by_write;
-  if (can_show_values) return Naming::by_values;
+  if (has_digest && prefers_digest) return ConfirmationStyle::by_digest;
+  if (can_show_values) return ConfirmationStyle::by_values;
   return std::nullopt;
 }
 
@@ -253,15 +254,16 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
   if (adds_tenants)
     start_hint_with(finding.what,
                     "a new tenant has no traces to lose, but one that has used the defaults does");
-  else if (first.rests_on_neighbour() && !context.neighbour.empty() && !first.shows_removed_entry())
+  else if (first.is_revealed_by_neighbour() && !context.neighbour.empty() &&
+           !first.shows_removed_entry())
     hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
   if (first.lasts_until_restart)
     hint +=
         "; or first roll out the new tempo.yaml alone, because running pods reload only the "
         "tenants";
-  const auto naming = naming_of(group, context);
-  if (group.confirmed_by != nullptr || !naming) return;
-  offer_confirmation(group.causes, *naming, context, finding);
+  const auto style = choose_confirmation_style(group, context);
+  if (group.confirmed_by != nullptr || !style) return;
+  offer_confirmation(group.causes, *style, context, finding);
 }
 
 // The policy can set a minimum retention. Returns whether the finding should remind the user of
@@ -334,7 +336,7 @@ Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& c
                         .evidence = evidence_of_group(group, collector)},
             .handling = {.confirmation = group.confirmed_by}};
   loss.is_of_new_tenant = std::ranges::all_of(group.causes, &LossCause::is_of_new_tenant);
-  loss.finding.expired_confirmations = expired_confirmations_of(first, model, context);
+  loss.finding.expired_confirmations = count_expired_confirmations(first, model, context);
   locate_loss(first, loss);
   if (is_secret_retention) return loss;
   add_alternatives_to_hint(group, context, loss.finding);
@@ -360,8 +362,8 @@ void drop_repeated_unknowns(std::vector<LossCause>& causes) {
 
 }  // namespace
 
-std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
-                            std::vector<LossCause> causes) {
+std::vector<Loss> build_loss_findings(const Model& model, const ChangeContext& context,
+                                      std::vector<LossCause> causes) {
   std::vector<Loss> losses;
   drop_repeated_unknowns(causes);
   const auto known_namespace =
@@ -396,7 +398,7 @@ void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& 
   // shows no loss.
   if (policy_refuses_losses) return;
   for (LossCause& cause : causes)
-    if (cause.is_certain()) cause.missing = new_file_is_refused;
+    if (cause.is_certain()) cause.missing = unloadable_file_reason;
 }
 
 }  // namespace tempo_admission::policy

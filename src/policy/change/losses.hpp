@@ -44,11 +44,13 @@ struct ChangeContext {
 // Groups similar causes, and returns one Loss for each group. A Loss is a finding with its place in
 // a file. Certain losses come before uncertain losses. The caller must fill in each finding's rule
 // name and ConfigMap key.
-[[nodiscard]] std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
-                                          std::vector<LossCause> causes);
+[[nodiscard]] std::vector<Loss> build_loss_findings(const Model& model,
+                                                    const ChangeContext& context,
+                                                    std::vector<LossCause> causes);
 
 // Messages give this as the reason why a loss is uncertain.
-inline constexpr std::string_view new_file_is_refused = "Tempo does not load the new file as it is";
+inline constexpr std::string_view unloadable_file_reason =
+    "Tempo does not load the new file as it is";
 
 // Call this if Tempo would not load the new file. Such a file loses no traces yet, so this function
 // marks the causes as uncertain.

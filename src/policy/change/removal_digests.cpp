@@ -31,7 +31,7 @@ std::string digest_of_entry(const tempo::Tenant& entry) {
 
 }  // namespace
 
-const std::string& RemovalDigests::word_for(const std::vector<std::string>& tenants) {
+const std::string& RemovalDigests::confirmation_value(const std::vector<std::string>& tenants) {
   constexpr std::size_t digits = 12;
   std::string& word = words_[tenants];
   if (!word.empty()) return word;

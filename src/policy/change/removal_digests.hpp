@@ -18,7 +18,7 @@ class RemovalDigests {
 
   // Returns a word such as "removal-0123456789ab". It covers the stored entries of these tenants
   // and the new entry "*", however they are written, and nothing of tempo.yaml.
-  [[nodiscard]] const std::string& word_for(const std::vector<std::string>& tenants);
+  [[nodiscard]] const std::string& confirmation_value(const std::vector<std::string>& tenants);
 
  private:
   const tempo::OverridesJudgement& before_;

@@ -65,7 +65,7 @@ void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage&
   // claims, which belonged to the removed pods, and the traces on them.
   const bool has_claim_per_replica = mount->claims.has_value();
   state.claims.number = mount->claims.value_or(1);
-  state.deletes_spare_claims = mount->deletes_spare_claims && has_claim_per_replica;
+  state.deletes_claims_on_scale_down = mount->deletes_claims_on_scale_down && has_claim_per_replica;
   if (mount->storage_class) state.storage_class = Setting{.text = "class " + *mount->storage_class};
 }
 
@@ -91,13 +91,15 @@ void add_address(const tempo::EffectiveConfig& config, RetentionAndStorage& stat
 // parts of the input that could not be read. A field that a gap may set counts as unknown.
 tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup& setup) {
   files.containers = setup.containers;
-  files.doubt_about = [&setup](std::string_view field) { return doubt_from(setup.gaps, field); };
+  files.doubt_about = [&setup](std::string_view field) {
+    return explain_why_field_is_uncertain(setup.gaps, field);
+  };
   return tempo::EffectiveConfig(std::move(files));
 }
 
 // The constants are upper bounds.
-std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
-                                          const Setup& setup) {
+std::uint64_t estimate_retention_instructions(const tempo::OverridesJudgement* tenants,
+                                              const Setup& setup) {
   constexpr std::uint64_t for_tempo_yaml = 2'000'000;
   constexpr std::uint64_t per_tenant = 6000;
   constexpr std::uint64_t per_field = 100;
@@ -117,7 +119,7 @@ std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenan
   return sum;
 }
 
-RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setup& setup) {
+RetentionAndStorage collect_retention_and_storage(tempo::ConfigSources files, const Setup& setup) {
   const tempo::EffectiveConfig config = effective_config(std::move(files), setup);
   RetentionAndStorage state{config.retentions()};
   state.multitenancy = config.multitenancy();
@@ -137,7 +139,7 @@ RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setu
     const Setting& path = state.address.front();
     add_volume_at(path, setup, state);
     const bool is_all_known = setup.gaps.empty() && path.is_known() && state.volume.is_known();
-    state.is_on_no_volume = is_all_known && state.volume.text.empty();
+    state.has_no_volume = is_all_known && state.volume.text.empty();
   }
   if (state.backend.text == "s3") {
     // Tempo's chart can bundle an object store (MinIO). Removing that store removes the traces.

@@ -17,7 +17,7 @@
 
 namespace tempo_admission::policy {
 
-using tempo::for_ever;
+using tempo::infinite_retention;
 using tempo::Setting;
 using tempo::TenantBlock;
 
@@ -30,11 +30,12 @@ struct RetentionAndStorage : tempo::Retentions {
   bool is_plain_http = false;         // The S3 endpoint is used without TLS.
 
   // The members of this group are for the backend "local".
-  bool is_on_no_volume = false;  // It is certain that no volume holds the path.
-  Setting volume = {};           // This names the volume that holds the path, if one is known.
+  bool has_no_volume = false;  // It is certain that no volume holds the path.
+  Setting volume = {};         // This names the volume that holds the path, if one is known.
   std::optional<Setting> storage_class = {};  // This is the class of that volume, if it is known.
   Setting claims = {};  // This counts the PersistentVolumeClaims, if each pod has its own.
-  bool deletes_spare_claims = false;  // Scaling down deletes the claims of the removed pods.
+  bool deletes_claims_on_scale_down =
+      false;  // Scaling down deletes the claims of the removed pods.
 
   // This is set if Tempo's Helm chart also installs the object store (MinIO).
   std::string bundled_store = {};
@@ -55,11 +56,11 @@ struct RetentionAndStorage : tempo::Retentions {
 
 // Estimates the CPU instructions for finding and comparing all tenants' retentions.
 // `tenants` is the parsed overrides file, or null if there is none.
-[[nodiscard]] std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
-                                                        const Setup& setup);
+[[nodiscard]] std::uint64_t estimate_retention_instructions(
+    const tempo::OverridesJudgement* tenants, const Setup& setup);
 
 // Collects the settings of one Tempo. The parsed files and the setup must outlive the result.
-[[nodiscard]] RetentionAndStorage retention_and_storage(tempo::ConfigSources files,
-                                                        const Setup& setup);
+[[nodiscard]] RetentionAndStorage collect_retention_and_storage(tempo::ConfigSources files,
+                                                                const Setup& setup);
 
 }  // namespace tempo_admission::policy

@@ -236,7 +236,7 @@ class EffectList {
     for (const auto& [local_mode, names] : namespaces_by_mode)
       effects_.push_back({.name = name,
                           .mode = local_mode,
-                          .namespaces = first_few(names, shown_names),
+                          .namespaces = first_few(names, max_listed_names),
                           .action = std::string(verbs.at(static_cast<std::size_t>(local_mode))) +
                                     ' ' + description});
   }
@@ -254,7 +254,7 @@ class EffectList {
     // Prometheus. For a rule that adds no annotation, that check is the only effect.
     if (keys.empty())
       return add_rows(name, rule.mode, namespaces, only_checking, "well-known annotations" + when);
-    add_rows(name, rule.mode, namespaces, adding, first_few(keys, shown_names) + when);
+    add_rows(name, rule.mode, namespaces, adding, first_few(keys, max_listed_names) + when);
     std::vector<Refusal> refusals = refusals_of(rule);
     // Only an `exact` rule refuses another value by itself, and only a `required` rule refuses a
     // missing annotation. Other rules do so if the policy raises the finding to an error.
@@ -276,8 +276,9 @@ class EffectList {
     const auto [ceiling, when] = weakening_by_operations(writes, rule.filter);
     add_rows(
         name, under_ceiling(rule.mode, ceiling), namespaces, refusing,
-        "a bad " + first_few(rule.keys, shown_names) +
-            (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names, shown_names)) +
+        "a bad " + first_few(rule.keys, max_listed_names) +
+            (rule.filter.names.empty() ? ""
+                                       : " in " + first_few(rule.filter.names, max_listed_names)) +
             when);
     for (const Limit& limit : rule.limits)
       add_limit(name, &rule, {.namespaces = namespaces}, limit);
@@ -321,7 +322,7 @@ class EffectList {
                      {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
     add_rows(
         name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
-        "defaults with " + first_few(fields, shown_names) +
+        "defaults with " + first_few(fields, max_listed_names) +
             (coverage && checked ? coverage->row_suffix() : ", because no rule checks tempo.yaml") +
             weakening.words);
   }
@@ -377,10 +378,11 @@ class EffectList {
       add_rows(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
                has_ended ? having_ended : refusing,
                (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' +
-                   joined(descriptions, " or ") + for_whom_and_how_long(limit) +
+                   joined(descriptions, " or ") + describe_scope_and_expiry(limit) +
                    coverage.row_suffix() + weakening.words);
     for (PolicyEffect& row : std::span(effects_).subspan(first_new_row))
-      if (row.mode != Mode::off) row.limit = short_form_of(limit) + for_whom_and_how_long(limit);
+      if (row.mode != Mode::off)
+        row.limit = summarize_limit(limit) + describe_scope_and_expiry(limit);
   }
 
   // Adds the rows for updates that would make Tempo lose traces. Updates with an unknown effect get

@@ -262,7 +262,7 @@ std::optional<Objection> yields_to_another_exception(const PlacedLimit& placed, 
           !are_coexisting_exceptions(placed, *peer))
         continue;
       const Globs shared = names_shared_with(placed.limit, peer->limit);
-      return Objection{.message = first_few(shared, shown_names) +
+      return Objection{.message = first_few(shared, max_listed_names) +
                                   " can also be in an exception with " + key + ' ' +
                                   (peer->limit.*bound)->text + ", which wins over " + key + ' ' +
                                   (placed.limit.*bound)->text,

@@ -38,23 +38,23 @@ bool can_be_unlimited(const Limit& limit) {
 std::string changers_of(const Users& users) {
   Globs changers = users.names;
   for (const std::string& group : users.groups) changers.push_back("the group " + group);
-  return first_few(changers, shown_names);
+  return first_few(changers, max_listed_names);
 }
 
 }  // namespace
 
-std::string short_form_of(const Limit& limit) {
+std::string summarize_limit(const Limit& limit) {
   if (!limit.allowed_fields.empty())
-    return "allowedFields " + first_few(limit.allowed_fields, shown_names);
+    return "allowedFields " + first_few(limit.allowed_fields, max_listed_names);
   return limit.path + (limit.min ? " min " + limit.min->text : "") +
          (limit.max ? " max " + limit.max->text : "");
 }
 
 // Returns words that say for whom and for how long the limit holds, such as ", for shop".
-std::string for_whom_and_how_long(const Limit& limit) {
+std::string describe_scope_and_expiry(const Limit& limit) {
   std::string text;
-  if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
-  if (!limit.except.empty()) text += ", except for " + first_few(limit.except, shown_names);
+  if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, max_listed_names);
+  if (!limit.except.empty()) text += ", except for " + first_few(limit.except, max_listed_names);
   if (limit.until) return text + ", until " + text_of_day(*limit.until);
   return limit.is_exception ? text + ", as an exception" : text;
 }
@@ -76,7 +76,7 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
   if (!limit.forbidden_values.empty())
     refusals.push_back(refusal_on_write(
         code::tenants_value_not_allowed,
-        "with any of " + first_few(texts_of_values(limit.forbidden_values), shown_names)));
+        "with any of " + first_few(value_spellings(limit.forbidden_values), max_listed_names)));
   if (limit.pattern)
     refusals.push_back(
         refusal_on_write(code::tenants_pattern_mismatch,
@@ -88,7 +88,7 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
   if (!limit.allowed_fields.empty())
     refusals.push_back(
         refusal_on_write(code::tenants_forbidden_field,
-                         "other than " + first_few(limit.allowed_fields, shown_names)));
+                         "other than " + first_few(limit.allowed_fields, max_listed_names)));
   return refusals;
 }
 
@@ -99,7 +99,7 @@ std::vector<Refusal> refusals_of(const ServiceRule& rule) {
   for (const AnnotationRule& annotation : rule.annotations) keys.push_back(annotation.key);
   std::vector<Refusal> refusals;
   if (keys.empty()) return refusals;
-  const std::string listed_keys = first_few(keys, shown_names);
+  const std::string listed_keys = first_few(keys, max_listed_names);
   if (rule.is_exact)
     refusals.push_back({.finding = &code::service_different_value,
                         .what = "a Service with another value for " + listed_keys,
@@ -148,7 +148,7 @@ std::vector<Refusal> refusals_of_changes(const TextRule& rule) {
                         .operations = {Operation::create, Operation::update, Operation::remove}});
   if (!changes.immutable.empty())
     refusals.push_back({.finding = &code::tenants_immutable_field,
-                        .what = "a change of " + first_few(changes.immutable, shown_names),
+                        .what = "a change of " + first_few(changes.immutable, max_listed_names),
                         .operations = {Operation::update}});
   for (const MaximumChange& max_change : changes.maximum)
     refusals.push_back({.finding = &code::tenants_change_too_large,
@@ -156,7 +156,7 @@ std::vector<Refusal> refusals_of_changes(const TextRule& rule) {
                                 std::to_string(max_change.percent) + "%" +
                                 (max_change.tenants.empty()
                                      ? ""
-                                     : ", for " + first_few(max_change.tenants, shown_names)),
+                                     : ", for " + first_few(max_change.tenants, max_listed_names)),
                         .operations = {Operation::update}});
   if (!changes.removal_annotation.empty())
     refusals.push_back(

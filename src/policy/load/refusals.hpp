@@ -14,7 +14,7 @@
 namespace tempo_admission::policy {
 
 // A description shows at most this many names of a list.
-inline constexpr std::size_t shown_names = 3;
+inline constexpr std::size_t max_listed_names = 3;
 
 // A Refusal is one kind of write that a rule refuses when the rule is enforced.
 struct Refusal {
@@ -31,7 +31,7 @@ struct Refusal {
 
 // A Limit restricts one of Tempo's settings. Returns words that say for whom and for how long, such
 // as ", for shop, until 2027-01-31". Returns "" for an ordinary limit on all tenants.
-[[nodiscard]] std::string for_whom_and_how_long(const Limit& limit);
+[[nodiscard]] std::string describe_scope_and_expiry(const Limit& limit);
 
 // Returns a refusal for each demand of the limit, such as its min, its max or its pattern.
 [[nodiscard]] std::vector<Refusal> refusals_of(const Limit& limit);
@@ -44,6 +44,6 @@ struct Refusal {
 [[nodiscard]] std::vector<Refusal> refusals_of_changes(const TextRule& rule);
 
 // Returns a text such as "ingestion.rate_limit_bytes max 50MB".
-[[nodiscard]] std::string short_form_of(const Limit& limit);
+[[nodiscard]] std::string summarize_limit(const Limit& limit);
 
 }  // namespace tempo_admission::policy

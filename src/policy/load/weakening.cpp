@@ -63,9 +63,9 @@ std::string part_suppressed(const Suppression& suppression, const RefusalScope& 
   if (!suppression.paths.empty() && !names_path_or_parent(suppression, scope.path))
     parts.push_back("at " + written_path_of(suppression));
   if (!includes(suppression.tenants, scope.tenants))
-    parts.push_back("for " + first_few(suppression.tenants, shown_names));
+    parts.push_back("for " + first_few(suppression.tenants, max_listed_names));
   if (!includes(suppression.namespaces, scope.namespaces))
-    parts.push_back("in " + first_few(suppression.namespaces, shown_names));
+    parts.push_back("in " + first_few(suppression.namespaces, max_listed_names));
   return joined(parts, " ");
 }
 
@@ -91,7 +91,7 @@ Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalSco
   }
   if (parts.empty()) return Weakening();
   return {.ceiling = Mode::enforce,
-          .words = ", but " + code + " is suppressed " + first_few(parts, shown_names)};
+          .words = ", but " + code + " is suppressed " + first_few(parts, max_listed_names)};
 }
 
 // `refusable` has the operations on which the refusal could happen. The rule may check all of them,

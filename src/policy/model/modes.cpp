@@ -68,7 +68,7 @@ const std::vector<NamespaceMode>& namespace_modes(const Policy& policy) {
 
 // Only the first 63 bytes of the name are matched. No namespace has a longer name, and the cut
 // bounds the work for a forged one.
-Mode ceiling_in(const Policy& policy, std::string_view namespace_name) {
+Mode namespace_ceiling(const Policy& policy, std::string_view namespace_name) {
   constexpr std::size_t max_name_bytes = 63;
   if (namespace_name.empty()) return Mode::enforce;
   for (const NamespaceMode& entry : namespace_modes(policy))
@@ -84,8 +84,9 @@ Mode ceiling_of_unlisted(const Policy& policy) {
 
 const Policy& in_namespace(const Policy& policy, std::string_view namespace_name) {
   const std::vector<Policy>& lowered = policy.model().by_ceiling;
-  return lowered.empty() ? policy
-                         : lowered[static_cast<std::size_t>(ceiling_in(policy, namespace_name))];
+  return lowered.empty()
+             ? policy
+             : lowered[static_cast<std::size_t>(namespace_ceiling(policy, namespace_name))];
 }
 
 // If the request's namespace is only a guess, no ceiling is applied.

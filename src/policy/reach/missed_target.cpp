@@ -43,7 +43,7 @@ MissedTarget missed_label(const ObjectFilter& filter, const kube::AdmissionReque
   MissedTarget miss{
       .condition = TestedCondition::label,
       .words = missed_condition(filter, request),
-      .met_labels = static_cast<std::size_t>(unmet - filter.selector.requirements.data())};
+      .matched_label_count = static_cast<std::size_t>(unmet - filter.selector.requirements.data())};
   if (unmet->op != kube::SelectorOperator::in) return miss;
   miss.wanted = unmet->values;
   if (const auto value = labels.find(unmet->key)) miss.found.emplace(*value);
@@ -60,11 +60,11 @@ std::optional<MissedTarget> missed_by_filter(const ObjectFilter& filter,
     case Mismatch::labels:
       return missed_label(filter, request);
     case Mismatch::namespace_name:
-      return missed_names(TestedCondition::namespace_name, "namespace", filter.namespaces,
-                          {std::string(request.namespace_name)});
+      return make_name_miss(TestedCondition::namespace_name, "namespace", filter.namespaces,
+                            {std::string(request.namespace_name)});
     case Mismatch::name:
-      return missed_names(TestedCondition::name, "name", filter.names,
-                          {std::string(request.object.name())});
+      return make_name_miss(TestedCondition::name, "name", filter.names,
+                            {std::string(request.object.name())});
     case Mismatch::skipped:
       return MissedTarget{TestedCondition::skipped_label, "skips what it selects (skipWhenLabel)"};
   }
@@ -85,17 +85,17 @@ std::string MissedTarget::text() const {
   return meant ? words + "; did you mean " + in_quotes(*meant) + '?' : words;
 }
 
-MissedTarget missed_names(TestedCondition condition, const std::string& noun, const Globs& wanted,
-                          std::set<std::string> found) {
+MissedTarget make_name_miss(TestedCondition condition, const std::string& noun, const Globs& wanted,
+                            std::set<std::string> found) {
   return {.condition = condition,
           .words = "is only for the " + noun + (wanted.size() == 1 ? " " : "s ") +
-                   first_few(wanted, shown_names),
+                   first_few(wanted, max_listed_names),
           .wanted = wanted,
           .found = std::move(found)};
 }
 
-std::optional<MissedTarget> missed_by(const ServiceRule& rule,
-                                      const kube::AdmissionRequest& request) {
+std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
+                                         const kube::AdmissionRequest& request) {
   if (auto miss = missed_by_filter(rule.filter, request)) return miss;
   if (!takes_type(rule, request.object))
     return MissedTarget{TestedCondition::content, type_wanted_by(rule)};
@@ -113,19 +113,20 @@ std::optional<MissedTarget> missed_by(const ServiceRule& rule,
   return MissedTarget{TestedCondition::exemption, "skips what it selects (skipWhenAnnotation)"};
 }
 
-std::optional<MissedTarget> missed_by(const TextRule& rule, const kube::AdmissionRequest& request) {
+std::optional<MissedTarget> explain_miss(const TextRule& rule,
+                                         const kube::AdmissionRequest& request) {
   if (auto miss = missed_by_filter(rule.filter, request)) return miss;
   if (std::ranges::any_of(rule.keys,
                           [&](const std::string& key) { return holds_key(request.object, key); }))
     return std::nullopt;
   std::set<std::string> keys;
   for (const auto& [key, value] : request.object.data().entries()) keys.emplace(key);
-  return missed_names(TestedCondition::content, "key", rule.keys, std::move(keys));
+  return make_name_miss(TestedCondition::content, "key", rule.keys, std::move(keys));
 }
 
-void keep_nearer(const MissedTarget& miss, std::optional<MissedTarget>& nearest) {
-  if (!nearest ||
-      std::tie(miss.condition, miss.met_labels) > std::tie(nearest->condition, nearest->met_labels))
+void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& nearest) {
+  if (!nearest || std::tie(miss.condition, miss.matched_label_count) >
+                      std::tie(nearest->condition, nearest->matched_label_count))
     nearest = miss;
   else if (miss.condition == nearest->condition && miss.wanted == nearest->wanted)
     nearest->found.insert(miss.found.begin(), miss.found.end());

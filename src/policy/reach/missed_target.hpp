@@ -34,7 +34,8 @@ struct MissedTarget {
   std::string words;  // They follow the rule's name: "is only for the namespace tracing".
   Globs wanted = {};
   std::set<std::string> found = {};  // what the objects have instead
-  std::size_t met_labels = 0;  // the requirements of the selector before the one that is missed
+  std::size_t matched_label_count =
+      0;  // the requirements of the selector before the one that is missed
 
   // Returns a found name that resembles a wanted one, and so may have been meant.
   [[nodiscard]] std::optional<std::string_view> similar_name() const;
@@ -43,16 +44,16 @@ struct MissedTarget {
 };
 
 // `noun` is the singular, such as "namespace".
-[[nodiscard]] MissedTarget missed_names(TestedCondition condition, const std::string& noun,
-                                        const Globs& wanted, std::set<std::string> found);
+[[nodiscard]] MissedTarget make_name_miss(TestedCondition condition, const std::string& noun,
+                                          const Globs& wanted, std::set<std::string> found);
 
 // These return nullopt if the rule selects the request's object.
-[[nodiscard]] std::optional<MissedTarget> missed_by(const ServiceRule& rule,
-                                                    const kube::AdmissionRequest& request);
-[[nodiscard]] std::optional<MissedTarget> missed_by(const TextRule& rule,
-                                                    const kube::AdmissionRequest& request);
+[[nodiscard]] std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
+                                                       const kube::AdmissionRequest& request);
+[[nodiscard]] std::optional<MissedTarget> explain_miss(const TextRule& rule,
+                                                       const kube::AdmissionRequest& request);
 
 // Keeps the nearer miss. Of two that are equally near, it joins what they have found.
-void keep_nearer(const MissedTarget& miss, std::optional<MissedTarget>& nearest);
+void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& nearest);
 
 }  // namespace tempo_admission::policy

@@ -75,7 +75,7 @@ std::optional<TenantNames> tenant_names_in(std::string_view overrides, const Cho
 // Unlike a row of the report, the list of exceptions has every name.
 PolicyException exception_by(const Limit& limit) {
   return {.kind = "limit",
-          .subject = short_form_of(limit) +
+          .subject = summarize_limit(limit) +
                      (limit.tenants.empty() ? "" : ", for " + joined(limit.tenants)) +
                      (limit.namespaces.empty() ? "" : ", in " + joined(limit.namespaces)),
           .reason = limit.reason,
@@ -116,7 +116,7 @@ bool limits_defaults_of(const FileHolder& holder, const ReachTally& tally) {
 MissedTarget missed_tenants(const FileHolder& holder, const Limit& limit,
                             const TenantNames& found) {
   if (!holder.has_unreadable_tenants)
-    return missed_names(TestedCondition::tenant, "tenant", limit.tenants, found);
+    return make_name_miss(TestedCondition::tenant, "tenant", limit.tenants, found);
   return {TestedCondition::readable_file, "finds no tenant, because the overrides file in " +
                                               std::string(holder.namespace_name) + '/' +
                                               std::string(holder.name) + " is unreadable"};
@@ -126,20 +126,20 @@ void count_reach(const FileHolder& holder, ReachTally& tally) {
   const auto selected = holder.tenants.find(tally.rule);
   const bool limits_defaults = limits_defaults_of(holder, tally);
   if (const auto miss = holder.misses.find(tally.rule); miss != holder.misses.end())
-    keep_nearer(miss->second, tally.nearest);
+    keep_closest_miss(miss->second, tally.nearest);
   if (selected == holder.tenants.end() && !limits_defaults) return;
   static const Limit for_everybody{};
   const Limit& scope = tally.limit != nullptr ? *tally.limit : for_everybody;
   if (!scope.namespaces.empty() && !matches_any(scope.namespaces, holder.namespace_name))
-    return keep_nearer(missed_names(TestedCondition::namespace_of_limit, "namespace",
-                                    scope.namespaces, {std::string(holder.namespace_name)}),
-                       tally.nearest);
+    return keep_closest_miss(make_name_miss(TestedCondition::namespace_of_limit, "namespace",
+                                            scope.namespaces, {std::string(holder.namespace_name)}),
+                             tally.nearest);
   if (limits_defaults) ++tally.reach.defaults;
   if (selected == holder.tenants.end()) return;
   const auto tenants = std::ranges::count_if(
       selected->second, [&](const std::string& name) { return is_under_limit(name, scope); });
   if (tenants == 0 && !scope.tenants.empty())
-    return keep_nearer(missed_tenants(holder, scope, selected->second), tally.nearest);
+    return keep_closest_miss(missed_tenants(holder, scope, selected->second), tally.nearest);
   tally.reach.tenants += static_cast<std::size_t>(tenants);
   ++(holder.is_secret ? tally.reach.secrets : tally.reach.config_maps);
 }
@@ -154,11 +154,11 @@ Reach reach_in(const ReachTally& tally, const std::string& target) {
                                    tally.nearest->similar_name();
   if (!reach.is_empty() && !has_misspelt_tenant) return reach;
   if (!tally.nearest)
-    reach.why_nothing = "no " + target + " of Tempo was found";
+    reach.no_match_reason = "no " + target + " of Tempo was found";
   else if (tally.limit != nullptr && tally.nearest->condition < TestedCondition::namespace_of_limit)
-    reach.why_nothing = "its rule " + tally.nearest->text();
+    reach.no_match_reason = "its rule " + tally.nearest->text();
   else
-    reach.why_nothing = "it " + tally.nearest->text();
+    reach.no_match_reason = "it " + tally.nearest->text();
   return reach;
 }
 
@@ -194,12 +194,12 @@ class ReachCounter {
                       .name = file.object.name,
                       .is_secret = file.text.is_secret};
     for (const std::size_t index :
-         rules_selecting(model_, file.text.format, file.object, file.namespace_name))
+         find_rules_for_planned_object(model_, file.text.format, file.object, file.namespace_name))
       if (const TextRule& rule = model_.texts[index]; rule.wants_secrets || !holder.is_secret)
         add_file(rule, file.text.bytes, kube::Object(), holder);
     // The limits on tenants hold for the defaults, even if the resource lists no tenant.
     for (const std::size_t index :
-         rules_selecting(model_, TextFormat::overrides, {}, file.namespace_name))
+         find_rules_for_planned_object(model_, TextFormat::overrides, {}, file.namespace_name))
       holder.limiting_defaults.insert(&model_.texts[index]);
     for (ReachTally& tally : of_files_) count_reach(holder, tally);
   }
@@ -220,9 +220,9 @@ class ReachCounter {
       if (limit.mode == Mode::off || is_past(limit.until, now_) ||
           !seen.insert(limit.written_at).second)
         continue;
-      Reach reach{.rule = name, .limit = short_form_of(limit) + for_whom_and_how_long(limit)};
+      Reach reach{.rule = name, .limit = summarize_limit(limit) + describe_scope_and_expiry(limit)};
       if (!limit.namespaces.empty())
-        reach.limit += ", in " + first_few(limit.namespaces, shown_names);
+        reach.limit += ", in " + first_few(limit.namespaces, max_listed_names);
       if (limit.is_exception) reach.exception = exception_by(limit);
       of_files_.push_back({std::move(reach), rule, &limit});
     }
@@ -231,9 +231,9 @@ class ReachCounter {
   [[nodiscard]] std::optional<MissedTarget> miss_of(const auto& rule,
                                                     const kube::AdmissionRequest& request,
                                                     const ScannedObject& scanned) const {
-    if (auto miss = missed_by(rule, request)) return miss;
+    if (auto miss = explain_miss(rule, request)) return miss;
     if (matches_any(model_.exempt.namespaces, request.namespace_name) ||
-        ceiling_in(policy_, request.namespace_name) == Mode::off)
+        namespace_ceiling(policy_, request.namespace_name) == Mode::off)
       return MissedTarget{TestedCondition::exemption, "selects only objects in exempt namespaces"};
     if (scanned.is_sent) return std::nullopt;
     return MissedTarget{TestedCondition::exemption,
@@ -243,7 +243,7 @@ class ReachCounter {
   void add_service(const kube::AdmissionRequest& request, const ScannedObject& scanned) {
     for (auto& [rule, tally] : of_services_) {
       if (const auto miss = miss_of(*rule, request, scanned))
-        keep_nearer(*miss, tally.nearest);
+        keep_closest_miss(*miss, tally.nearest);
       else
         ++tally.reach.services;
     }
@@ -298,20 +298,20 @@ class ReachCounter {
 
 }  // namespace
 
-std::vector<Reach> reach_of(const Policy& policy, std::optional<std::chrono::sys_seconds> now,
-                            const std::vector<ScannedObject>& objects,
-                            const std::vector<PlannedFile>& files) {
+std::vector<Reach> compute_reach(const Policy& policy, std::optional<std::chrono::sys_seconds> now,
+                                 const std::vector<ScannedObject>& objects,
+                                 const std::vector<PlannedFile>& files) {
   ReachCounter counter(policy, now);
   for (const ScannedObject& object : objects) counter.add(object);
   for (const PlannedFile& file : files) counter.add(file);
   return counter.rows();
 }
 
-std::vector<std::string> own_rules_missing(const Policy& policy,
-                                           const kube::AdmissionRequest& service) {
+std::vector<std::string> explain_unmatched_user_rules(const Policy& policy,
+                                                      const kube::AdmissionRequest& service) {
   std::vector<std::string> sentences;
   for (const ServiceRule& rule : policy.model().services)
-    if (const auto miss = missed_by(rule, service);
+    if (const auto miss = explain_miss(rule, service);
         miss && is_own_rule(rule, built_in_model().services))
       sentences.push_back("rule " + in_quotes(rule.name) + ' ' + miss->text());
   return sentences;

@@ -36,7 +36,7 @@ std::string digest_of_value(std::string_view value) {
 
 // Returns the built-in value for the claim's rule name and key, if there is one. The values are
 // repeated here from presets/default.yaml, because the loaded policy may have overridden them.
-std::optional<std::string_view> value_of_built_in_rule(const Claim& claim) {
+std::optional<std::string_view> value_of_built_in_rule(const DesiredAnnotation& claim) {
   const std::string& key = claim.annotation->key;
   const std::string& rule = claim.rule->name;
   if (is_one_of(rule, {"component-metrics", "single-binary-metrics", "bitnami-metrics"})) {
@@ -50,7 +50,7 @@ std::optional<std::string_view> value_of_built_in_rule(const Claim& claim) {
 }
 
 // A value is read from a file, filled in from the Service as "{{ namespace }}" is, or fixed text.
-bool needs_record_entry(const Claim& claim) {
+bool needs_record_entry(const DesiredAnnotation& claim) {
   const auto& [key, source] = *claim.annotation;
   const bool is_from_file = std::holds_alternative<InjectedValue>(source);
   if (is_from_file) return true;
@@ -81,7 +81,7 @@ std::string_view AddedAnnotations::rule_of(std::string_view key, std::string_vie
   return entry->second.rule;
 }
 
-void AddedAnnotations::set(const Claim& claim, std::string_view value) {
+void AddedAnnotations::set(const DesiredAnnotation& claim, std::string_view value) {
   entries_[claim.annotation->key] = {.rule = claim.rule->name, .digest = digest_of_value(value)};
 }
 

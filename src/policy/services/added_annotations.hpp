@@ -18,9 +18,10 @@ namespace tempo_admission::policy {
 // record. If the claim's rule has the name of a built-in rule, returns the built-in value for the
 // claim's key, such as "/metrics" for prometheus.io/path. Returns nullopt if there is no such
 // value.
-[[nodiscard]] std::optional<std::string_view> value_of_built_in_rule(const Claim& claim);
+[[nodiscard]] std::optional<std::string_view> value_of_built_in_rule(
+    const DesiredAnnotation& claim);
 // Returns whether the webhook needs an entry in the record to recognize the claim's value later.
-[[nodiscard]] bool needs_record_entry(const Claim& claim);
+[[nodiscard]] bool needs_record_entry(const DesiredAnnotation& claim);
 
 // Reads and writes the record. Its text has one entry "KEY RULE DIGEST" per line: the key of an
 // annotation, the name of the rule that added it, and a digest of the value. Malformed lines are
@@ -34,7 +35,7 @@ class AddedAnnotations {
   [[nodiscard]] std::string_view rule_of(std::string_view key, std::string_view value) const;
 
   // Records that the claim's rule has given the claim's key this value.
-  void set(const Claim& claim, std::string_view value);
+  void set(const DesiredAnnotation& claim, std::string_view value);
   // Drops each entry for whose key `is_present` returns false.
   void keep_if(const std::function<bool(std::string_view)>& is_present);
   [[nodiscard]] std::string text() const;

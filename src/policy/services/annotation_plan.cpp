@@ -52,19 +52,19 @@ class AnnotationPatch {
 }  // namespace
 
 // Returns the value as it may be shown. A value that a rule reads from a file may be secret.
-std::string redacted_value(const Claim& claim, std::string_view value) {
+std::string redacted_value(const DesiredAnnotation& claim, std::string_view value) {
   const auto* injected = std::get_if<InjectedValue>(&claim.annotation->value);
   return injected != nullptr ? "<from file " + injected->file + ">" : std::string(value);
 }
 
 AnnotationPlan::AnnotationPlan(ServiceWrite& write) : write_(write) {
   additions_.reserve(write.wanted().claims().size());
-  for (const Claim& claim : write.wanted().claims()) plan(claim);
+  for (const DesiredAnnotation& claim : write.wanted().claims()) plan(claim);
   drop_scraping_without_port();
   drop_what_does_not_fit();
 }
 
-void AnnotationPlan::plan(const Claim& claim) {
+void AnnotationPlan::plan(const DesiredAnnotation& claim) {
   const auto present = write_.service().annotations().find(claim.annotation->key);
   auto wanted = write_.wanted().value_of(claim);
   // A value such as {{ label "team" }} is a template, and fails if the Service lacks that label.
@@ -82,7 +82,7 @@ void AnnotationPlan::plan(const Claim& claim) {
     deviations_.push_back({.claim = claim, .value = present, .wanted = std::move(wanted)});
 }
 
-bool AnnotationPlan::should_put_back(const Claim& claim, std::string_view stored,
+bool AnnotationPlan::should_put_back(const DesiredAnnotation& claim, std::string_view stored,
                                      std::string_view wanted) const {
   // Usually the rule just adds its `wanted` value anew. But a rule with `operations: [CREATE]` may
   // add nothing in an update. And a new value could make a cloud replace a load balancer.
@@ -97,7 +97,7 @@ bool AnnotationPlan::should_put_back(const Claim& claim, std::string_view stored
 }
 
 // Plans an annotation that the Service in the request lacks.
-void AnnotationPlan::plan_missing(const Claim& claim, std::string wanted) {
+void AnnotationPlan::plan_missing(const DesiredAnnotation& claim, std::string wanted) {
   const auto stored = write_.stored().annotations().find(claim.annotation->key);
   const bool is_put_back = stored && should_put_back(claim, *stored, wanted);
   if (is_put_back && *stored != wanted) {
@@ -143,7 +143,7 @@ std::size_t AnnotationPlan::bytes_after_patch() const {
   return bytes;
 }
 
-const Addition* AnnotationPlan::addition_of(const Claim& claim) const {
+const Addition* AnnotationPlan::addition_of(const DesiredAnnotation& claim) const {
   for (const Addition& addition : additions_)
     if (addition.claim.annotation == claim.annotation && addition.claim.rule == claim.rule)
       return &addition;
@@ -151,7 +151,7 @@ const Addition* AnnotationPlan::addition_of(const Claim& claim) const {
 }
 
 // Returns the value that the plan gives the annotation, or else the Service's present value, or "".
-std::string_view AnnotationPlan::value_after(std::string_view key) const {
+std::string_view AnnotationPlan::value_after_patch(std::string_view key) const {
   const Addition* held_back = nullptr;
   for (const Addition& addition : additions_) {
     if (addition.claim.annotation->key != key) continue;
@@ -175,7 +175,7 @@ class RecordUpdate {
 
   // Returns whether the patch should maintain the record at all.
   [[nodiscard]] bool is_wanted() const {
-    const std::vector<Claim>& claims = write_.wanted().claims();
+    const std::vector<DesiredAnnotation>& claims = write_.wanted().claims();
     // The values of the rules that ship with the program are known without an entry.
     if (!request_has_record() && std::ranges::none_of(claims, needs_record_entry)) return false;
     // An entry must follow the patch, or the webhook would not recognize the new value later.
@@ -185,7 +185,7 @@ class RecordUpdate {
     if (may_belong_to_client(added_annotation)) return false;
     // A cloud may react to any new annotation of a load balancer, and the record is not worth that.
     if (plan_.additions().empty() && write_.is_live_load_balancer()) return false;
-    return std::ranges::any_of(claims, &Claim::is_enforced);
+    return std::ranges::any_of(claims, &DesiredAnnotation::is_enforced);
   }
 
   // Returns the record with entries for the webhook's new values, and without the entries of
@@ -193,14 +193,14 @@ class RecordUpdate {
   [[nodiscard]] AddedAnnotations new_record() const {
     // If the request has no record, record() returns the record of the stored Service.
     AddedAnnotations record = write_.record();
-    for (const Claim& claim : write_.wanted().claims()) {
+    for (const DesiredAnnotation& claim : write_.wanted().claims()) {
       const auto& key = claim.annotation->key;
       if (!needs_record_entry(claim) && !record.has(key)) continue;
-      const std::string_view value = plan_.value_after(key);
+      const std::string_view value = plan_.value_after_patch(key);
       const bool is_value_recorded = !record.rule_of(key, value).empty();
       if (!is_value_recorded && is_ours_after_patch(claim)) record.set(claim, value);
     }
-    record.keep_if([&](std::string_view key) { return !plan_.value_after(key).empty(); });
+    record.keep_if([&](std::string_view key) { return !plan_.value_after_patch(key).empty(); });
     return record;
   }
 
@@ -214,16 +214,16 @@ class RecordUpdate {
     return kube::author_of_annotation(write_.service(), key) != kube::Author::webhook;
   }
 
-  [[nodiscard]] bool patches_recorded_key(const Claim& claim) const {
+  [[nodiscard]] bool patches_recorded_key(const DesiredAnnotation& claim) const {
     const bool is_patched = claim.is_enforced() && plan_.addition_of(claim) != nullptr;
     return is_patched && request_has_record() && write_.record().has(claim.annotation->key);
   }
 
-  [[nodiscard]] bool is_ours_after_patch(const Claim& claim) const {
+  [[nodiscard]] bool is_ours_after_patch(const DesiredAnnotation& claim) const {
     if (!claim.is_enforced()) return false;
     const auto& key = claim.annotation->key;
     const bool has_value_of_rule =
-        write_.wanted().value_of(claim).value_or("") == plan_.value_after(key);
+        write_.wanted().value_of(claim).value_or("") == plan_.value_after_patch(key);
     if (!has_value_of_rule) return false;
     // A client may have set the same value as the rule. The value then stays the client's.
     return !may_belong_to_client(key) || patches_recorded_key(claim);
@@ -260,7 +260,7 @@ void AnnotationPlan::move_patches_into(Decision& decision) && {
       sent.add(added_annotation, *std::move(record));
   }
   for (Addition& addition : additions_) {
-    const Claim& claim = addition.claim;
+    const DesiredAnnotation& claim = addition.claim;
     decision.rules[claim.rule_index].would_patch = true;
     AnnotationPatch& patch = claim.is_enforced() ? sent : held_back;
     auto value =

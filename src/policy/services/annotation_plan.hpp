@@ -21,14 +21,14 @@ namespace tempo_admission::policy {
 
 // An Addition is a value that the patch writes, because the annotation is missing or outdated.
 struct Addition {
-  Claim claim;
+  DesiredAnnotation claim;
   std::string value;
   std::optional<std::string_view> replaced = std::nullopt;  // This is the outdated value, if any.
 };
 
 // A Deviation is an annotation that will still differ from its claim after the patch.
 struct Deviation {
-  Claim claim;
+  DesiredAnnotation claim;
   // The value that the Service keeps, or nullopt if the annotation stays absent.
   std::optional<std::string_view> value;
   // The rule's value, or the reason why its template cannot be filled in.
@@ -45,7 +45,7 @@ struct Overflow {
 
 // Returns the value as a message may show it. A rule can read its value from a file. Such a value
 // may be secret, so the file's name is shown instead.
-[[nodiscard]] std::string redacted_value(const Claim& claim, std::string_view value);
+[[nodiscard]] std::string redacted_value(const DesiredAnnotation& claim, std::string_view value);
 
 // Sorts the unmet claims of a Service into additions and deviations. The plan borrows `write`,
 // which has the Service of the request and the claims on it.
@@ -57,20 +57,20 @@ class AnnotationPlan {
   [[nodiscard]] const std::vector<Deviation>& deviations() const { return deviations_; }
   [[nodiscard]] const std::optional<Overflow>& overflow() const { return overflow_; }
   // Returns null if the claim adds nothing.
-  [[nodiscard]] const Addition* addition_of(const Claim& claim) const;
+  [[nodiscard]] const Addition* addition_of(const DesiredAnnotation& claim) const;
   // Returns the value of the annotation after the patch, or "" if there is none. A missing
   // annotation counts as added even if its rule only warns or audits.
-  [[nodiscard]] std::string_view value_after(std::string_view key) const;
+  [[nodiscard]] std::string_view value_after_patch(std::string_view key) const;
 
   // Sets `decision.patch` to the additions of the enforced rules, and `decision.would_patch` to the
   // additions of the other rules.
   void move_patches_into(Decision& decision) &&;
 
  private:
-  void plan(const Claim& claim);
-  void plan_missing(const Claim& claim, std::string wanted);
+  void plan(const DesiredAnnotation& claim);
+  void plan_missing(const DesiredAnnotation& claim, std::string wanted);
   // An update drops an annotation. Returns whether to give the Service its `stored` value again.
-  [[nodiscard]] bool should_put_back(const Claim& claim, std::string_view stored,
+  [[nodiscard]] bool should_put_back(const DesiredAnnotation& claim, std::string_view stored,
                                      std::string_view wanted) const;
   // Drops a rule's prometheus.io/ additions if the rule cannot fill in prometheus.io/port.
   void drop_scraping_without_port();

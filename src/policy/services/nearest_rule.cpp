@@ -97,7 +97,7 @@ std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Re
 
 // A Service can opt out of a rule with an annotation, such as prometheus.io/scrape: "false". Names
 // the rules that would otherwise have added something, or returns nullopt if there are none.
-std::optional<std::string> skipped_by_annotation(const WantedAnnotations& wanted,
+std::optional<std::string> skipped_by_annotation(const DesiredAnnotations& wanted,
                                                  const kube::Object& service) {
   const auto is_missing = [&](const AnnotationRule& annotation) {
     return !service.annotations().contains(annotation.key);
@@ -151,8 +151,8 @@ std::optional<NearMiss> nearest_miss(const std::vector<ServiceRule>& rules, cons
 
 // Explains a Service that only rules about other annotations select. It is no surprise that such a
 // Service is not scraped if the rule for that is off, or is meant for other components.
-std::optional<WhyUnselected> why_not_scraped(const WantedAnnotations& wanted,
-                                             const Review& review) {
+std::optional<NotSelectedReason> why_not_scraped(const DesiredAnnotations& wanted,
+                                                 const Review& review) {
   const auto is_about_scraping = [](const ServiceRule* rule) { return decides_scraping(*rule); };
   if (review.request.object.annotations().contains(kube::scrape_annotation) ||
       std::ranges::any_of(wanted.selecting_rules(), is_about_scraping))
@@ -161,29 +161,30 @@ std::optional<WhyUnselected> why_not_scraped(const WantedAnnotations& wanted,
   std::erase_if(rules, std::not_fn(decides_scraping));
   const auto miss = nearest_miss(rules, review);
   if (!miss || miss->is_off || miss->closeness == Closeness::other_component) return std::nullopt;
-  return WhyUnselected{"it gets no annotations for Prometheus, because " + miss->sentence};
+  return NotSelectedReason{"it gets no annotations for Prometheus, because " + miss->sentence};
 }
 
 }  // namespace
 
 // Returns the answer for the Service in the request, or nullopt if there is nothing to explain.
-std::optional<WhyUnselected> why_no_rule_selects(const Policy& policy, const Question& question) {
+std::optional<NotSelectedReason> explain_why_no_rule_selects(const Policy& policy,
+                                                             const Question& question) {
   const kube::AdmissionRequest& request = question.request;
   if (!request.is_core("Service") || !request.sub_resource.empty() ||
       policy.model().services.empty())
     return std::nullopt;
   const Review review{question, in_namespace(policy, question).model()};
   const bool is_exempted = is_exempt(review.model.exempt, request);
-  WantedAnnotations wanted(review, request.object);
+  DesiredAnnotations wanted(review, request.object);
   if (auto opt_out = skipped_by_annotation(wanted, request.object); opt_out && !is_exempted)
-    return WhyUnselected{*opt_out};
+    return NotSelectedReason{*opt_out};
   const bool belongs_to_tempo = is_recognized(policy, request.object);
   if (!belongs_to_tempo || is_left_out_by_presets(request.object)) return std::nullopt;
-  if (is_exempted) return WhyUnselected{"the policy exempts this namespace or user"};
+  if (is_exempted) return NotSelectedReason{"the policy exempts this namespace or user"};
   if (auto unscraped = explain_unscraped_port(review, wanted)) return unscraped;
   if (!wanted.selecting_rules().empty()) return why_not_scraped(wanted, review);
   const auto miss = nearest_miss(with_removed_rules(review.model), review);
-  return miss ? std::optional(WhyUnselected{miss->sentence}) : std::nullopt;
+  return miss ? std::optional(NotSelectedReason{miss->sentence}) : std::nullopt;
 }
 
 }  // namespace tempo_admission::policy

@@ -91,9 +91,9 @@ class ServiceJudge {
     // An unmet claim usually gets a warning. Two options of a rule make its claims mandatory:
     // `exact` forbids another value, and `required` forbids a missing key. Their checks come first,
     // because their findings take the place of the usual warning.
-    for (const Claim& claim : write_.wanted().claims())
+    for (const DesiredAnnotation& claim : write_.wanted().claims())
       if (claim.is_exact) refuse_newly_wrong_value(claim);
-    for (const Claim& claim : write_.wanted().mandatory_claims()) check_presence(claim);
+    for (const DesiredAnnotation& claim : write_.wanted().mandatory_claims()) check_presence(claim);
     // A deviation is an annotation that will still differ from its claim after the patch.
     for (const Deviation& deviation : plan_.deviations())
       if (gets_usual_warning(deviation.claim)) report_deviation(deviation);
@@ -106,11 +106,11 @@ class ServiceJudge {
   }
 
  private:
-  void skip_usual_warning(const Claim& claim) {
+  void skip_usual_warning(const DesiredAnnotation& claim) {
     without_usual_warning_.push_back(claim.annotation);
   }
 
-  [[nodiscard]] bool gets_usual_warning(const Claim& claim) const {
+  [[nodiscard]] bool gets_usual_warning(const DesiredAnnotation& claim) const {
     return std::ranges::count(without_usual_warning_, claim.annotation) == 0;
   }
 
@@ -129,7 +129,8 @@ class ServiceJudge {
 
   // Adds the finding, as old if the stored Service broke the claim in the same way. `value` is the
   // wrong value, or nullopt if the annotation is missing.
-  void add_unmet_claim(Finding finding, const Claim& claim, std::optional<std::string_view> value) {
+  void add_unmet_claim(Finding finding, const DesiredAnnotation& claim,
+                       std::optional<std::string_view> value) {
     const bool is_old =
         value ? write_.already_differed(claim, *value) : write_.already_lacked(claim);
     add_finding(std::move(finding), old_if(is_old));
@@ -137,7 +138,7 @@ class ServiceJudge {
 
   // Returns the value to judge, counting a planned addition as made. The exception is an enforced
   // rule in the validating phase: its patch has had its turn, so the actual value counts.
-  [[nodiscard]] std::optional<std::string_view> final_value(const Claim& claim) const {
+  [[nodiscard]] std::optional<std::string_view> final_value(const DesiredAnnotation& claim) const {
     const Addition* addition = plan_.addition_of(claim);
     if (addition != nullptr && !(is_validating() && claim.is_enforced())) return addition->value;
     return write_.service().annotations().find(claim.annotation->key);
@@ -145,7 +146,7 @@ class ServiceJudge {
 
   // Reports an error if the Service has another value than an `exact` rule wants. An old difference
   // gets only the usual warning.
-  void refuse_newly_wrong_value(const Claim& claim) {
+  void refuse_newly_wrong_value(const DesiredAnnotation& claim) {
     const auto value = final_value(claim);
     const auto wanted = write_.wanted().value_of(claim);
     if (!value || wanted == *value || write_.already_differed(claim, *value)) return;
@@ -156,7 +157,7 @@ class ServiceJudge {
 
   // Returns whether any rule plans to add the claim's key. An enforced claim can rely only on
   // enforced rules, because the additions of other rules are never sent.
-  [[nodiscard]] bool is_key_planned(const Claim& claim) const {
+  [[nodiscard]] bool is_key_planned(const DesiredAnnotation& claim) const {
     return std::ranges::any_of(plan_.additions(), [&](const Addition& addition) {
       if (claim.is_enforced() && !addition.claim.is_enforced()) return false;
       return addition.claim.annotation->key == claim.annotation->key;
@@ -164,7 +165,7 @@ class ServiceJudge {
   }
 
   // Checks that the Service has a mandatory annotation.
-  void check_presence(const Claim& claim) {
+  void check_presence(const DesiredAnnotation& claim) {
     const bool is_newly_missing = !write_.service().annotations().contains(claim.annotation->key) &&
                                   !write_.already_lacked(claim);
     if (!is_newly_missing) return;
@@ -173,7 +174,7 @@ class ServiceJudge {
     if (is_validating() && claim.rule->required) refuse_key_that_was_not_added(claim);
   }
 
-  void report_key_that_cannot_be_added(const Claim& claim) {
+  void report_key_that_cannot_be_added(const DesiredAnnotation& claim) {
     // The usual warning would say that the rule's value cannot be filled in.
     skip_usual_warning(claim);
     // Another mutating webhook may still add the key, so the finding waits for validation.
@@ -182,7 +183,7 @@ class ServiceJudge {
     add_finding(claim.rule->required ? as_error(std::move(finding)) : std::move(finding));
   }
 
-  void refuse_key_that_was_not_added(const Claim& claim) {
+  void refuse_key_that_was_not_added(const DesiredAnnotation& claim) {
     skip_usual_warning(claim);
     const auto wanted = write_.wanted().value_of(claim);
     // This claim can lack a value, because another rule may have planned the key.
@@ -223,7 +224,7 @@ class ServiceJudge {
   // Gives the usual warning for a deviation. A rule's value can be a template, such as
   // {{ label "team" }}, which fails if the Service lacks that label.
   void report_deviation(const Deviation& deviation) {
-    const Claim& claim = deviation.claim;
+    const DesiredAnnotation& claim = deviation.claim;
     const std::optional<std::string_view>& value = deviation.value;
     if (!value) {
       // The annotation is absent because its template has failed. That matters only if the rule may
@@ -267,7 +268,7 @@ class ServiceJudge {
   // Every finding names a rule. Returns the rule that claims the key, or else the first rule that
   // selects the Service.
   [[nodiscard]] const ServiceRule& rule_to_report_for(std::string_view key) const {
-    for (const Claim& claim : write_.wanted().claims())
+    for (const DesiredAnnotation& claim : write_.wanted().claims())
       if (claim.annotation->key == key) return *claim.rule;
     return *write_.wanted().selecting_rules().front();
   }
@@ -277,7 +278,7 @@ class ServiceJudge {
   [[nodiscard]] bool is_reported_with_policy(const AnnotationFault& fault) const {
     if (fault.info != &code::annotation_deprecated) return false;
     const std::string_view value = write_.service().annotations().find(fault.key).value_or("");
-    return std::ranges::any_of(write_.wanted().claims(), [&](const Claim& claim) {
+    return std::ranges::any_of(write_.wanted().claims(), [&](const DesiredAnnotation& claim) {
       if (claim.annotation->key != fault.key) return false;
       if (write_.wanted().value_of(claim) == value) return true;
       // The webhook records on the Service what it adds, so an earlier value of a rule counts too.
@@ -307,8 +308,8 @@ class ServiceJudge {
 
   // Reports annotations that make Prometheus scrape Tempo's gossip port.
   void check_memberlist() {
-    const auto port = plan_.value_after(scraped_port_key);
-    const auto scrape = plan_.value_after(kube::scrape_annotation);
+    const auto port = plan_.value_after_patch(scraped_port_key);
+    const auto scrape = plan_.value_after_patch(kube::scrape_annotation);
     if (!scrapes_memberlist(scrape, port, write_.service())) return;
     const ServiceRule& rule = rule_to_report_for(scraped_port_key);
     const auto stored = [&](std::string_view key) {

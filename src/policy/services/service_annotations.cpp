@@ -25,14 +25,14 @@ namespace {
 
 // Returns whether some webhook has added the annotation, and no rule wants the key now.
 bool is_left_by_some_webhook(const kube::Object& service, std::string_view key,
-                             const WantedAnnotations& wanted) {
+                             const DesiredAnnotations& wanted) {
   return !wanted.has_claim_on(key) && author_of_annotation(service, key) == kube::Author::webhook;
 }
 
 // Leftover prometheus.io/ annotations are worth a report while they cause scrapes. They also matter
 // when the user has turned every rule off in order to clean up.
 bool prometheus_leftovers_matter(const Policy& policy, const kube::Object& service,
-                                 const WantedAnnotations& wanted) {
+                                 const DesiredAnnotations& wanted) {
   const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
                                 is_left_by_some_webhook(service, kube::scrape_annotation, wanted);
   const bool is_every_rule_off = std::ranges::all_of(
@@ -51,14 +51,14 @@ bool is_recognized(const Policy& policy, const kube::Object& object) {
   });
 }
 
-bool shares_annotations_with_twin(const kube::Object& service) {
+bool shares_annotations_with_other_service(const kube::Object& service) {
   static const kube::ChartRange charts = kube::parse_chart_range("tempo >=2.4.0").value();
   return matches(charts, service.labels().find(helm_chart_label).value_or(""));
 }
 
 // The webhook lists the values that it has added to a Service in one more annotation, the record.
 // Returns whether the text of a record lists this key with this value.
-bool is_recorded(std::string_view record, std::string_view key, std::string_view value) {
+bool is_annotation_recorded(std::string_view record, std::string_view key, std::string_view value) {
   return !AddedAnnotations(record).rule_of(key, value).empty();
 }
 
@@ -68,7 +68,7 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   if (is_exempt(policy.model().exempt, question.request)) return keys;
   const AddedAnnotations record(service.annotations().find(added_annotation).value_or(""));
   const Review review{question, policy.model()};
-  const WantedAnnotations wanted(review, service);
+  const DesiredAnnotations wanted(review, service);
   const bool reports_prometheus_keys = prometheus_leftovers_matter(policy, service, wanted);
   // The rules that ship with the program add prometheus.io/ keys, and write no record of them.
   const auto is_from_built_in_rule = [&](std::string_view key) {
@@ -83,7 +83,7 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   return keys;
 }
 
-std::vector<std::string> files_of_exact_values(const Policy& policy) {
+std::vector<std::string> list_exact_value_files(const Policy& policy) {
   std::vector<std::string> files;
   for (const ServiceRule& rule : policy.model().services)
     for (const AnnotationRule& annotation : rule.annotations) {
@@ -94,7 +94,7 @@ std::vector<std::string> files_of_exact_values(const Policy& policy) {
   return files;
 }
 
-bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload) {
+bool is_workload_service_scraped(const Policy& policy, const kube::AdmissionRequest& workload) {
   bool is_scraped = false;
   for (const ServiceRule& rule : policy.model().services) {
     if (!asks_for_scrapes(rule)) continue;

@@ -27,39 +27,39 @@ namespace {
 
 // Returns the start of a message. It names the Service, because one `helm upgrade` prints the
 // warnings of many Services.
-std::string service_and_key(const ServiceWrite& write, const Claim& claim) {
+std::string service_and_key(const ServiceWrite& write, const DesiredAnnotation& claim) {
   const std::string_view name = write.review().request.name;
   return "Service " + std::string(name.empty() ? write.service().generate_name() : name) + ": " +
          claim.annotation->key;
 }
 
-std::string shown_value(const Claim& claim, std::string_view value) {
+std::string shown_value(const DesiredAnnotation& claim, std::string_view value) {
   return in_quotes(redacted_value(claim, value), '"');
 }
 
-Finding claim_finding(const Claim& claim, const FindingInfo& info, std::string message,
+Finding claim_finding(const DesiredAnnotation& claim, const FindingInfo& info, std::string message,
                       std::string hint = {}) {
   return annotation_finding(*claim.rule, info, claim.annotation->key, std::move(message),
                             std::move(hint));
 }
 
-Finding with_reason(Finding finding, const Claim& claim) {
+Finding with_reason(Finding finding, const DesiredAnnotation& claim) {
   add_reason(finding.what, claim.rule->reason);
   return finding;
 }
 
 // A value that the rule reads from a file may be secret, so no hint shows it.
-bool has_value_from_file(const Claim& claim) {
+bool has_value_from_file(const DesiredAnnotation& claim) {
   return std::holds_alternative<InjectedValue>(claim.annotation->value);
 }
 
-bool is_added_in_updates(const Claim& claim) {
+bool is_added_in_updates(const DesiredAnnotation& claim) {
   return claim.is_enforced() && covers(claim.rule->filter, kube::Operation::update);
 }
 
 // Returns the kubectl command that gives the annotation the wanted value. Where possible, the
 // command only removes the annotation, and the webhook adds the right value in the same request.
-ShellCommand annotation_repair_command(const ServiceWrite& write, const Claim& claim,
+ShellCommand annotation_repair_command(const ServiceWrite& write, const DesiredAnnotation& claim,
                                        const std::string& wanted) {
   const kube::AdmissionRequest& request = write.review().request;
   const std::string& key = claim.annotation->key;
@@ -70,7 +70,7 @@ ShellCommand annotation_repair_command(const ServiceWrite& write, const Claim& c
 }
 
 // Replaces the finding's hint with advice on how to repair the value, with a command if possible.
-Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& claim,
+Finding with_repair(Finding finding, const ServiceWrite& write, const DesiredAnnotation& claim,
                     const std::string& wanted) {
   std::string& hint = finding.what.hint;
   // A cloud may replace or expose an existing load balancer whose annotations change.
@@ -101,11 +101,11 @@ Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& cla
 // A rule with the option `exact` refuses any value but its own. Returns the advice on how to get
 // the refused write accepted.
 std::string way_to_exact_value(ServiceWrite& write, const Deviation& deviation) {
-  const Claim& claim = deviation.claim;
+  const DesiredAnnotation& claim = deviation.claim;
   if (deviation.template_failed()) {
     // Removing the annotation is a way out only if no rule requires its key.
-    const bool is_required =
-        std::ranges::any_of(write.wanted().mandatory_claims(), [&](const Claim& mandatory) {
+    const bool is_required = std::ranges::any_of(
+        write.wanted().mandatory_claims(), [&](const DesiredAnnotation& mandatory) {
           return mandatory.rule->required && mandatory.annotation->key == claim.annotation->key;
         });
     return std::string("give the Service what the value needs") +
@@ -119,7 +119,7 @@ std::string way_to_exact_value(ServiceWrite& write, const Deviation& deviation) 
 
 // Returns the finding that the Service's value is not the rule's.
 Finding deviation_finding(const ServiceWrite& write, const Deviation& deviation) {
-  const Claim& claim = deviation.claim;
+  const DesiredAnnotation& claim = deviation.claim;
   const std::string complaint =
       deviation.template_failed()
           ? " cannot have the value of the rule: " + deviation.wanted.error().message
@@ -148,7 +148,7 @@ Finding different_value(ServiceWrite& write, const Deviation& deviation) {
   if (deviation.template_failed()) return finding;
   finding.what.reasons.clear();  // The advice takes its place, and may end in a command.
   if (deviation.claim.annotation->key == kube::scrape_annotation && deviation.wanted == "false" &&
-      is_headless(write.service()) && shares_annotations_with_twin(write.service())) {
+      is_headless(write.service()) && shares_annotations_with_other_service(write.service())) {
     finding.what.hint = advice_for_shared_annotations;
     return finding;
   }
@@ -164,7 +164,7 @@ Finding refused_value(ServiceWrite& write, const Deviation& deviation) {
 
 // Words a template that cannot be filled in. The Service keeps its present value, if it has one.
 Finding unresolved_template(ServiceWrite& write, const Deviation& deviation) {
-  const Claim& claim = deviation.claim;
+  const DesiredAnnotation& claim = deviation.claim;
   const std::string& reason = deviation.wanted.error().message;
   if (deviation.value)
     return claim_finding(claim, code::service_unresolved_template,
@@ -181,7 +181,7 @@ Finding unresolved_template(ServiceWrite& write, const Deviation& deviation) {
 // mutating webhook did not run. The mutating and the validating webhook use the same message, so
 // that the API server, which drops duplicate warnings, shows it once.
 Finding unapplied_addition(ServiceWrite& write, const Addition& addition, const FindingInfo& info) {
-  const Claim& claim = addition.claim;
+  const DesiredAnnotation& claim = addition.claim;
   const std::string& key = claim.annotation->key;
   const std::string shown = shown_value(claim, addition.value);
   const EvidenceSet evidence = evidence_if(!claim.is_enforced(), Evidence::patched_if_enforced);
@@ -208,7 +208,7 @@ Finding unapplied_addition(ServiceWrite& write, const Addition& addition, const 
 }
 
 // Words a mandatory annotation that is missing, and that the webhook cannot add in this write.
-Finding missing_without_addition(ServiceWrite& write, const Claim& claim) {
+Finding missing_without_addition(ServiceWrite& write, const DesiredAnnotation& claim) {
   const auto wanted = write.wanted().value_of(claim);
   const std::string complaint =
       wanted.has_value()

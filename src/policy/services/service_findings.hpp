@@ -43,6 +43,6 @@ namespace tempo_admission::policy {
 
 // Returns the finding that a mandatory annotation is missing, and that the webhook cannot add it in
 // this write.
-[[nodiscard]] Finding missing_without_addition(ServiceWrite& write, const Claim& claim);
+[[nodiscard]] Finding missing_without_addition(ServiceWrite& write, const DesiredAnnotation& claim);
 
 }  // namespace tempo_admission::policy

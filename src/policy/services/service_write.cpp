@@ -52,22 +52,24 @@ kube::Author ServiceWrite::author_of(std::string_view key) const {
 }
 
 // Returns the rules that select the stored Service, and their claims on it.
-WantedAnnotations& ServiceWrite::wanted_of_stored() {
+DesiredAnnotations& ServiceWrite::wanted_of_stored() {
   if (!wanted_of_stored_) wanted_of_stored_.emplace(review_, stored());
   return *wanted_of_stored_;
 }
 
 // A rule's value can be a template, such as {{ port "http-metrics" }}. Returns whether the stored
 // annotation has `value`, and looks filled in from a template.
-bool ServiceWrite::was_filled_in_as(const Claim& claim, std::string_view value) {
+bool ServiceWrite::was_filled_in_as(const DesiredAnnotation& claim, std::string_view value) {
   const auto& key = claim.annotation->key;
   if (!claim.depends_on_service() || stored().annotations().find(key) != value) return false;
-  return std::ranges::any_of(wanted_of_stored().claims(), [&](const Claim& stored_claim) {
-    // A rule that only warns or audits has written nothing, so an enforced claim ignores that rule.
-    if (claim.is_enforced() && !stored_claim.is_enforced()) return false;
-    return stored_claim.annotation->key == key && stored_claim.depends_on_service() &&
-           wanted_of_stored().value_of(stored_claim) == value;
-  });
+  return std::ranges::any_of(
+      wanted_of_stored().claims(), [&](const DesiredAnnotation& stored_claim) {
+        // A rule that only warns or audits has written nothing, so an enforced claim ignores that
+        // rule.
+        if (claim.is_enforced() && !stored_claim.is_enforced()) return false;
+        return stored_claim.annotation->key == key && stored_claim.depends_on_service() &&
+               wanted_of_stored().value_of(stored_claim) == value;
+      });
 }
 
 // The record may name a rule that this policy lacks. Such a rule may belong to a second
@@ -76,13 +78,13 @@ bool ServiceWrite::policy_has_rule(std::string_view name) const {
   return std::ranges::count(review_.model.services, name, &ServiceRule::name) > 0;
 }
 
-bool ServiceWrite::would_change_load_balancer(const Claim& claim) {
+bool ServiceWrite::would_change_load_balancer(const DesiredAnnotation& claim) {
   return is_live_load_balancer() &&
          wanted_.value_of(claim) != stored().annotations().find(claim.annotation->key).value_or("");
 }
 
 // Returns whether the record is proof enough that the webhook wrote the claim's annotation.
-bool ServiceWrite::may_trust_record(const Claim& claim) const {
+bool ServiceWrite::may_trust_record(const DesiredAnnotation& claim) const {
   // Any writer can forge the record, so the record must not get a wrong value past validation.
   if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
   if (!is_only_inspected()) return true;
@@ -99,7 +101,8 @@ bool ServiceWrite::may_trust_record(const Claim& claim) const {
 // value, with the claim's value.
 
 // 1. The value came from a template, and the Service has changed, for example its port.
-bool ServiceWrite::may_replace_after_service_change(const Claim& claim, std::string_view present) {
+bool ServiceWrite::may_replace_after_service_change(const DesiredAnnotation& claim,
+                                                    std::string_view present) {
   // For example, a rule with `operations: [CREATE]` may add no new value in an update.
   if (!claim.may_add) return false;
   return was_filled_in_as(claim, present) &&
@@ -107,7 +110,7 @@ bool ServiceWrite::may_replace_after_service_change(const Claim& claim, std::str
 }
 
 // 2. Somebody has edited the rule.
-bool ServiceWrite::may_replace_after_rule_change(const Claim& claim,
+bool ServiceWrite::may_replace_after_rule_change(const DesiredAnnotation& claim,
                                                  std::string_view present) const {
   const auto& key = claim.annotation->key;
   if (!claim.may_add || is_live_load_balancer()) return false;
@@ -127,7 +130,8 @@ bool ServiceWrite::may_replace_after_rule_change(const Claim& claim,
 
 // 3. A backup brings an old value back. managedFields then name the restoring client as the
 // author, so only the record shows that the value is the webhook's.
-bool ServiceWrite::may_replace_after_restore(const Claim& claim, std::string_view present) {
+bool ServiceWrite::may_replace_after_restore(const DesiredAnnotation& claim,
+                                             std::string_view present) {
   if (!may_trust_record(claim)) return false;
   const AddedAnnotations added = record();
   const std::string_view recorded_rule = added.rule_of(claim.annotation->key, present);
@@ -153,19 +157,19 @@ bool ServiceWrite::already_selected_by(const ServiceRule& rule) {
          std::ranges::count(wanted_of_stored().selecting_rules(), &rule) > 0;
 }
 
-bool ServiceWrite::already_lacked(const Claim& claim) {
+bool ServiceWrite::already_lacked(const DesiredAnnotation& claim) {
   return !stored().annotations().contains(claim.annotation->key) &&
          already_selected_by(*claim.rule);
 }
 
 // Returns whether the stored Service had this value, and it was wrong then too. An unchanged value
 // can be newly wrong, for example if the write changes the port that the template reads.
-bool ServiceWrite::already_differed(const Claim& claim, std::string_view value) {
+bool ServiceWrite::already_differed(const DesiredAnnotation& claim, std::string_view value) {
   if (creates_service_or_load_balancer() ||
       stored().annotations().find(claim.annotation->key) != value)
     return false;
-  const bool was_claimed =
-      std::ranges::count(wanted_of_stored().claims(), claim.annotation, &Claim::annotation) > 0;
+  const bool was_claimed = std::ranges::count(wanted_of_stored().claims(), claim.annotation,
+                                              &DesiredAnnotation::annotation) > 0;
   return was_claimed && wanted_of_stored().value_of(claim) != value;
 }
 

@@ -31,7 +31,7 @@ class ServiceWrite {
   // Returns the Service before the update. The object is absent in a creation.
   [[nodiscard]] const kube::Object& stored() const { return review_.request.old_object; }
   // Returns the claims on the new Service.
-  [[nodiscard]] WantedAnnotations& wanted() { return wanted_; }
+  [[nodiscard]] DesiredAnnotations& wanted() { return wanted_; }
 
   // Returns whether the Service exists already, and nobody is writing it. That is always so for
   // `scan`. It is also so when the command `check` reads the output of `kubectl get`.
@@ -46,19 +46,21 @@ class ServiceWrite {
   [[nodiscard]] kube::Author author_of(std::string_view key) const;
   // Returns whether the stored annotation has `value`, and looks filled in from a rule's template.
   // For example, the annotation is "3200", and so is the stored Service's port http-metrics.
-  [[nodiscard]] bool was_filled_in_as(const Claim& claim, std::string_view value);
+  [[nodiscard]] bool was_filled_in_as(const DesiredAnnotation& claim, std::string_view value);
 
   // A value that the webhook has added can get outdated in three ways. Each function returns
   // whether the webhook may replace `present`, the Service's value, with the claim's value.
 
   // 1. The value came from a template, and the Service has changed, for example its port.
-  [[nodiscard]] bool may_replace_after_service_change(const Claim& claim, std::string_view present);
+  [[nodiscard]] bool may_replace_after_service_change(const DesiredAnnotation& claim,
+                                                      std::string_view present);
   // 2. Somebody has edited the rule.
-  [[nodiscard]] bool may_replace_after_rule_change(const Claim& claim,
+  [[nodiscard]] bool may_replace_after_rule_change(const DesiredAnnotation& claim,
                                                    std::string_view present) const;
   // 3. A backup brings an old value back. managedFields then name the restoring client as the
   // author, so only the record shows that the value is the webhook's.
-  [[nodiscard]] bool may_replace_after_restore(const Claim& claim, std::string_view present);
+  [[nodiscard]] bool may_replace_after_restore(const DesiredAnnotation& claim,
+                                               std::string_view present);
 
   // The next three functions tell whether a fault is old, because an old fault must not block an
   // update. Nothing is old if the write creates the Service, or turns it into a load balancer.
@@ -66,27 +68,27 @@ class ServiceWrite {
   // Returns whether the rule selected the stored Service too.
   [[nodiscard]] bool already_selected_by(const ServiceRule& rule);
   // Returns whether the claim's rule selected the stored Service, which lacked the annotation.
-  [[nodiscard]] bool already_lacked(const Claim& claim);
+  [[nodiscard]] bool already_lacked(const DesiredAnnotation& claim);
   // Returns whether the stored Service had `value`, and the claim wanted another value then too.
-  [[nodiscard]] bool already_differed(const Claim& claim, std::string_view value);
+  [[nodiscard]] bool already_differed(const DesiredAnnotation& claim, std::string_view value);
 
  private:
   // Returns the claims on the stored Service.
-  [[nodiscard]] WantedAnnotations& wanted_of_stored();
+  [[nodiscard]] DesiredAnnotations& wanted_of_stored();
   // Returns whether the command `scan` has listed the Service in a cluster.
   [[nodiscard]] bool is_asked_by_scan() const;
   // Returns whether the record is proof enough of a value's author. Any writer can forge a record.
-  [[nodiscard]] bool may_trust_record(const Claim& claim) const;
+  [[nodiscard]] bool may_trust_record(const DesiredAnnotation& claim) const;
   // Returns whether writing the claim's value would change what a live load balancer has stored.
-  [[nodiscard]] bool would_change_load_balancer(const Claim& claim);
+  [[nodiscard]] bool would_change_load_balancer(const DesiredAnnotation& claim);
 
   [[nodiscard]] bool is_update() const { return stored().present(); }
   [[nodiscard]] bool policy_has_rule(std::string_view name) const;
   [[nodiscard]] bool creates_service_or_load_balancer() const;
 
   const Review& review_;
-  WantedAnnotations wanted_;
-  std::optional<WantedAnnotations> wanted_of_stored_;
+  DesiredAnnotations wanted_;
+  std::optional<DesiredAnnotations> wanted_of_stored_;
 };
 
 }  // namespace tempo_admission::policy

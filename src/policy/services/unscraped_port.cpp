@@ -56,7 +56,7 @@ bool selects_apart_from_ports(const ServiceRule& rule, const Review& review) {
 
 // Returns the policy's rule that is meant for such a Service, or null if the policy does not want
 // the Service scraped. The built-in rule by number says which Services are written by hand.
-const ServiceRule* rule_for_unscraped_port(const Review& review, WantedAnnotations& wanted) {
+const ServiceRule* rule_for_unscraped_port(const Review& review, DesiredAnnotations& wanted) {
   if (http_ports_of_tempo.first_in(wanted.ports()) == nullptr ||
       is_one_of(rule_by_port_number, review.model.removed_rules))
     return nullptr;
@@ -72,7 +72,7 @@ const ServiceRule* rule_for_unscraped_port(const Review& review, WantedAnnotatio
   return is_written_by_hand ? rule : nullptr;
 }
 
-std::optional<UnscrapedPort> find_unscraped_port(const Review& review, WantedAnnotations& wanted) {
+std::optional<UnscrapedPort> find_unscraped_port(const Review& review, DesiredAnnotations& wanted) {
   const kube::AdmissionRequest& request = review.request;
   if (wanted.has_claim_on(kube::scrape_annotation) ||
       request.object.annotations().contains(kube::scrape_annotation))
@@ -103,18 +103,18 @@ std::optional<UnscrapedPort> find_unscraped_port(const Review& review, WantedAnn
 
 }  // namespace
 
-std::optional<WhyUnselected> explain_unscraped_port(const Review& review,
-                                                    WantedAnnotations& wanted) {
+std::optional<NotSelectedReason> explain_unscraped_port(const Review& review,
+                                                        DesiredAnnotations& wanted) {
   const auto unscraped = find_unscraped_port(review, wanted);
   if (!unscraped) return std::nullopt;
-  return WhyUnselected{
+  return NotSelectedReason{
       .reason = "it gets no annotations for Prometheus, because " + unscraped->obstacle,
       .hint = if_scraped_already + ("; otherwise " + unscraped->policy_step) + "run:\n" +
               unscraped->command};
 }
 
 // The warning waits for the validating phase, because another webhook may still annotate.
-void warn_of_unscraped_port(const Review& review, WantedAnnotations& wanted, Decision& decision) {
+void warn_of_unscraped_port(const Review& review, DesiredAnnotations& wanted, Decision& decision) {
   // A longer command leaves no room for the policy's line in the 256 bytes of a warning.
   constexpr std::size_t max_command_bytes_beside_step = 170;
   const kube::AdmissionRequest& request = review.request;

@@ -14,10 +14,10 @@ namespace tempo_admission::policy {
 
 // Returns the reason and the cure for a report. Returns nullopt if anything else keeps the
 // annotations away, such as an opt-out, or if something sets prometheus.io/scrape.
-[[nodiscard]] std::optional<WhyUnselected> explain_unscraped_port(const Review& review,
-                                                                  WantedAnnotations& wanted);
+[[nodiscard]] std::optional<NotSelectedReason> explain_unscraped_port(const Review& review,
+                                                                      DesiredAnnotations& wanted);
 
 // Warns the writer of the same, if the write creates the Service or gives it Tempo's label.
-void warn_of_unscraped_port(const Review& review, WantedAnnotations& wanted, Decision& decision);
+void warn_of_unscraped_port(const Review& review, DesiredAnnotations& wanted, Decision& decision);
 
 }  // namespace tempo_admission::policy

@@ -24,12 +24,12 @@
 
 namespace tempo_admission::policy {
 
-bool Claim::depends_on_service() const {
+bool DesiredAnnotation::depends_on_service() const {
   const auto* value = std::get_if<ValueTemplate>(&annotation->value);
   return value != nullptr && !value->literal();
 }
 
-WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& service)
+DesiredAnnotations::DesiredAnnotations(const Review& review, const kube::Object& service)
     : review_(review), request_(review.request), service_(service) {
   const Model& model = review.model;
   std::size_t max_claims = 0;
@@ -54,7 +54,7 @@ WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& s
     claim_common_annotations(index);
 }
 
-bool WantedAnnotations::is_selected_by(const ServiceRule& rule) {
+bool DesiredAnnotations::is_selected_by(const ServiceRule& rule) {
   return rule.mode != Mode::off && selects(rule.filter, service_, request_) &&
          takes_type(rule, service_) && (!rule.looks_at_ports() || takes_ports(rule, ports()));
 }
@@ -62,7 +62,7 @@ bool WantedAnnotations::is_selected_by(const ServiceRule& rule) {
 // Returns whether the rule's `operations` (CREATE, UPDATE) let it add annotations in this request.
 // A change to the type LoadBalancer counts as a creation, because the cloud creates the balancer
 // then.
-bool WantedAnnotations::may_add(const ServiceRule& rule) const {
+bool DesiredAnnotations::may_add(const ServiceRule& rule) const {
   return review_.is_covered_by(rule.filter) ||
          (covers(rule.filter, kube::Operation::create) && becomes_load_balancer(request_));
 }
@@ -70,7 +70,7 @@ bool WantedAnnotations::may_add(const ServiceRule& rule) const {
 // Returns whether the stored Service has one of the rule's annotations. If an update drops such an
 // annotation, even a rule that may add nothing can put it back. A Service can opt out of the rule's
 // own annotations (`skipWhenAnnotation`), but not out of the common annotations.
-bool WantedAnnotations::may_put_back(const ServiceRule& rule) const {
+bool DesiredAnnotations::may_put_back(const ServiceRule& rule) const {
   const auto is_stored = [&](const AnnotationRule& annotation) {
     return request_.old_object.annotations().contains(annotation.key);
   };
@@ -79,24 +79,24 @@ bool WantedAnnotations::may_put_back(const ServiceRule& rule) const {
          std::ranges::any_of(review_.model.common_annotations, is_stored);
 }
 
-void WantedAnnotations::claim_own_annotations(std::size_t rule_index) {
+void DesiredAnnotations::claim_own_annotations(std::size_t rule_index) {
   const ServiceRule* rule = selecting_rules_[rule_index];
   if (has_any(rule->skip_when_annotation, service_.annotations())) return;
   const bool rule_may_add = may_add(*rule);
   const bool is_mandatory = rule->makes_demands();
   for (const auto& annotation : rule->annotations) {
-    const Claim claim{.annotation = &annotation,
-                      .rule = rule,
-                      .rule_index = rule_index,
-                      .is_exact = rule->is_exact,
-                      .may_add = rule_may_add};
+    const DesiredAnnotation claim{.annotation = &annotation,
+                                  .rule = rule,
+                                  .rule_index = rule_index,
+                                  .is_exact = rule->is_exact,
+                                  .may_add = rule_may_add};
     add_if_key_is_free(claim);
     // The key must be present even if another rule decides its value.
     if (is_mandatory) mandatory_claims_.push_back(claim);
   }
 }
 
-void WantedAnnotations::claim_common_annotations(std::size_t rule_index) {
+void DesiredAnnotations::claim_common_annotations(std::size_t rule_index) {
   const ServiceRule* rule = selecting_rules_[rule_index];
   for (const auto& annotation : review_.model.common_annotations)
     add_if_key_is_free({.annotation = &annotation,
@@ -106,11 +106,11 @@ void WantedAnnotations::claim_common_annotations(std::size_t rule_index) {
                         .may_add = may_add(*rule)});
 }
 
-void WantedAnnotations::add_if_key_is_free(const Claim& claim) {
+void DesiredAnnotations::add_if_key_is_free(const DesiredAnnotation& claim) {
   const std::string& key = claim.annotation->key;
   // A claim with nothing to add, to refuse or to put back leaves the key to later rules.
   if (!claim.may_add && !claim.is_exact && !request_.old_object.annotations().contains(key)) return;
-  for (const Claim& earlier : claims_) {
+  for (const DesiredAnnotation& earlier : claims_) {
     // A rule that only warns or audits patches nothing, so it cannot take a key from an enforced
     // rule. Both claims stay in that case.
     if (claim.is_enforced() && !earlier.is_enforced()) continue;
@@ -119,13 +119,13 @@ void WantedAnnotations::add_if_key_is_free(const Claim& claim) {
   claims_.push_back(claim);
 }
 
-bool WantedAnnotations::has_claim_on(std::string_view key) const {
-  return std::ranges::any_of(claims_,
-                             [&](const Claim& claim) { return claim.annotation->key == key; });
+bool DesiredAnnotations::has_claim_on(std::string_view key) const {
+  return std::ranges::any_of(
+      claims_, [&](const DesiredAnnotation& claim) { return claim.annotation->key == key; });
 }
 
 // Returns the claim's value for this Service, or the reason why its template cannot be filled in.
-Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
+Result<std::string> DesiredAnnotations::value_of(const DesiredAnnotation& claim) {
   const auto& [key, source] = *claim.annotation;
   // An injected value comes from a file. If that file has not been read, the Service's present
   // value is accepted.
@@ -143,7 +143,7 @@ Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
                         .needs_port_of_pods = key == scraped_port_key});
 }
 
-const std::vector<kube::ServicePort>& WantedAnnotations::ports() {
+const std::vector<kube::ServicePort>& DesiredAnnotations::ports() {
   if (!ports_) ports_ = service_.service_ports();
   return *ports_;
 }

@@ -26,10 +26,10 @@ namespace tempo_admission::policy {
 inline constexpr std::string_view scraped_port_key = "prometheus.io/port";
 
 // A claim is one annotation that one rule wants on the Service.
-struct Claim {
+struct DesiredAnnotation {
   const AnnotationRule* annotation;  // This has the key and the value as the policy gives them.
   const ServiceRule* rule;
-  std::size_t rule_index;  // This is an index into WantedAnnotations::selecting_rules().
+  std::size_t rule_index;  // This is an index into DesiredAnnotations::selecting_rules().
   bool is_exact = false;   // The rule's option `exact` applies to this annotation.
   // A rule can be limited to CREATE or to UPDATE. In the other operation, the rule may add nothing
   // new. The rule may still put back a stored annotation that an update drops.
@@ -42,9 +42,9 @@ struct Claim {
 
 // Collects the claims on one Service. `review` has the admission request and the policy, and
 // `service` is the request's new or stored object. The class borrows both.
-class WantedAnnotations {
+class DesiredAnnotations {
  public:
-  WantedAnnotations(const Review& review, const kube::Object& service);
+  DesiredAnnotations(const Review& review, const kube::Object& service);
 
   // Returns the rules that select the Service and have something to do in this write, in policy
   // order.
@@ -53,15 +53,17 @@ class WantedAnnotations {
   }
   // Returns the claims that decide the values. If several rules want the same key, the claims that
   // lose are left out.
-  [[nodiscard]] const std::vector<Claim>& claims() const { return claims_; }
+  [[nodiscard]] const std::vector<DesiredAnnotation>& claims() const { return claims_; }
   // Returns the claims of all rules with `required` or `exact`, for checking that their keys are
   // present. A claim is listed here even if another rule decides the value.
-  [[nodiscard]] const std::vector<Claim>& mandatory_claims() const { return mandatory_claims_; }
+  [[nodiscard]] const std::vector<DesiredAnnotation>& mandatory_claims() const {
+    return mandatory_claims_;
+  }
   // Returns whether some rule wants an annotation with this key.
   [[nodiscard]] bool has_claim_on(std::string_view key) const;
   // Returns the claim's value for this Service. The error says what the Service lacks to fill in
   // the template, such as a label.
-  [[nodiscard]] Result<std::string> value_of(const Claim& claim);
+  [[nodiscard]] Result<std::string> value_of(const DesiredAnnotation& claim);
   // Returns the Service's ports, which are parsed on the first call.
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
@@ -72,15 +74,15 @@ class WantedAnnotations {
   // A rule has its own `annotations`. All rules also share the policy's `commonAnnotations`.
   void claim_own_annotations(std::size_t rule_index);
   void claim_common_annotations(std::size_t rule_index);
-  void add_if_key_is_free(const Claim& claim);
+  void add_if_key_is_free(const DesiredAnnotation& claim);
 
   const Review& review_;
   const kube::AdmissionRequest& request_;
   const kube::Object& service_;
   std::optional<std::vector<kube::ServicePort>> ports_;
   std::vector<const ServiceRule*> selecting_rules_;
-  std::vector<Claim> claims_;
-  std::vector<Claim> mandatory_claims_;
+  std::vector<DesiredAnnotation> claims_;
+  std::vector<DesiredAnnotation> mandatory_claims_;
 };
 
 // Returns whether the request creates a Service of the type LoadBalancer, or changes a Service to

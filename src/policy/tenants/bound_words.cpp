@@ -62,7 +62,7 @@ std::string in_unit_of(const tempo::FieldValue& bound, long double number,
          after_number;
 }
 
-std::vector<std::string> texts_of_values(const std::vector<tempo::FieldValue>& values) {
+std::vector<std::string> value_spellings(const std::vector<tempo::FieldValue>& values) {
   std::vector<std::string> texts(values.size());
   std::ranges::transform(values, texts.begin(), &tempo::FieldValue::text);
   return texts;
@@ -79,11 +79,12 @@ std::string but_at_least(const tempo::FieldValue& min) {
 std::string bound_to_write(const Limit& limit, const Diagnostic& fault) {
   const bool is_too_low = fault.code == code::tenants_below_minimum.code;
   const auto& bound = is_too_low ? limit.min : limit.max;
-  if (!is_about_bound(fault) || !bound || as_in_entry(*bound) == bound->text) return {};
-  return "write " + as_in_entry(*bound) + (is_too_low ? " or more" : " or less");
+  if (!is_about_bound(fault) || !bound || format_for_overrides_file(*bound) == bound->text)
+    return {};
+  return "write " + format_for_overrides_file(*bound) + (is_too_low ? " or more" : " or less");
 }
 
-std::string as_in_entry(const tempo::FieldValue& value) {
+std::string format_for_overrides_file(const tempo::FieldValue& value) {
   const auto* integer = std::get_if<std::int64_t>(&value.value);
   return integer == nullptr || value.unit == tempo::FieldValue::Unit::duration
              ? value.text
@@ -109,9 +110,9 @@ BrokenLimit broken_limit(const Limit& limit, std::string_view subject, std::stri
   std::vector<std::string> demands;
   if (limit.min) demands.push_back("at least " + limit.min->text);
   if (limit.max) demands.push_back("at most " + limit.max->text);
-  if (!limit.allowed.empty()) demands.push_back(joined(texts_of_values(limit.allowed), " or "));
+  if (!limit.allowed.empty()) demands.push_back(joined(value_spellings(limit.allowed), " or "));
   if (!limit.forbidden_values.empty())
-    demands.push_back("none of " + joined(texts_of_values(limit.forbidden_values)));
+    demands.push_back("none of " + joined(value_spellings(limit.forbidden_values)));
   if (demands.empty()) demands.emplace_back("within its limit");
   return {.field = std::string(field),
           .demand = std::string(subject) + " must be " + joined(demands, " and "),

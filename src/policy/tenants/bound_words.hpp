@@ -21,7 +21,7 @@ namespace tempo_admission::policy {
 
 // Returns a value of the policy as a user must write it in a tenant's entry in Tempo's overrides
 // file. Sizes have no unit there, so "5MB" becomes "5000000".
-[[nodiscard]] std::string as_in_entry(const tempo::FieldValue& value);
+[[nodiscard]] std::string format_for_overrides_file(const tempo::FieldValue& value);
 
 // Extends the message of `fault`, if that finding is about a bound. Appends "in this namespace" if
 // the limit is only for some namespaces. If the tenant had a temporary exception from the limit,
@@ -45,7 +45,7 @@ void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic&
 [[nodiscard]] std::string bound_to_write(const Limit& limit, const Diagnostic& fault);
 
 // Returns the values as the policy spells them.
-[[nodiscard]] std::vector<std::string> texts_of_values(
+[[nodiscard]] std::vector<std::string> value_spellings(
     const std::vector<tempo::FieldValue>& values);
 
 }  // namespace tempo_admission::policy

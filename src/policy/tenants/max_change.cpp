@@ -127,7 +127,7 @@ std::string hint_for_smaller_steps(const MaximumChange& max_change, const tempo:
     return std::string("keep the value, or ") + ask_for_suppression;
   const auto whole_amount = static_cast<std::uint64_t>(next_amount);
   return "change it in several steps, first to " +
-         (is_duration ? in_largest_unit(whole_amount, units_for_people)
+         (is_duration ? format_in_largest_unit(whole_amount, display_duration_units)
                       : std::to_string(whole_amount));
 }
 
@@ -136,7 +136,7 @@ std::string hint_for_refused_change(const MaximumChange& max_change,
                                     const tempo::FieldValue& stored,
                                     std::optional<long double> new_amount,
                                     const FieldLimits& field_limits) {
-  if (!new_amount) return "set it to " + as_in_entry(stored) + ", or near that";
+  if (!new_amount) return "set it to " + format_for_overrides_file(stored) + ", or near that";
   if (number_in(stored).value_or(0) == 0) return hint_for_leaving_zero(field_limits);
   return hint_for_smaller_steps(max_change, stored, *new_amount, field_limits.refusing);
 }
@@ -189,7 +189,8 @@ std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
   if (!meets_all(limits, old_amount)) {
     if (const tempo::FieldValue* nearest = nearest_within_limits(limits, old_amount)) {
       if (new_amount == number_in(*nearest)) return std::nullopt;
-      return "set it to " + as_in_entry(*nearest) + " first, the nearest value within its limits";
+      return "set it to " + format_for_overrides_file(*nearest) +
+             " first, the nearest value within its limits";
     }
   }
 

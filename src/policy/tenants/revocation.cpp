@@ -117,8 +117,8 @@ bool moves_a_secret(const Objects& before, const Objects& after) {
 
 // Returns nullopt if the update is no revocation, or if the declarations cannot be compared in
 // full. A declaration comes with its texts (`parts`) and the result of checking them (`judgement`).
-std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
-                                              const JudgedDeclaration& after,
+std::optional<Revocation> Revocation::between(const CheckedDeclaration& before,
+                                              const CheckedDeclaration& after,
                                               const yaml::Limits& limits) {
   const auto nodes = before.judgement.node_count + after.judgement.node_count;
   if (!before.judgement.is_complete || !after.judgement.is_complete ||
@@ -139,7 +139,7 @@ std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
 
 // Counts by how many findings each code has grown. A judgement has its first findings in
 // `diagnostics`. If there are too many, the rest are `unlisted`: they have a code but no message.
-Revocation::Revocation(const JudgedDeclaration& before, const JudgedDeclaration& after)
+Revocation::Revocation(const CheckedDeclaration& before, const CheckedDeclaration& after)
     : before_(before), after_(after) {
   for (const auto& finding : before.judgement.diagnostics) {
     --growth_by_code_[finding.code];

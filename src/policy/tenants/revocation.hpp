@@ -22,7 +22,7 @@
 namespace tempo_admission::policy {
 
 // This is a declaration that has been checked.
-struct JudgedDeclaration {
+struct CheckedDeclaration {
   // Each part is the text under one key of the ConfigMap.
   std::vector<tempo::DeclaredTenantsPart> parts;
   // The judgement has the findings of the check. A finding has a code, which names the kind of
@@ -36,8 +36,8 @@ class Revocation {
   // Returns nullopt if the update from `before` to `after` grants any new access, or takes none
   // away. Also returns nullopt if the comparison exceeds `limits.effort`, the request's budget of
   // work, which must not be null.
-  [[nodiscard]] static std::optional<Revocation> between(const JudgedDeclaration& before,
-                                                         const JudgedDeclaration& after,
+  [[nodiscard]] static std::optional<Revocation> between(const CheckedDeclaration& before,
+                                                         const CheckedDeclaration& after,
                                                          const yaml::Limits& limits);
 
   // Takes a finding of the new declaration, and returns whether the stored declaration had it too.
@@ -47,15 +47,15 @@ class Revocation {
   [[nodiscard]] bool inherits(const tempo::UnlistedFinding& finding) const;
 
  private:
-  Revocation(const JudgedDeclaration& before, const JudgedDeclaration& after);
+  Revocation(const CheckedDeclaration& before, const CheckedDeclaration& after);
   // Returns false if the update may have added a finding with this code.
   [[nodiscard]] bool may_inherit_code(std::string_view finding_code) const;
   // Takes a finding about a credential in clear text, and returns whether the stored declaration
   // has the same credential.
   [[nodiscard]] bool is_credential_already_stored(const Diagnostic& finding) const;
 
-  JudgedDeclaration before_;
-  JudgedDeclaration after_;
+  CheckedDeclaration before_;
+  CheckedDeclaration after_;
   // The new declaration has this many more findings with each code than the stored one.
   std::map<std::string_view, int> growth_by_code_;
   // Each pair has the code of a stored finding, and the value or the name that it is about.

@@ -127,8 +127,8 @@ bool stands_for_allowed_fields(const Limit& limit) {
 // demand: `what` the demand refuses ("above 50MB"), and with which `finding`.
 std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
   if (stands_for_allowed_fields(limit)) return "allowedFields";
-  return limit.path + ' ' + refusal.what + for_whom_and_how_long(limit) +
-         (limit.namespaces.empty() ? "" : ", in " + first_few(limit.namespaces, shown_names));
+  return limit.path + ' ' + refusal.what + describe_scope_and_expiry(limit) +
+         (limit.namespaces.empty() ? "" : ", in " + first_few(limit.namespaces, max_listed_names));
 }
 
 // Removes one demand from one limit. `breach` is the code of the demand's finding, and `written_at`
@@ -375,8 +375,8 @@ class PartList {
 
 }  // namespace
 
-std::vector<PolicyPart> parts_of(const Policy& policy, std::string_view extends,
-                                 std::chrono::sys_seconds now) {
+std::vector<PolicyPart> list_policy_parts(const Policy& policy, std::string_view extends,
+                                          std::chrono::sys_seconds now) {
   const auto inherited = preset(extends);
   if (!inherited) return PartList(policy, Model(), now).parts();
   return PartList(policy, load_policy(*inherited).value().policy.model(), now).parts();

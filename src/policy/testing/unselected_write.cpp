@@ -15,7 +15,7 @@ namespace tempo_admission::policy {
 
 // Returns the first reason that applies, or else general advice. The caller already knows that no
 // rule has selected the request.
-std::string why_unselected(const Policy& policy, const kube::AdmissionRequest& request) {
+std::string explain_why_not_selected(const Policy& policy, const kube::AdmissionRequest& request) {
   const Exemptions& exempt = policy.model().exempt;
   if (matches_any(exempt.namespaces, request.namespace_name))
     return "the namespace " + in_quotes(request.namespace_name) + " is exempt";

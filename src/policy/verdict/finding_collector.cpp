@@ -220,7 +220,7 @@ bool FindingCollector::is_error(const FindingInfo& info) const {
   return is_error_in_policy(model_, diagnostic(info, Position(), /*message=*/""));
 }
 
-bool FindingCollector::has_own_severity(const Diagnostic& problem) const {
+bool FindingCollector::has_severity_override(const Diagnostic& problem) const {
   return model_.severities.contains(problem.code);
 }
 
@@ -262,7 +262,7 @@ void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
   const Outcomes outcomes(finding.evidence, model_, write_);
   problem.is_named_mistake = is_upheld_mistake(problem);
-  if (problem.impact == Impact::minor && has_own_severity(problem))
+  if (problem.impact == Impact::minor && has_severity_override(problem))
     problem.impact = Impact::ordinary;
   if (finding.evidence.has(Evidence::one_reading)) doubt_outage(problem);
   finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
@@ -281,9 +281,9 @@ void FindingCollector::weigh(Finding& finding) const {
 
 // Returns the policy's suppression that turns the problem off, or null. `handling` comes from the
 // rule that reports the problem.
-const Suppression* FindingCollector::suppression_of(const Diagnostic& problem,
-                                                    std::string_view namespace_name,
-                                                    const Handling& handling) const {
+const Suppression* FindingCollector::find_matching_suppression(const Diagnostic& problem,
+                                                               std::string_view namespace_name,
+                                                               const Handling& handling) const {
   if (model_.suppressions.empty() || problem.stops_tempo()) return nullptr;
   // A loss of traces needs a suppression that confirms this very loss. The rule has already looked
   // for such a confirmation.
@@ -297,7 +297,7 @@ const Suppression* FindingCollector::suppression_of(const Diagnostic& problem,
 }
 
 bool FindingCollector::suppresses(const Diagnostic& problem) const {
-  return suppression_of(problem, namespace_name_, Handling()) != nullptr;
+  return find_matching_suppression(problem, namespace_name_, Handling()) != nullptr;
 }
 
 bool FindingCollector::suppresses(const tempo::UnlistedFinding& problem,

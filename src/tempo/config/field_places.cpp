@@ -102,7 +102,7 @@ bool takes(const FieldRow& row, GoNode value) {
   return value.kind() == node_kind_for(type.kind) && (!is_scalar || takes_scalar(type.kind, value));
 }
 
-bool field_takes(std::string_view path, NodeKind kind, Version version) {
+bool field_accepts_kind(std::string_view path, NodeKind kind, Version version) {
   const FieldRow* row = config_fields().find(path, version);
   if (row == nullptr) return false;
   const GoType& type = config_fields().type_of(*row);

@@ -159,9 +159,9 @@ std::vector<AccessChange> access_changes(const DeclaredObjects& before,
   return std::move(record).take();
 }
 
-std::vector<std::string> unrevoked_removals(const DeclaredObjects& before,
-                                            const DeclaredObjects& after,
-                                            std::chrono::sys_seconds now) {
+std::vector<std::string> describe_unrevoked_tokens(const DeclaredObjects& before,
+                                                   const DeclaredObjects& after,
+                                                   std::chrono::sys_seconds now) {
   // A removed tenant or access policy stays on the server as it was.
   DeclaredObjects on_server = after;
   on_server.tenants.insert(before.tenants.begin(), before.tenants.end());

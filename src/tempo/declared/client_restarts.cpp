@@ -53,9 +53,9 @@ std::string_view why_restart(const GatewayLogin& held, const GatewayLogin& wante
 
 }  // namespace
 
-std::vector<ClientRestart> client_restarts(const DeclaredObjects& before,
-                                           const DeclaredObjects& after,
-                                           std::chrono::sys_seconds now) {
+std::vector<ClientRestart> find_required_client_restarts(const DeclaredObjects& before,
+                                                         const DeclaredObjects& after,
+                                                         std::chrono::sys_seconds now) {
   std::vector<ClientRestart> restarts;
   for (const auto& [name, token] : after.tokens) {
     if (!before.tokens.contains(name)) continue;

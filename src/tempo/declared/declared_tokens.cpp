@@ -34,11 +34,11 @@ Expiry expiry_at(std::chrono::sys_seconds now, std::string_view expiration) {
   return *time > now ? Expiry::soon : Expiry::passed;
 }
 
-std::string token_in_words(std::string_view name) {
+std::string describe_token(std::string_view name) {
   return name.empty() ? "the token" : "token " + quoted_or_redacted(name);
 }
 
-std::string tenants_remark(const std::set<std::string>& tenants) {
+std::string format_tenants_suffix(const std::set<std::string>& tenants) {
   constexpr std::size_t max_bytes = 200;
   if (tenants.empty()) return {};
   std::string names;
@@ -61,7 +61,7 @@ bool names_its_token(const Diagnostic& finding) {
                     code::declared_system_namespace.code});
 }
 
-void name_token_too(Diagnostic& finding, const Diagnostic& twin) {
+void merge_token_into_message(Diagnostic& finding, const Diagnostic& twin) {
   constexpr std::string_view start = "token '";
   const std::size_t begin = twin.message.find(start);
   if (begin == std::string::npos || finding.message == twin.message) return;

@@ -18,7 +18,7 @@ class TokenWords {
 
   // Returns "token 'ci' PREDICATE (tenant 'shop')". A warning that is too long loses its end.
   [[nodiscard]] std::string sentence(const DeclaredToken& token, const std::string& predicate) {
-    return token_in_words(token.name ? token.name->text : "") + ' ' + predicate + remark_on(token);
+    return describe_token(token.name ? token.name->text : "") + ' ' + predicate + remark_on(token);
   }
 
   // Returns whether the token, its access policy or all its tenants are inactive.
@@ -34,7 +34,7 @@ class TokenWords {
 
   const std::string& remark_on(const DeclaredToken& token) {
     const auto [known, is_new] = remarks_.try_emplace(policy_of(token));
-    if (is_new) known->second = tenants_remark(active_tenants(declared_, known->first));
+    if (is_new) known->second = format_tenants_suffix(active_tenants(declared_, known->first));
     return known->second;
   }
 

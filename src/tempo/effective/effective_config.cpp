@@ -27,15 +27,16 @@ namespace {
 
 bool is_written_by_user(const ConfigLayer& layer, Position position) {
   return layer.text == nullptr || layer.text->is_written ||
-         layer.text->in_users_file(position).known();
+         layer.text->position_in_users_file(position).known();
 }
 
 std::optional<Setting> setting_in_layer(const ConfigLayer& layer, std::string_view field,
                                         Containers containers) {
-  if (auto unknown = setting_of_placeholders(layer.placeholders, field, containers)) return unknown;
+  if (auto unknown = setting_from_placeholders(layer.placeholders, field, containers))
+    return unknown;
   for (const std::span<const Field> fields : {layer.fields, layer.zeroed})
     if (const auto found = std::ranges::find(fields, field, &Field::path); found != fields.end())
-      return setting_of(found->value, containers);
+      return setting_from_value(found->value, containers);
   return std::nullopt;
 }
 
@@ -56,7 +57,7 @@ bool is_boolean_field(std::string_view field) {
 Modules users_of(std::string_view field) {
   if (field.starts_with("overrides.defaults.compaction."))
     return module::compactor | module::backend_worker;
-  const FieldFlag* row = flag_of_field(field);
+  const FieldFlag* row = find_field_flag(field);
   return row != nullptr ? row->used_by : module::server;
 }
 
@@ -65,14 +66,14 @@ Modules users_of(std::string_view field) {
 std::string_view EffectiveConfig::doubt_about(std::string_view field) const {
   if (sources_.doubt_about)
     if (const std::string_view doubt = sources_.doubt_about(field); !doubt.empty()) return doubt;
-  if (!has_config()) return sources_.why_no_layers;
+  if (!has_config()) return sources_.missing_config_reason;
   const auto is_whole = [](const ConfigLayer& one) { return !one.text || one.text->is_whole; };
   return std::ranges::any_of(sources_.layers, is_whole) ? "" : "only a part of tempo.yaml is known";
 }
 
-std::optional<Setting> EffectiveConfig::from_flag(const TempoContainer& process,
-                                                  std::string_view field) const {
-  const FieldFlag* row = flag_of_field(field);
+std::optional<Setting> EffectiveConfig::setting_from_flag(const TempoContainer& process,
+                                                          std::string_view field) const {
+  const FieldFlag* row = find_field_flag(field);
   if (row == nullptr) return std::nullopt;
   auto flag = process.effective_flag(row->flag);
   if (!flag) flag = process.effective_flag(row->flag_in_2_8);
@@ -80,8 +81,8 @@ std::optional<Setting> EffectiveConfig::from_flag(const TempoContainer& process,
   std::string_view text = flag->value;
   if (is_boolean_field(field) && text.find('$') == std::string_view::npos)
     text = flag->is_on() ? "true" : "false";
-  const std::string filled = filled_argument(text, process).value_or(std::string(text));
-  Setting setting = setting_of_argument(field, filled, sources_.containers);
+  const std::string filled = expand_argument_variables(text, process).value_or(std::string(text));
+  Setting setting = setting_from_argument(field, filled, sources_.containers);
   setting.is_from_literal = filled != text;
   setting.origin = Setting::Origin::flag;
   setting.field = field;
@@ -89,29 +90,30 @@ std::optional<Setting> EffectiveConfig::from_flag(const TempoContainer& process,
   return setting;
 }
 
-std::optional<Setting> EffectiveConfig::from_literals(const std::string* written,
-                                                      std::string_view field,
-                                                      Position position) const {
+std::optional<Setting> EffectiveConfig::setting_from_literal_variables(const std::string* written,
+                                                                       std::string_view field,
+                                                                       Position position) const {
   if (written == nullptr || written->find('$') == std::string::npos) return std::nullopt;
   const Modules users = sources_.containers.size() > 1 ? users_of(field) : module::server;
   std::set<std::string> values;
   for (const TempoContainer& process : sources_.containers)
-    if (users == module::server || (modules_in(process) & users) != 0)
-      values.insert(filled_value(*written, process).value_or(""));
+    if (users == module::server || (modules_of_process(process) & users) != 0)
+      values.insert(expand_config_variables(*written, process).value_or(""));
   if (values.size() != 1 || values.contains("") || !doubt_about(field).empty()) return std::nullopt;
-  Setting setting = setting_of_argument(field, *values.begin(), {});
+  Setting setting = setting_from_argument(field, *values.begin(), {});
   if (!setting.is_known()) return std::nullopt;
   setting.is_from_literal = true;
   setting.position = position;
   return setting;
 }
 
-std::optional<Setting> EffectiveConfig::from_file(std::string_view field) const {
+std::optional<Setting> EffectiveConfig::setting_from_file(std::string_view field) const {
   for (auto layer = sources_.layers.rbegin(); layer != sources_.layers.rend(); ++layer) {
     auto setting = setting_in_layer(*layer, field, sources_.containers);
     if (!setting) continue;
     if (setting->has_variable)
-      setting = from_literals(setting->as_written(), field, setting->position).value_or(*setting);
+      setting = setting_from_literal_variables(setting->as_written(), field, setting->position)
+                    .value_or(*setting);
     // What a chart writes by itself gives way to values that are not known.
     if (setting->is_known() && !is_written_by_user(*layer, setting->position))
       setting->missing = doubt_about(field);
@@ -123,26 +125,27 @@ std::optional<Setting> EffectiveConfig::from_file(std::string_view field) const 
   return std::nullopt;
 }
 
-std::optional<Setting> EffectiveConfig::from_block(const Tenant& block,
-                                                   std::string_view field) const {
+std::optional<Setting> EffectiveConfig::setting_from_tenant(const Tenant& block,
+                                                            std::string_view field) const {
   const Field* own = block.field(field);
   auto setting = own != nullptr
-                     ? setting_of(own->value, sources_.containers)
-                     : setting_of_placeholders(block.placeholders, field, sources_.containers);
+                     ? setting_from_value(own->value, sources_.containers)
+                     : setting_from_placeholders(block.placeholders, field, sources_.containers);
   if (setting && setting->has_variable)
-    setting = from_literals(written_in(block, field), "overrides.defaults." + std::string(field),
-                            setting->position)
-                  .value_or(*setting);
+    setting =
+        setting_from_literal_variables(
+            written_in(block, field), "overrides.defaults." + std::string(field), setting->position)
+            .value_or(*setting);
   if (!setting && is_one_of(field, block.unread_fields))
     setting = Setting{.missing = unreadable_value, .position = block.position};
   if (setting) setting->origin = Setting::Origin::tenant;
   return setting;
 }
 
-Setting EffectiveConfig::from_file_or_default(std::string_view field) const {
-  if (auto written = from_file(field)) return *std::move(written);
+Setting EffectiveConfig::setting_from_file_or_default(std::string_view field) const {
+  if (auto written = setting_from_file(field)) return *std::move(written);
   const auto builtin = has_config() ? config_default(field, version()) : std::nullopt;
-  Setting setting = builtin ? setting_of(builtin->value, {}) : Setting();
+  Setting setting = builtin ? setting_from_value(builtin->value, {}) : Setting();
   setting.missing = doubt_about(field);
   if (!sources_.has_known_defaults) setting.missing = "the defaults of this release are not known";
   setting.origin = Setting::Origin::builtin;
@@ -150,21 +153,22 @@ Setting EffectiveConfig::from_file_or_default(std::string_view field) const {
   return setting;
 }
 
-Setting EffectiveConfig::value_in(const TempoContainer& process, std::string_view field) const {
-  auto setting = from_flag(process, field);
-  return setting ? *std::move(setting) : from_file_or_default(field);
+Setting EffectiveConfig::value_in_process(const TempoContainer& process,
+                                          std::string_view field) const {
+  auto setting = setting_from_flag(process, field);
+  return setting ? *std::move(setting) : setting_from_file_or_default(field);
 }
 
 Setting EffectiveConfig::value(std::string_view field) const {
-  std::vector<Setting> flags = flags_for(field);
-  return flags.empty() ? from_file_or_default(field) : std::move(flags.front());
+  std::vector<Setting> flags = flag_settings_for(field);
+  return flags.empty() ? setting_from_file_or_default(field) : std::move(flags.front());
 }
 
-std::vector<Setting> EffectiveConfig::flags_for(std::string_view field) const {
+std::vector<Setting> EffectiveConfig::flag_settings_for(std::string_view field) const {
   std::vector<Setting> flags;
   for (const TempoContainer& process : sources_.containers) {
-    auto setting = from_flag(process, field);
-    if (setting && (modules_in(process) & flag_of_field(field)->used_by) != 0)
+    auto setting = setting_from_flag(process, field);
+    if (setting && (modules_of_process(process) & find_field_flag(field)->used_by) != 0)
       flags.push_back(*std::move(setting));
   }
   return flags;
@@ -176,8 +180,8 @@ std::span<const TempoContainer> EffectiveConfig::processes() const {
 }
 
 // A target that a variable gives is taken for the single binary, so that no flag is overlooked.
-Modules EffectiveConfig::modules_in(const TempoContainer& process) const {
-  const Setting target = value_in(process, "target");
+Modules EffectiveConfig::modules_of_process(const TempoContainer& process) const {
+  const Setting target = value_in_process(process, "target");
   const std::string* name = target.as_written();
   if (name == nullptr || name->find('$') != std::string::npos) return modules_of("all", version());
   // This target of Tempo 2.10 runs the single binary of 3.0.
@@ -186,13 +190,14 @@ Modules EffectiveConfig::modules_in(const TempoContainer& process) const {
 }
 
 bool EffectiveConfig::runs(Modules any) const {
-  return std::ranges::any_of(
-      processes(), [&](const TempoContainer& process) { return (modules_in(process) & any) != 0; });
+  return std::ranges::any_of(processes(), [&](const TempoContainer& process) {
+    return (modules_of_process(process) & any) != 0;
+  });
 }
 
 bool EffectiveConfig::is_single_binary() const {
   return std::ranges::all_of(processes(), [&](const TempoContainer& process) {
-    return value_in(process, "target").text == "all";
+    return value_in_process(process, "target").text == "all";
   });
 }
 
@@ -207,7 +212,7 @@ Setting EffectiveConfig::multitenancy() const {
 
 bool EffectiveConfig::allows_flat_tenants() const {
   return std::ranges::all_of(processes(), [&](const TempoContainer& process) {
-    return value_in(process, "overrides.enable_legacy_overrides").is_on();
+    return value_in_process(process, "overrides.enable_legacy_overrides").is_on();
   });
 }
 

@@ -68,7 +68,7 @@ inline constexpr auto field_flags = std::to_array<FieldFlag>({
 });
 
 // Null if no flag sets the field.
-[[nodiscard]] constexpr const FieldFlag* flag_of_field(std::string_view field) {
+[[nodiscard]] constexpr const FieldFlag* find_field_flag(std::string_view field) {
   const auto row = std::ranges::find(field_flags, field, &FieldFlag::field);
   return row == field_flags.end() ? nullptr : &*row;
 }

@@ -81,7 +81,7 @@ bool counts_as_missing(const Setting& setting, std::string_view limit) {
 
 }  // namespace
 
-Setting EffectiveConfig::value_for_limit(const std::string& field) const {
+Setting EffectiveConfig::config_value_as_limit(const std::string& field) const {
   // The processors fill these by default, with items that the table of fields does not have.
   constexpr std::array filled_lists = {"histogram_buckets", "peer_attributes", "host_identifiers"};
   Setting setting = value(field);
@@ -103,12 +103,12 @@ bool EffectiveConfig::is_user_configurable(std::string_view limit) {
          (has("metrics_generator") && std::ranges::none_of(not_of_users, has));
 }
 
-bool EffectiveConfig::ignores_blocks(std::string_view field) {
+bool EffectiveConfig::ignores_tenant_overrides(std::string_view field) {
   return is_one_of(field, {"ingestion.rate_strategy", "read.max_condition_groups_per_tag_query"});
 }
 
 bool EffectiveConfig::inherits_default(std::string_view field) const {
-  return ignores_blocks(field) ||
+  return ignores_tenant_overrides(field) ||
          fallback_of_limit(field, *this).starts_with("overrides.defaults.");
 }
 
@@ -116,12 +116,12 @@ Setting EffectiveConfig::limit(const Tenant* block, std::string_view field) cons
   if (has_config() && is_user_configurable(field) &&
       value("overrides.user_configurable_overrides.enabled").may_be_on())
     return {.missing = "users can set it through Tempo's API"};
-  Setting own = block == nullptr || ignores_blocks(field)
-                    ? value_for_limit(field_for_limit(in_defaults, field))
-                    : from_block(*block, field).value_or(Setting());
+  Setting own = block == nullptr || ignores_tenant_overrides(field)
+                    ? config_value_as_limit(field_for_limit(in_defaults, field))
+                    : setting_from_tenant(*block, field).value_or(Setting());
   if (!counts_as_missing(own, field)) return own;
   const std::string fallback = fallback_of_limit(field, *this);
-  return fallback.empty() ? own : value_for_limit(fallback);
+  return fallback.empty() ? own : config_value_as_limit(fallback);
 }
 
 }  // namespace tempo_admission::tempo

@@ -22,8 +22,9 @@ std::optional<std::string> with_literals(std::string_view text, std::string_view
     if (!text.starts_with(open) || end == text.npos || filled.size() > max_bytes)
       return std::nullopt;
     const std::string_view inside = text.substr(open.size(), end - open.size());
-    const auto literal = process.literals.find(inside.substr(0, inside.find(":-")));
-    if (literal == process.literals.end() || inside.find('$') != inside.npos) return std::nullopt;
+    const auto literal = process.literal_variables.find(inside.substr(0, inside.find(":-")));
+    if (literal == process.literal_variables.end() || inside.find('$') != inside.npos)
+      return std::nullopt;
     filled += literal->second;
     text.remove_prefix(end + 1);
   }
@@ -32,11 +33,13 @@ std::optional<std::string> with_literals(std::string_view text, std::string_view
 
 }  // namespace
 
-std::optional<std::string> filled_argument(std::string_view text, const TempoContainer& process) {
+std::optional<std::string> expand_argument_variables(std::string_view text,
+                                                     const TempoContainer& process) {
   return with_literals(text, "$(", ')', process);
 }
 
-std::optional<std::string> filled_value(std::string_view text, const TempoContainer& process) {
+std::optional<std::string> expand_config_variables(std::string_view text,
+                                                   const TempoContainer& process) {
   auto filled = with_literals(text, "${", '}', process);
   return filled && process.enables("config.expand-env") ? filled : std::nullopt;
 }

@@ -12,11 +12,11 @@ namespace tempo_admission::tempo {
 // Both return nullopt unless every reference in the text has such a value.
 
 // Replaces $(NAME), as the kubelet does in an argument.
-[[nodiscard]] std::optional<std::string> filled_argument(std::string_view text,
-                                                         const TempoContainer& process);
+[[nodiscard]] std::optional<std::string> expand_argument_variables(std::string_view text,
+                                                                   const TempoContainer& process);
 
 // Replaces ${NAME} and ${NAME:-DEFAULT}, as Tempo does in its files with -config.expand-env.
-[[nodiscard]] std::optional<std::string> filled_value(std::string_view text,
-                                                      const TempoContainer& process);
+[[nodiscard]] std::optional<std::string> expand_config_variables(std::string_view text,
+                                                                 const TempoContainer& process);
 
 }  // namespace tempo_admission::tempo

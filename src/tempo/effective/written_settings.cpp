@@ -77,7 +77,7 @@ bool is_block_around(std::string_view block, std::string_view field) {
 
 }  // namespace
 
-Setting setting_of(const FieldValue& value, Containers containers) {
+Setting setting_from_value(const FieldValue& value, Containers containers) {
   Setting setting{.position = value.position};
   if (value.has_placeholder)
     setting = from_environment(text_of_value(value), value.position, containers);
@@ -91,8 +91,8 @@ Setting setting_of(const FieldValue& value, Containers containers) {
   return setting;
 }
 
-std::optional<Setting> setting_of_placeholders(std::span<const Field> placeholders,
-                                               std::string_view field, Containers containers) {
+std::optional<Setting> setting_from_placeholders(std::span<const Field> placeholders,
+                                                 std::string_view field, Containers containers) {
   const Field* first = nullptr;
   std::string texts;
   for (const Field& block : placeholders) {
@@ -104,7 +104,8 @@ std::optional<Setting> setting_of_placeholders(std::span<const Field> placeholde
   return from_environment(std::move(texts), first->value.position, containers);
 }
 
-Setting setting_of_argument(std::string_view field, std::string_view text, Containers containers) {
+Setting setting_from_argument(std::string_view field, std::string_view text,
+                              Containers containers) {
   const FieldValue as_string{.value = std::string(text),
                              .has_placeholder = text.find('$') != text.npos,
                              .text = {},
@@ -112,12 +113,12 @@ Setting setting_of_argument(std::string_view field, std::string_view text, Conta
   const auto zero = config_zero(field);
   // A string in a flag is not YAML.
   if (as_string.has_placeholder || (zero && std::holds_alternative<std::string>(zero->value)))
-    return setting_of(as_string, containers);
+    return setting_from_value(as_string, containers);
   auto value = read_config_text(field, text);
   if (!value)
     return {.text = std::string(text), .missing = "Tempo cannot read the value of its flag"};
   value->position = {};
-  return setting_of(*value, containers);
+  return setting_from_value(*value, containers);
 }
 
 }  // namespace tempo_admission::tempo

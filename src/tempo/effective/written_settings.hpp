@@ -13,15 +13,15 @@ namespace tempo_admission::tempo {
 // Their environments tell whether a value with a variable has changed.
 using Containers = std::span<const TempoContainer>;
 
-[[nodiscard]] Setting setting_of(const FieldValue& value, Containers containers);
+[[nodiscard]] Setting setting_from_value(const FieldValue& value, Containers containers);
 
 // An unknown setting if a variable stands in place of the field, or of a block around it.
-[[nodiscard]] std::optional<Setting> setting_of_placeholders(std::span<const Field> placeholders,
-                                                             std::string_view field,
-                                                             Containers containers);
+[[nodiscard]] std::optional<Setting> setting_from_placeholders(std::span<const Field> placeholders,
+                                                               std::string_view field,
+                                                               Containers containers);
 
 // `text` is the value of the field's flag.
-[[nodiscard]] Setting setting_of_argument(std::string_view field, std::string_view text,
-                                          Containers containers);
+[[nodiscard]] Setting setting_from_argument(std::string_view field, std::string_view text,
+                                            Containers containers);
 
 }  // namespace tempo_admission::tempo

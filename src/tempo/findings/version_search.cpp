@@ -37,9 +37,10 @@ struct VersionSearch {
     const VersionSet alike = notes.same_verdict | VersionSet::of(version);
     if (result.tempo_accepts == true) loading = loading | alike;
     if (result.tempo_accepts == false) refusing = refusing | alike;
-    if (result.tempo_accepts) refusing = refusing | ~notes.having_fields;
+    if (result.tempo_accepts) refusing = refusing | ~notes.knowing_all_fields;
     // A field that no version has says nothing about which one fits.
-    if (!notes.having_fields.empty()) lacking_fields = lacking_fields | ~notes.having_fields;
+    if (!notes.knowing_all_fields.empty())
+      lacking_fields = lacking_fields | ~notes.knowing_all_fields;
     std::vector<Version> same;
     std::erase_if(pending, [&](Version other) {
       const bool is_same = other == version || notes.same_findings.contains(other);

@@ -43,7 +43,8 @@ def test_each_dropped_part_is_named_at_its_line(validate, encoding, line_end):
 
 
 def test_what_a_last_file_repeats_or_leaves_alone_is_not_dropped(validate):
-    assert "warning" not in validate(SHARED, "policy: {tenants: []}", SHARED, "policy: {preset: recommended}")[1]
+    code, printed = validate(SHARED, "policy: {tenants: []}", SHARED, "policy: {preset: recommended}")
+    assert code == 0 and "above 40MB" in printed and "warning" not in printed
 
 
 def with_limit(limit):

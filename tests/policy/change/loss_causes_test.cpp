@@ -22,10 +22,10 @@ std::string causes_between(const WrittenTempo& written_before, const WrittenTemp
   const ParsedTempo now(written_after);
   const Setup old_setup{.containers = old.containers};
   const Setup new_setup{.containers = now.containers};
-  const RetentionAndStorage before = retention_and_storage(old.sources(), old_setup);
-  const RetentionAndStorage after = retention_and_storage(now.sources(), new_setup);
+  const RetentionAndStorage before = collect_retention_and_storage(old.sources(), old_setup);
+  const RetentionAndStorage after = collect_retention_and_storage(now.sources(), new_setup);
   std::vector<std::string> words;
-  for (const LossCause& cause : loss_causes_between(before, after)) {
+  for (const LossCause& cause : find_loss_causes(before, after)) {
     std::string& word = words.emplace_back(kinds.at(static_cast<std::size_t>(cause.kind)));
     if (!cause.tenant.empty()) word.append(" ").append(cause.tenant);
     if (!cause.is_certain()) word += '?';

@@ -58,7 +58,7 @@ class Planned {
 TEST(AnnotationPlan, AddsWhatIsMissingWithItsTemplateFilledIn) {
   Planned planned("annotations: {owner: '{{ namespace }}', kept: a}", {{"kept", "a"}});
   ASSERT_THAT(planned.plan->additions(), SizeIs(1));
-  EXPECT_EQ(planned.plan->value_after("owner"), "tracing");
+  EXPECT_EQ(planned.plan->value_after_patch("owner"), "tracing");
   EXPECT_THAT(planned.plan->deviations(), IsEmpty());
   EXPECT_THAT(planned.handed_out().would_patch, IsEmpty());
 }
@@ -67,7 +67,7 @@ TEST(AnnotationPlan, LeavesAClientsValueAndSaysThatItDiffers) {
   Planned planned("annotations: {owner: tracing}", {{"owner", "search"}});
   ASSERT_THAT(planned.plan->deviations(), SizeIs(1));
   EXPECT_EQ(planned.plan->deviations().front().value, "search");
-  EXPECT_EQ(planned.plan->value_after("owner"), "search");
+  EXPECT_EQ(planned.plan->value_after_patch("owner"), "search");
   EXPECT_THAT(planned.handed_out().patch, IsEmpty());
 }
 

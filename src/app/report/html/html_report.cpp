@@ -40,7 +40,8 @@ std::string_view embedded_text(std::string_view name);  // The build generates i
 namespace {
 
 // The page's policy forbids scripts and loads, which is a second guard behind the escaping.
-std::string whole_page(const std::string& title, const std::string& scope, const Html& content) {
+std::string build_html_page(const std::string& title, const std::string& scope,
+                            const Html& content) {
   const Html body =
       Html("header", Html("h1", title) + Html("p", scope)) + Html("main", content) +
       Html("footer", "Written by tempo-admission " + std::string(program_version) + '.');
@@ -63,7 +64,7 @@ Html plain_table(const Table& table, const std::set<std::string>& bad_rows = {})
   for (const auto& row : std::span(table).subspan(1)) {
     Html cells;
     for (std::size_t column = 0; column < row.size(); ++column)
-      cells += Html::cell_below(table.front()[column], row[column]);
+      cells += Html::labelled_cell(table.front()[column], row[column]);
     rows += bad_rows.contains(row.front()) ? Html("tr class=bad", cells) : Html("tr", cells);
   }
   return html_table("table", table.front(), rows);
@@ -72,8 +73,8 @@ Html plain_table(const Table& table, const std::set<std::string>& bad_rows = {})
 Html verdict_panel(const Verdict& verdict) {
   Html reasons;
   for (const std::string& reason : verdict.reasons) reasons += Html("li", reason);
-  const Html answer(
-      "dl", Html("dt", verdict.question) + Html("dd", std::string(verdict.answer_in_words())));
+  const Html answer("dl",
+                    Html("dt", verdict.question) + Html("dd", std::string(verdict.answer_label())));
   const Html content = reasons.empty() ? answer : answer + Html("ul", reasons);
   if (verdict.answer == Verdict::Answer::yes) return {"div id=verdict class=good", content};
   if (verdict.answer == Verdict::Answer::no) return {"div id=verdict class=bad", content};
@@ -143,7 +144,7 @@ Html row_with_reason(const std::string& place, const std::string& reason, std::s
   return {"tr", Html("td", place) + Html("td", Html(reason) + hint_as_html(hint))};
 }
 
-Html table_of_reasons(const Html& rows) {
+Html reasons_table(const Html& rows) {
   return rows.empty() ? Html()
                       : html_table("table class=findings", std::array{"where", "why"}, rows);
 }
@@ -152,7 +153,7 @@ Html not_judged_section(const CheckReport& report) {
   Html rows;
   for (const NotJudgedObject& object : report.not_judged)
     rows += row_with_reason(place_of(object), why_not_judged(object), object.hint);
-  return titled_section("section id=unchecked", "Not checked", table_of_reasons(rows));
+  return titled_section("section id=unchecked", "Not checked", reasons_table(rows));
 }
 
 // A Service without a hint leaves the reader nothing to do.
@@ -163,11 +164,11 @@ Html unselected_section(const CheckReport& report) {
       rows += row_with_reason(service.namespace_name + '/' + service.name, service.reason,
                               service.hint);
   return titled_section("section id=unselected", "Services that the rules leave out",
-                        table_of_reasons(rows));
+                        reasons_table(rows));
 }
 
 // A rule that enforces has a patch. Another rule, and a stored Service, have findings instead.
-std::string annotations_to_get(const CheckResult& service) {
+std::string format_pending_annotations(const CheckResult& service) {
   std::set<std::string> annotations;
   for (const auto& [key, value] : check::annotations_in(service.patch))
     annotations.insert(key + '=' + value);
@@ -178,10 +179,10 @@ std::string annotations_to_get(const CheckResult& service) {
 }
 
 bool lacks_annotations(const CheckResult& result) {
-  return result.kind == "Service" && !annotations_to_get(result).empty();
+  return result.kind == "Service" && !format_pending_annotations(result).empty();
 }
 
-std::size_t services_lacking_annotations(const CheckReport& report) {
+std::size_t count_services_lacking_annotations(const CheckReport& report) {
   return static_cast<std::size_t>(std::ranges::count_if(report.results, lacks_annotations));
 }
 
@@ -191,14 +192,14 @@ Html services_section(const CheckReport& report, std::size_t patched) {
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> groups;
   for (const CheckResult& result : report.results)
     if (lacks_annotations(result))
-      groups[{result.namespace_name, annotations_to_get(result)}].push_back(result.name);
+      groups[{result.namespace_name, format_pending_annotations(result)}].push_back(result.name);
   Table rows{{"namespace", "Services", "annotations"}};
   for (const auto& [group, names] : groups)
     rows.push_back({group.first, joined(names), group.second});
   if (!has_rows(rows)) return {};
   Html content =
       Html("p", "An enforcing webhook adds these at a Service's next write.") + plain_table(rows);
-  if (patched < services_lacking_annotations(report))
+  if (patched < count_services_lacking_annotations(report))
     content += Html("p", "Enforcing patches only " + std::to_string(patched) +
                              " of these. The others are not sent to the webhook, or their rules do "
                              "not enforce an update.");
@@ -215,7 +216,7 @@ Html namespaces_section(const ClusterReport& report) {
 
 Html policy_section(const ClusterReport& report) {
   Html content = plain_table(reach_table(report));
-  if (report.has_own_exceptions)
+  if (report.has_custom_exceptions)
     content += Html("details", Html("summary", counted(report.exceptions.size(), "exception")) +
                                    plain_table(exceptions_table(report)));
   return titled_section("section id=policy", "Your rules", content);
@@ -242,11 +243,11 @@ Html closing_sections(const CheckReport& report, const Summary& summary,
 }
 
 // A long list of writes comes last, or it would push the tenants several screens down on a phone.
-Html with_recent_writes(const Html& details, const RecentWrites& writes) {
+Html add_recent_writes_section(const Html& details, const RecentWrites& writes) {
   constexpr std::size_t max_rows_above_tenants = 3;
   const Table rows = recent_writes_table(writes);
   const Html section = titled_section("section id=writes", "Recent writes",
-                                      Html("p", recent_writes_line(writes)) + plain_table(rows));
+                                      Html("p", recent_writes_caption(writes)) + plain_table(rows));
   const bool is_long = rows.size() - 1 > max_rows_above_tenants;
   return is_long ? details + section : section + details;
 }
@@ -270,16 +271,16 @@ class HtmlWriter : public ReportWriter {
     std::vector<std::string> messages;
     for (const RunFailure& failure : failures()) messages.push_back(failure.message);
     if (summary_.files == 0 && !messages.empty())
-      return whole_page(report_title, "Nothing was checked.", failures_section(messages));
+      return build_html_page(report_title, "Nothing was checked.", failures_section(messages));
     const std::string scope = counted(summary_.files, "file") + ", checked against the policy " +
                               command_.policy.source + " on " +
-                              time_for_people(command_.options.now.value()) + '.';
+                              format_readable_time(command_.options.now.value()) + '.';
     const TenantSections tenants = tenant_sections(whole_, limits_, "edits would be refused");
-    return whole_page(report_title, scope,
-                      verdict_panel(verdict()) + failures_section(messages) +
-                          urgent_sections(whole_, tenants) +
-                          services_section(whole_, services_lacking_annotations(whole_)) +
-                          closing_sections(whole_, summary_, tenants));
+    return build_html_page(
+        report_title, scope,
+        verdict_panel(verdict()) + failures_section(messages) + urgent_sections(whole_, tenants) +
+            services_section(whole_, count_services_lacking_annotations(whole_)) +
+            closing_sections(whole_, summary_, tenants));
   }
 
  private:
@@ -327,15 +328,16 @@ std::string scan_as_html(const ClusterReport& report, const ScanCommand& command
   Html content = verdict_panel(verdict_of(report));
   content += Html("p id=status", joined(status_lines(report, command), " "));
   content += failures_section(scan.failures);
-  content += urgent_sections(scan.report, tenants, blocked_line(scan));
+  content += urgent_sections(scan.report, tenants, explain_blocked_edits(scan));
   content += namespaces_section(report);
   const Html details = policy_section(report) + services_section(scan.report, patched) +
                        closing_sections(scan.report, summary, tenants);
-  content += report.recent_writes ? with_recent_writes(details, *report.recent_writes) : details;
-  return whole_page(report_title, scope_line(report, command), content);
+  content +=
+      report.recent_writes ? add_recent_writes_section(details, *report.recent_writes) : details;
+  return build_html_page(report_title, describe_scan_scope(report, command), content);
 }
 
-std::string with_notes_in_header(std::string page, const std::vector<std::string>& notes) {
+std::string add_notes_to_header(std::string page, const std::vector<std::string>& notes) {
   Html paragraphs;
   for (const std::string& note : notes) paragraphs += Html("p", note);
   return page.insert(page.find("</header>"), paragraphs.markup());

@@ -12,7 +12,7 @@ namespace tempo_admission::app {
 [[nodiscard]] std::string scan_as_html(const ClusterReport& report, const ScanCommand& command);
 
 // Adds lines below the title of a whole page.
-[[nodiscard]] std::string with_notes_in_header(std::string page,
-                                               const std::vector<std::string>& notes);
+[[nodiscard]] std::string add_notes_to_header(std::string page,
+                                              const std::vector<std::string>& notes);
 
 }  // namespace tempo_admission::app

@@ -16,42 +16,43 @@ namespace {
 using check::BoundedLimit;
 using check::BoundedTable;
 using check::BoundedTenant;
-using Standing = BoundedLimit::Standing;
+using RangeStatus = BoundedLimit::RangeStatus;
 
 // report.css draws the mark of the cap at this share of a bar's track.
-constexpr double share_of_cap = 0.6;
+constexpr double cap_mark_position = 0.6;
 
 // The words repeat what the colour says, for print and for those who cannot tell colours apart.
 std::string bounds_text(const BoundedLimit& limit) {
   const auto& [min, max] = limit.bounds;
-  if (limit.standing() == Standing::above_max) return "above the cap of " + max->text;
-  if (limit.standing() == Standing::below_min) return "below the minimum of " + min->text;
+  if (limit.range_status() == RangeStatus::above_max) return "above the cap of " + max->text;
+  if (limit.range_status() == RangeStatus::below_min) return "below the minimum of " + min->text;
   if (min && max) return min->text + " to " + max->text;
   if (max) return "cap " + max->text;
   return min ? "minimum " + min->text : "";
 }
 
-Html bar_of(const BoundedLimit& limit, double largest_in_column) {
+Html render_bar(const BoundedLimit& limit, double largest_in_column) {
   if (!limit.number) return {};
   const auto& cap = limit.bounds.max;
   if (cap && cap->number > 0)
-    return {"span class='bar capped'", Html::filling(share_of_cap * *limit.number / cap->number)};
-  return {"span class=bar", Html::filling(*limit.number / largest_in_column)};
+    return {"span class='bar capped'",
+            Html::bar_fill(cap_mark_position * *limit.number / cap->number)};
+  return {"span class=bar", Html::bar_fill(*limit.number / largest_in_column)};
 }
 
 Html value_with_bar(const BoundedLimit& limit, double largest_in_column) {
-  Html content = Html(limit.text) + bar_of(limit, largest_in_column);
+  Html content = Html(limit.text) + render_bar(limit, largest_in_column);
   if (const std::string bounds = bounds_text(limit); !bounds.empty())
     content += Html("small", bounds);
-  if (limit.standing() != Standing::within) return {"div class=bad", content};
+  if (limit.range_status() != RangeStatus::within) return {"div class=bad", content};
   return limit.number ? Html("div", content) : Html("div class=quiet", content);
 }
 
 }  // namespace
 
-bool breaks_a_bound(const BoundedTenant& tenant) {
+bool violates_a_bound(const BoundedTenant& tenant) {
   return std::ranges::any_of(tenant.limits, [](const BoundedLimit& limit) {
-    return limit.standing() != Standing::within;
+    return limit.range_status() != RangeStatus::within;
   });
 }
 
@@ -60,37 +61,38 @@ bool has_known_limit(const BoundedTenant& tenant) {
                              [](const BoundedLimit& limit) { return limit.number.has_value(); });
 }
 
-LimitBars::LimitBars(const BoundedTable& table) : table_(table), largest_(table.fields.size(), 1) {
+LimitBars::LimitBars(const BoundedTable& table)
+    : table_(table), column_maxima_(table.fields.size(), 1) {
   for (const BoundedTenant& tenant : table.tenants)
-    for (std::size_t column = 0; column < largest_.size(); ++column)
+    for (std::size_t column = 0; column < column_maxima_.size(); ++column)
       if (const auto number = tenant.limits[column].number; number && std::isfinite(*number))
-        largest_[column] = std::max(largest_[column], *number);
+        column_maxima_[column] = std::max(column_maxima_[column], *number);
 }
 
 Html LimitBars::of_tenant(const BoundedTenant& tenant) const {
   Html bars;
-  for (std::size_t column = 0; column < largest_.size(); ++column)
-    bars += Html("div", Html("small", title_of_column(column)) +
-                            value_with_bar(tenant.limits[column], largest_[column]));
+  for (std::size_t column = 0; column < column_maxima_.size(); ++column)
+    bars += Html("div", Html("small", column_title(column)) +
+                            value_with_bar(tenant.limits[column], column_maxima_[column]));
   return {"div class=bars", bars};
 }
 
-Html LimitBars::table_of(const std::vector<const BoundedTenant*>& tenants) const {
+Html LimitBars::render_table(const std::vector<const BoundedTenant*>& tenants) const {
   std::vector<std::string> headings{"tenant"};
-  for (std::size_t column = 0; column < largest_.size(); ++column)
-    headings.push_back(title_of_column(column));
+  for (std::size_t column = 0; column < column_maxima_.size(); ++column)
+    headings.push_back(column_title(column));
   Html rows;
   for (const BoundedTenant* tenant : tenants) {
     Html cells("th scope=row", tenant->name == "*" ? "* (all others)" : tenant->name);
-    for (std::size_t column = 0; column < largest_.size(); ++column)
-      cells += Html::cell_below(title_of_column(column),
-                                value_with_bar(tenant->limits[column], largest_[column]));
+    for (std::size_t column = 0; column < column_maxima_.size(); ++column)
+      cells += Html::labelled_cell(column_title(column),
+                                   value_with_bar(tenant->limits[column], column_maxima_[column]));
     rows += Html("tr", cells);
   }
   return html_table("table class=limits", headings, rows);
 }
 
-std::string LimitBars::title_of_column(std::size_t column) const {
+std::string LimitBars::column_title(std::size_t column) const {
   const std::string& path = table_.fields[column];
   const bool is_per_distributor =
       table_.is_rate_per_distributor && path == "ingestion.rate_limit_bytes";

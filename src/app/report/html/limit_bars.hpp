@@ -10,11 +10,11 @@
 
 namespace tempo_admission::app {
 
-inline constexpr const char* legend_of_bars =
+inline constexpr const char* bar_legend =
     "Bars show settings, not usage. The mark on a bar is the cap. A grey bar has no cap, and only "
     "compares the tenants.";
 
-[[nodiscard]] bool breaks_a_bound(const check::BoundedTenant& tenant);
+[[nodiscard]] bool violates_a_bound(const check::BoundedTenant& tenant);
 [[nodiscard]] bool has_known_limit(const check::BoundedTenant& tenant);
 
 // Borrows the table. Its tenants share one scale for each limit.
@@ -24,13 +24,13 @@ class LimitBars {
 
   // Each bar has its own title, so that the bars can wrap on a phone.
   [[nodiscard]] Html of_tenant(const check::BoundedTenant& tenant) const;
-  [[nodiscard]] Html table_of(const std::vector<const check::BoundedTenant*>& tenants) const;
+  [[nodiscard]] Html render_table(const std::vector<const check::BoundedTenant*>& tenants) const;
 
  private:
-  [[nodiscard]] std::string title_of_column(std::size_t column) const;
+  [[nodiscard]] std::string column_title(std::size_t column) const;
 
   const check::BoundedTable& table_;
-  std::vector<double> largest_;  // the largest finite number of each column, and at least 1
+  std::vector<double> column_maxima_;  // the largest finite number of each column, and at least 1
 };
 
 }  // namespace tempo_admission::app

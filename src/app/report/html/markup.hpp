@@ -30,7 +30,7 @@ class Html {
                 std::string(tag.start.substr(0, tag.start.find(' '))) + '>') {}
 
   // An empty element that fills this share of its parent's width.
-  [[nodiscard]] static Html filling(double share) {
+  [[nodiscard]] static Html bar_fill(double share) {
     Html bar;
     const auto percent = std::lround(100 * std::clamp(share, 0.0, 1.0));
     bar.markup_ = "<i style=\"width:" + std::to_string(percent) + "%\"></i>";
@@ -38,7 +38,7 @@ class Html {
   }
 
   // On a phone a table's rows become cards, and each cell shows the heading of its column.
-  [[nodiscard]] static Html cell_below(const std::string& heading, const Html& content) {
+  [[nodiscard]] static Html labelled_cell(const std::string& heading, const Html& content) {
     Html cell;
     cell.markup_ =
         "<td data-heading=\"" + Html(heading).markup_ + "\">" + content.markup_ + "</td>";

@@ -41,7 +41,7 @@ struct Violator {
 };
 using Violators = std::map<std::string, Violator>;  // by tenant
 
-std::string name_to_show(const Diagnostic& problem) {
+std::string redacted_tenant_name(const Diagnostic& problem) {
   std::string name(policy::shown_tenant(problem));
   tempo::redact(name);
   tempo::redact_urls(name);
@@ -52,11 +52,12 @@ std::string name_to_show(const Diagnostic& problem) {
 void add_violators(const CheckResult& result, Violators& violators) {
   for (const ReportedFinding& found : result.findings)
     if (const Diagnostic& error = found.finding.what; is_violation_by_tenant(error))
-      violators[name_to_show(error)].list(error, hint_of(found.finding), place_of(result, found));
+      violators[redacted_tenant_name(error)].list(error, hint_of(found.finding),
+                                                  place_of(result, found));
   const auto mark = [&](const std::vector<check::BlockedEdit>& edits, bool Violator::* state) {
     for (const auto& [tenant, error] : edits) {
       if (!is_violation_by_tenant(error)) continue;
-      Violator& violator = violators[name_to_show(error)];
+      Violator& violator = violators[redacted_tenant_name(error)];
       violator.*state = true;
       if (!violator.listed.contains({error.code, error.path}))
         violator.list(error, hint_with_reasons(error), result.file);
@@ -66,7 +67,8 @@ void add_violators(const CheckResult& result, Violators& violators) {
   mark(result.audited_edits, &Violator::is_audited);
 }
 
-Html article_of(const std::string& tenant, const Violator& violator, const char* refusal_badge) {
+Html violator_article(const std::string& tenant, const Violator& violator,
+                      const char* refusal_badge) {
   Html heading("tenant " + tenant + ' ');
   if (violator.is_blocked || violator.is_audited)
     heading += Html("span class=badge", violator.is_blocked ? refusal_badge : "audited");
@@ -83,7 +85,7 @@ Html notes_of(const check::BoundedTable& table) {
 }
 
 // In a repository, several environments can have a release of the same name.
-std::string title_of_tempo(const check::BoundedTable& table, const CheckReport& report) {
+std::string installation_title(const check::BoundedTable& table, const CheckReport& report) {
   const bool is_of_cluster = report.files == 0;
   const std::string title = table.name.empty() ? "Tempo" : "Tempo " + in_quotes(table.name);
   return title + (is_of_cluster ? " in " + table.namespace_name : " at " + table.place.text());
@@ -98,12 +100,13 @@ class SectionBuilder {
     Html more;
     for (const auto& [tenant, violator] : violators)
       (++violators_ <= max_unfolded_violators ? first : more) +=
-          article_of(tenant, violator, refusal_badge_);
+          violator_article(tenant, violator, refusal_badge_);
     if (!first.empty()) first_violators_ += heading + first;
     if (!more.empty()) more_violators_ += heading + more;
   }
 
-  void add_tempo(const std::string& title, const check::BoundedTable& table, Violators violators) {
+  void add_installation(const std::string& title, const check::BoundedTable& table,
+                        Violators violators) {
     const LimitBars bars(table);
     std::vector<const check::BoundedTenant*> others;
     for (const check::BoundedTenant& tenant : table.tenants) {
@@ -117,13 +120,13 @@ class SectionBuilder {
     const Html heading = Html("h3", title) + notes_of(table);
     add_violators(heading, violators);
     std::ranges::stable_sort(others, {}, [](const check::BoundedTenant* tenant) {
-      return std::tuple(!breaks_a_bound(*tenant), tenant->name == "*");
+      return std::tuple(!violates_a_bound(*tenant), tenant->name == "*");
     });
     others_ += others.size();
     for (const check::BoundedTenant* tenant : others)
-      others_beyond_bound_ += breaks_a_bound(*tenant);
+      others_beyond_bound_ += violates_a_bound(*tenant);
     if (!others.empty())
-      tables_ += heading + bars.table_of(others);
+      tables_ += heading + bars.render_table(others);
     else if (violators.empty())
       tables_ += heading + Html("p", "No limit is known.");
   }
@@ -140,7 +143,7 @@ class SectionBuilder {
       sections.others = folded(summary, tables_);
     }
     Html& first = violators_ > 0 ? sections.violators : sections.others;
-    if (has_bars_) first = Html("p class=quiet", legend_of_bars) + first;
+    if (has_bars_) first = Html("p class=quiet", bar_legend) + first;
     return sections;
   }
 
@@ -178,8 +181,8 @@ TenantSections tenant_sections(const CheckReport& report,
   }
   SectionBuilder builder(refusal_badge);
   for (const check::BoundedTable& table : tables)
-    builder.add_tempo(title_of_tempo(table, report), table,
-                      std::exchange(by_tempo[table.place.text()], {}));
+    builder.add_installation(installation_title(table, report), table,
+                             std::exchange(by_tempo[table.place.text()], {}));
   for (const auto& [title, violators] : by_object)
     builder.add_violators(Html("h3", title), violators);
   return builder.finish();

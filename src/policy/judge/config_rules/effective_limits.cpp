@@ -122,24 +122,24 @@ bool EffectiveLimits::is_default_harmless(std::string_view field) const {
 }
 
 // Checks the value that a tenant without an entry gets. A flag wins over tempo.yaml.
-std::optional<LimitBreach> EffectiveLimits::check_default(const Limit& limit,
-                                                          Effort& effort) const {
+std::optional<LimitViolation> EffectiveLimits::check_default(const Limit& limit,
+                                                             Effort& effort) const {
   if (!limit.versions.contains(settings_.version())) return std::nullopt;
   // The budget is charged in advance with the estimated CPU cost of looking up the settings.
   constexpr std::uint64_t lookup_instructions = 400'000;
   if (!effort.spend(steps_of(lookup_instructions), "checking the limits")) return std::nullopt;
   if (is_default_harmless(limit.path)) return std::nullopt;
   const Limit on_defaults = moved_to_defaults(limit);
-  const bool is_set_by_flag = !settings_.flags_for(on_defaults.path).empty();
+  const bool is_set_by_flag = !settings_.flag_settings_for(on_defaults.path).empty();
   return is_set_by_flag ? check_flags(on_defaults, effort)
                         : check_default_in_file(on_defaults, limit.path, effort);
 }
 
 // Checks a default that no flag sets. `field` is its path in an entry, and `limit.path` is the same
 // path below overrides.defaults.
-std::optional<LimitBreach> EffectiveLimits::check_default_in_file(const Limit& limit,
-                                                                  std::string_view field,
-                                                                  Effort& effort) const {
+std::optional<LimitViolation> EffectiveLimits::check_default_in_file(const Limit& limit,
+                                                                     std::string_view field,
+                                                                     Effort& effort) const {
   const tempo::Setting setting = settings_.value(limit.path);
   // Normally part_under() makes the entry, from tempo.yaml or else from the built-in value. But
   // a ${VARIABLE} may be filled from a literal in the pod's `env`. Only `setting` has that value.
@@ -154,18 +154,19 @@ std::optional<LimitBreach> EffectiveLimits::check_default_in_file(const Limit& l
   if (!breach) return std::nullopt;
   const std::string path = tempo::path_of_default(field, config_.contents);
   const std::string value =
-      limit.listed_values() == 0 ? as_in_entry(limit.max.value()) : "what is allowed";
+      limit.listed_values() == 0 ? format_for_overrides_file(limit.max.value()) : "what is allowed";
   breach->hint = "set " + in_quotes(path) + " to " + value;
   add_reason(*breach, limit.reason);
   breach->hint_paths = {path};
   if (setting.origin == tempo::Setting::Origin::builtin) breach->cause = Cause::missing;
-  return LimitBreach{.diagnostic = *std::move(breach), .limit = demand_of(limit)};
+  return LimitViolation{.diagnostic = *std::move(breach), .limit = demand_of(limit)};
 }
 
 // Checks the flags that set the limited field. The message leaves out the flag's value, because
 // that may be a misplaced credential.
-std::optional<LimitBreach> EffectiveLimits::check_flags(const Limit& limit, Effort& effort) const {
-  for (const tempo::Setting& flag : settings_.flags_for(limit.path)) {
+std::optional<LimitViolation> EffectiveLimits::check_flags(const Limit& limit,
+                                                           Effort& effort) const {
+  for (const tempo::Setting& flag : settings_.flag_settings_for(limit.path)) {
     auto breach = first_breach(limit, entry_with(flag, limit), flag, effort);
     if (!breach) continue;
     const BrokenLimit broken = demand_of(limit);
@@ -174,7 +175,7 @@ std::optional<LimitBreach> EffectiveLimits::check_flags(const Limit& limit, Effo
                       " a limit of the policy: " + broken.demand;
     breach->hint = "change the flag";
     add_reason(*breach, limit.reason);
-    return LimitBreach{.diagnostic = *std::move(breach), .limit = broken};
+    return LimitViolation{.diagnostic = *std::move(breach), .limit = broken};
   }
   return std::nullopt;
 }

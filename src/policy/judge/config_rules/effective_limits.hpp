@@ -18,7 +18,7 @@
 
 namespace tempo_admission::policy {
 
-struct LimitBreach {
+struct LimitViolation {
   Diagnostic diagnostic;  // This says which value breaks the limit, and where.
   BrokenLimit limit;      // This says what the policy demands, and why.
 };
@@ -32,9 +32,10 @@ class EffectiveLimits {
   // Checks the default value of the limited field. The limit must apply to all tenants, and have a
   // maximum or a list of allowed values. `effort` is the request's budget of work; once it is
   // spent, the result is nullopt.
-  [[nodiscard]] std::optional<LimitBreach> check_default(const Limit& limit, Effort& effort) const;
+  [[nodiscard]] std::optional<LimitViolation> check_default(const Limit& limit,
+                                                            Effort& effort) const;
   // Checks the flags that override the limited field of tempo.yaml, as long as `effort` lasts.
-  [[nodiscard]] std::optional<LimitBreach> check_flags(const Limit& limit, Effort& effort) const;
+  [[nodiscard]] std::optional<LimitViolation> check_flags(const Limit& limit, Effort& effort) const;
 
   // Returns true if no tenant gets the default of this field. For example, the overrides file may
   // have the wildcard entry "*", which serves every tenant without an entry of its own.
@@ -48,9 +49,9 @@ class EffectiveLimits {
   // Returns whether the field's default needs no check, as when its feature is turned off.
   [[nodiscard]] bool is_default_harmless(std::string_view field) const;
   // Does the work of check_default() if no flag sets the default.
-  [[nodiscard]] std::optional<LimitBreach> check_default_in_file(const Limit& limit,
-                                                                 std::string_view field,
-                                                                 Effort& effort) const;
+  [[nodiscard]] std::optional<LimitViolation> check_default_in_file(const Limit& limit,
+                                                                    std::string_view field,
+                                                                    Effort& effort) const;
 
   const ReadConfig& config_;
   Variables variables_;

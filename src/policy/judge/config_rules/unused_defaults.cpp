@@ -21,7 +21,7 @@ bool may_be_unused_default(std::string_view path, const ReadConfig& config,
   const Setup& setup = config_map.review.setup;
   const tempo::EffectiveConfig effective =
       effective_config({.version = config.contents.version, .layers = {config.layer()}}, setup);
-  if (effective.has_unknown_flags() || !effective.flags_for(path).empty()) return true;
+  if (effective.has_unknown_flags() || !effective.flag_settings_for(path).empty()) return true;
 
   const tempo::Setting overrides_path = effective.value(tempo::overrides_path_field);
   if (!overrides_path.is_known()) return true;

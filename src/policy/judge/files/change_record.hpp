@@ -51,7 +51,7 @@ class ChangeHistory {
   // long as it did before the undone change.
   [[nodiscard]] bool neighbour_has_shortened_nothing() const;
   // The caller has compared the retentions, and none gets shorter. The new record will say so.
-  void note_that_nothing_is_shortened() { this_write_.shortens_nothing = true; }
+  void record_no_retention_shortened() { this_write_.shortens_nothing = true; }
 
   // Returns the patch that gives the object the correct record, or nullopt if it has that already.
   [[nodiscard]] std::optional<kube::PatchOp> patch() const;

@@ -27,7 +27,7 @@ bool leaves_only_by_version(const ObjectFilter& filter, const kube::AdmissionReq
 }  // namespace
 
 // Returns whether the request is a chart upgrade after which the rule `to` takes over from `from`.
-bool upgrade_moves(const Review& review, const TextRule& from, const TextRule& to) {
+bool is_moved_by_chart_upgrade(const Review& review, const TextRule& from, const TextRule& to) {
   const kube::AdmissionRequest& request = review.request;
   if (!from.filter.chart || request.operation != kube::Operation::update) return false;
   if (from.mode == Mode::off || to.mode == Mode::off) return false;

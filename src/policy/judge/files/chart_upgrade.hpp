@@ -12,6 +12,7 @@ namespace tempo_admission::policy {
 // Returns whether the update under review is such a move. The rule `from` stops selecting the
 // ConfigMap, for no other reason than the new chart version. The rule `to` selects the updated
 // ConfigMap, and checks the same files.
-[[nodiscard]] bool upgrade_moves(const Review& review, const TextRule& from, const TextRule& to);
+[[nodiscard]] bool is_moved_by_chart_upgrade(const Review& review, const TextRule& from,
+                                             const TextRule& to);
 
 }  // namespace tempo_admission::policy

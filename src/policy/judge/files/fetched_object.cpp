@@ -32,8 +32,9 @@ FetchedObject::FetchedObject(const Fetched& fetched, std::string_view name) {
 }
 
 // Returns the file at this key of the ConfigMap, or nullopt if it is missing or cannot be unpacked.
-std::optional<std::string> file_in(const kube::Object& config_map, const std::string& key,
-                                   const yaml::Limits& limits) {
+std::optional<std::string> read_config_map_file(const kube::Object& config_map,
+                                                const std::string& key,
+                                                const yaml::Limits& limits) {
   // A file can be stored plain under KEY, or gzipped under KEY.gz. If the ConfigMap has both, the
   // plain file comes first and is used.
   const auto texts = find_texts(config_map, key, limits);

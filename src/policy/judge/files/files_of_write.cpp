@@ -109,7 +109,7 @@ TempoFile FilesOfWrite::in_neighbour(TextFormat format) const {
   if (review_.neighbour == nullptr || review_.neighbour->rule.format != format)
     return {.format = format};
   const TextRule& rule = review_.neighbour->rule;
-  NeighbourFile& file = neighbour_file(review_, readings_.after);
+  NeighbourFile& file = read_neighbour_file(review_, readings_.after);
   return {.origin = TempoFile::Origin::neighbour,
           .format = format,
           .key = file.text != nullptr ? file.text->key : rule.keys.front(),
@@ -119,15 +119,15 @@ TempoFile FilesOfWrite::in_neighbour(TextFormat format) const {
           .text = file.text};
 }
 
-bool FilesOfWrite::is_one_tempo(const tempo::Setting& overrides_path) const {
-  return review_.neighbour == nullptr || review_.neighbour->is_paired_for(overrides_path);
+bool FilesOfWrite::is_same_installation(const tempo::Setting& overrides_path) const {
+  return review_.neighbour == nullptr || review_.neighbour->is_pairing_valid(overrides_path);
 }
 
-bool FilesOfWrite::is_one_tempo(const ReadConfig& config) const {
-  return is_one_tempo(config.effective().value(tempo::overrides_path_field));
+bool FilesOfWrite::is_same_installation(const ReadConfig& config) const {
+  return is_same_installation(config.effective().value(tempo::overrides_path_field));
 }
 
-ConfigMapUnderRule* FilesOfWrite::evaluation_of(TextFormat format) const {
+ConfigMapUnderRule* FilesOfWrite::find_evaluation(TextFormat format) const {
   ConfigMapUnderRule* first = nullptr;
   for (ConfigMapUnderRule* evaluation : evaluations_) {
     if (evaluation->rule.format != format) continue;
@@ -138,7 +138,7 @@ ConfigMapUnderRule* FilesOfWrite::evaluation_of(TextFormat format) const {
 }
 
 TempoFile FilesOfWrite::in_object(TextFormat format, Side side) const {
-  const ConfigMapUnderRule* evaluation = evaluation_of(format);
+  const ConfigMapUnderRule* evaluation = find_evaluation(format);
   if (evaluation == nullptr) return {.format = format};
   return under(*evaluation, side, readings_of(side).first_text(evaluation->rule));
 }
@@ -152,20 +152,20 @@ FileChange FilesOfWrite::in_object() const {
 }
 
 TempoFile FilesOfWrite::find(TextFormat format, Side side) {
-  if (evaluation_of(format) != nullptr) return in_object(format, side);
+  if (find_evaluation(format) != nullptr) return in_object(format, side);
   if (review_.neighbour != nullptr) return in_neighbour(format);
-  const ConfigMapUnderRule* other = evaluation_of(other_format(format));
+  const ConfigMapUnderRule* other = find_evaluation(other_format(format));
   return other != nullptr ? in_setup(format, other->new_version) : TempoFile{.format = format};
 }
 
-std::optional<FileChange> FilesOfWrite::with_neighbour(const FileChange& change) const {
+std::optional<FileChange> FilesOfWrite::complete_with_neighbour(const FileChange& change) const {
   Neighbour& neighbour = *review_.neighbour;
   // The rules are done with the stored files, so their unused budget helps with a large neighbour.
   neighbour.effort.take_rest_of(readings_.before.effort());
   const TempoFile fetched = in_neighbour(neighbour.rule.format);
   const FileChange completed = change.with(fetched);
   if (fetched.is_present() && !completed.after.is_unreadable()) return completed;
-  neighbour.was_needed_in_vain = true;
+  neighbour.should_report_unread = true;
   return std::nullopt;
 }
 
@@ -174,7 +174,7 @@ const ReadConfig* FilesOfWrite::config_for_tenants(const ConfigMapUnderRule& con
   TempoFile file = counterpart(config_map, side);
   if (!file.is_present()) file = in_neighbour(TextFormat::config);
   const ReadConfig* config = file.config();
-  return config != nullptr && is_one_tempo(*config) ? config : nullptr;
+  return config != nullptr && is_same_installation(*config) ? config : nullptr;
 }
 
 }  // namespace tempo_admission::policy

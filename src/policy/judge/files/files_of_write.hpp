@@ -58,8 +58,8 @@ class FilesOfWrite {
 
   // A neighbour is often guessed from its name. These return false if the path of the overrides
   // file in tempo.yaml shows that the guess is wrong, and true if there is no neighbour.
-  [[nodiscard]] bool is_one_tempo(const tempo::Setting& overrides_path) const;
-  [[nodiscard]] bool is_one_tempo(const ReadConfig& config) const;
+  [[nodiscard]] bool is_same_installation(const tempo::Setting& overrides_path) const;
+  [[nodiscard]] bool is_same_installation(const ReadConfig& config) const;
 
   // Takes the rules that have checked the object's files, in the order of the policy. The members
   // below need them.
@@ -69,7 +69,7 @@ class FilesOfWrite {
   [[nodiscard]] std::span<ConfigMapUnderRule* const> evaluations() const { return evaluations_; }
   // Returns the rule that speaks for a file: the first that has the stored object too, or else the
   // first. Returns null if no rule checks such a file in the object.
-  [[nodiscard]] ConfigMapUnderRule* evaluation_of(TextFormat format) const;
+  [[nodiscard]] ConfigMapUnderRule* find_evaluation(TextFormat format) const;
   [[nodiscard]] TempoFile in_object(TextFormat format, Side side) const;
   [[nodiscard]] FileChange in_object() const;
   // Returns the file from the object if a rule checks it there, else from the neighbour, else from
@@ -77,7 +77,7 @@ class FilesOfWrite {
   [[nodiscard]] TempoFile find(TextFormat format, Side side);
   // Completes the change for a rule whose verdict depends on the neighbour, which must exist in the
   // review. If its file cannot be read, this returns nullopt, and the writer is told.
-  [[nodiscard]] std::optional<FileChange> with_neighbour(const FileChange& change) const;
+  [[nodiscard]] std::optional<FileChange> complete_with_neighbour(const FileChange& change) const;
 
  private:
   [[nodiscard]] Readings& readings_of(Side side) const {

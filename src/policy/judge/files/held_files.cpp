@@ -68,10 +68,10 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
   if (!knows_chart) filter.chart.reset();
   // A rule can require the label app.kubernetes.io/name=tempo. The label of a Tempo chart meets
   // that requirement too, so both labels must be known to test it.
-  const bool knows_both_labels = knows_chart && planned.knows_label(std::string(name_label));
+  const bool knows_both_labels = knows_chart && planned.is_label_known(std::string(name_label));
   if (!knows_both_labels) filter.drop_name_requirement();
   std::erase_if(filter.selector.requirements,
-                [&](const auto& requirement) { return !planned.knows_label(requirement.key); });
+                [&](const auto& requirement) { return !planned.is_label_known(requirement.key); });
   return filter;
 }
 
@@ -80,9 +80,9 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
 // Returns the indexes of the rules for a file in the planned object. Rules that match in full are
 // preferred. Without any, label selectors and keys are ignored, since the file is known to be
 // Tempo's.
-std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
-                                         const kube::PlannedObject& planned,
-                                         std::string_view namespace_name) {
+std::vector<std::size_t> find_rules_for_planned_object(const Model& model, TextFormat format,
+                                                       const kube::PlannedObject& planned,
+                                                       std::string_view namespace_name) {
   const std::string json = json_of(planned);
   kube::JsonReader reader;
   const kube::Object object(reader.read({json}).value_or(kube::JsonValue()));
@@ -128,8 +128,8 @@ void adapt_to_lone_file(const Model& model, const Question& question,
   // If the file's namespace is unknown, the request has a placeholder, which must not exempt it.
   const bool is_file_exempt = holder.has_namespace && is_exempt(model.exempt, request);
   if (!is_file_exempt)
-    selecting_indexes = rules_selecting(model, format, holder.planned,
-                                        holder.has_namespace ? request.namespace_name : "");
+    selecting_indexes = find_rules_for_planned_object(
+        model, format, holder.planned, holder.has_namespace ? request.namespace_name : "");
   for (TextRule& rule : rules) rule.mode = Mode::off;
   bool is_covered = false;
   for (const std::size_t index : selecting_indexes) {

@@ -19,16 +19,17 @@ namespace tempo_admission::policy {
 // is the kind of file, such as tempo.yaml. The rules are matched against `planned`, the ConfigMap
 // that a chart or kustomize will make. If no rule matches, a second search ignores label selectors
 // and keys. Pass an empty namespace if the namespace is unknown.
-[[nodiscard]] std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
-                                                       const kube::PlannedObject& planned,
-                                                       std::string_view namespace_name);
+[[nodiscard]] std::vector<std::size_t> find_rules_for_planned_object(
+    const Model& model, TextFormat format, const kube::PlannedObject& planned,
+    std::string_view namespace_name);
 
 // Returns a copy of the policy's rules (`model.texts`) in the same order, adapted to one request.
 // `question` has the request, and its `holder` says what holds Tempo's file:
 // - A Kubernetes object holds the file. If no rule checks the file's key, the rules for that kind
 //   of file get this key and lose their label selectors.
 // - No object holds the file yet, as with a tempo.yaml on disk. Only the rules from
-//   rules_selecting() stay on. If none is left, a rule is appended that only warns of errors.
+//   find_rules_for_planned_object() stay on. If none is left, a rule is appended that only warns of
+//   errors.
 [[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);
 
 }  // namespace tempo_admission::policy

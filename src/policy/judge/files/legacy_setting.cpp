@@ -51,7 +51,7 @@ bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   const TempoFile config = config_map.files.in_setup(TextFormat::config, config_map.new_version);
   if (config.is_present() && mentions_legacy(config.of_setup->text->bytes)) {
     contents = tempo::config_contents(config.of_setup->text->bytes, options);
-    sources.layers = {layer_of(contents)};
+    sources.layers = {make_config_layer(contents)};
   }
   return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
 }
@@ -96,11 +96,11 @@ bool may_overlook_legacy_setting(const Review& review) {
   return is_from_api_server && !is_stated_by_policy && !has_config_in_same_object(review);
 }
 
-// If the neighbour's tempo.yaml could not be read, this sets `was_needed_in_vain`. That flag adds a
-// message about the failed read to the webhook's response.
+// If the neighbour's tempo.yaml could not be read, this sets `should_report_unread`. That flag adds
+// a message about the failed read to the webhook's response.
 void tell_user_if_unread(Neighbour& neighbour) {
   const bool is_too_large = neighbour.effort.is_spent();
-  if (neighbour.is_unread || is_too_large) neighbour.was_needed_in_vain = true;
+  if (neighbour.is_unread || is_too_large) neighbour.should_report_unread = true;
 }
 
 }  // namespace

@@ -110,10 +110,10 @@ std::optional<NeighbourName> neighbour_of(const Review& review) {
 
 // Returns whether the two ConfigMaps really belong together, given the path at which tempo.yaml
 // expects the overrides file.
-bool Neighbour::is_paired_for(const tempo::Setting& overrides_path) const {
+bool Neighbour::is_pairing_valid(const tempo::Setting& overrides_path) const {
   if (paired_by == PairedBy::policy) return true;
   const bool has_custom_path =
-      !overrides_path.text.empty() && !is_one_of(overrides_path.text, overrides_paths_of_charts);
+      !overrides_path.text.empty() && !is_one_of(overrides_path.text, chart_overrides_paths);
   // An annotated ConfigMap is not part of Tempo's chart. Tempo reads it only once the user has
   // mounted it and pointed tempo.yaml at that mount.
   if (paired_by == PairedBy::annotation) return has_custom_path;
@@ -130,9 +130,9 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
       is_guarded(review.model.has_strict_updates) {}
 
 // Returns a finding that tells the user why the neighbour's file was not read. The user is told
-// only if some check needed the file, and has therefore set `was_needed_in_vain`.
+// only if some check needed the file, and has therefore set `should_report_unread`.
 std::optional<Diagnostic> Neighbour::remark() const {
-  if (!was_needed_in_vain) return std::nullopt;
+  if (!should_report_unread) return std::nullopt;
   // is_absent() means that the ConfigMap does not exist, rather than that fetching it failed.
   if (rule.format == TextFormat::config && stored.is_absent())
     return diagnostic(code::configmap_not_read, Position(),
@@ -168,7 +168,7 @@ NeighbourFile::NeighbourFile(const Review& review, Variables variables)
 // Returns the neighbour's file. Its ${VARIABLES} are expanded only if they are expanded in
 // `reviewed_files`. A review tries both ways if it does not know Tempo's flags, so the file is
 // cached once for each way.
-NeighbourFile& neighbour_file(const Review& review, const Readings& reviewed_files) {
+NeighbourFile& read_neighbour_file(const Review& review, const Readings& reviewed_files) {
   const Variables variables = reviewed_files.variables();
   std::unique_ptr<NeighbourFile>& file = review.neighbour->files[variables];
   if (!file) file = std::make_unique<NeighbourFile>(review, variables);

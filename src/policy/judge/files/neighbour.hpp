@@ -62,7 +62,7 @@ struct Neighbour {
 
   // Returns whether the two ConfigMaps really belong together. `overrides_path` is where tempo.yaml
   // expects the overrides file, and may show that Tempo mounts a third ConfigMap instead.
-  [[nodiscard]] bool is_paired_for(const tempo::Setting& overrides_path) const;
+  [[nodiscard]] bool is_pairing_valid(const tempo::Setting& overrides_path) const;
 
   std::string name;
   PairedBy paired_by;
@@ -75,13 +75,13 @@ struct Neighbour {
   // because a loss that shows only with both files then counts like any other.
   bool is_guarded;
 
-  // neighbour_file() caches its results here, and sets `is_unread` if a result has no text.
+  // read_neighbour_file() caches its results here, and sets `is_unread` if a result has no text.
   std::map<Variables, std::unique_ptr<NeighbourFile>> files;
   bool is_unread = false;
 
   // A check sets this flag if its verdict depends on the file, and it could not read all of the
   // file. Only then does remark() tell the user.
-  bool was_needed_in_vain = false;
+  bool should_report_unread = false;
 };
 
 // Returns whether the review has a neighbour that should hold tempo.yaml.
@@ -91,6 +91,7 @@ struct Neighbour {
 
 // Returns the neighbour's file, in which variables are expanded only if they are expanded in
 // `reviewed_files`. The result belongs to `review.neighbour`, which must not be null.
-[[nodiscard]] NeighbourFile& neighbour_file(const Review& review, const Readings& reviewed_files);
+[[nodiscard]] NeighbourFile& read_neighbour_file(const Review& review,
+                                                 const Readings& reviewed_files);
 
 }  // namespace tempo_admission::policy

@@ -62,8 +62,9 @@ bool is_under_other_key(const Model& model, const kube::AdmissionRequest& reques
          });
 }
 
-std::optional<RuleToAdd> rule_for_file(const Model& model, const kube::AdmissionRequest& request,
-                                       std::string_view key, TextFormat format) {
+std::optional<RuleToAdd> suggest_rule_for_file(const Model& model,
+                                               const kube::AdmissionRequest& request,
+                                               std::string_view key, TextFormat format) {
   const TextRule* usual = rule_for_usual_key(model, request, format);
   if (usual == nullptr) return std::nullopt;
   std::vector<std::string> entries{"name: " + name_of_rule_for(request, key),

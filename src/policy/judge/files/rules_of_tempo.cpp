@@ -63,16 +63,17 @@ bool limits_tenants(const TextRule& rule) {
 std::vector<std::size_t> rules_of_known_overrides_object(const Review& review) {
   const auto& overrides_object = review.setup.overrides_object;
   if (!overrides_object) return {};
-  return rules_selecting(review.model, TextFormat::overrides, *overrides_object,
-                         review.known_namespace().value_or(""));
+  return find_rules_for_planned_object(review.model, TextFormat::overrides, *overrides_object,
+                                       review.known_namespace().value_or(""));
 }
 
 }  // namespace
 
 // Returns indexes in `review.model.texts`, the list of the policy's rules for files.
 // `overrides_path` is where tempo.yaml expects the overrides file.
-std::vector<std::size_t> tenant_rules_of_tempo(const Review& review, const kube::Object& object,
-                                               std::string_view overrides_path) {
+std::vector<std::size_t> find_applicable_tenant_rules(const Review& review,
+                                                      const kube::Object& object,
+                                                      std::string_view overrides_path) {
   // If a manifest names no namespace, the request has a guessed one, which must not exempt it.
   if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request)) return {};
   const std::vector<std::size_t> known_indexes = rules_of_known_overrides_object(review);

@@ -19,8 +19,7 @@ namespace tempo_admission::policy {
 //
 // `overrides_path` is where tempo.yaml expects the overrides file, and may be empty. The path shows
 // whether a rule for an unusual data key, such as "limits.yaml", is about this Tempo.
-[[nodiscard]] std::vector<std::size_t> tenant_rules_of_tempo(const Review& review,
-                                                             const kube::Object& object,
-                                                             std::string_view overrides_path);
+[[nodiscard]] std::vector<std::size_t> find_applicable_tenant_rules(
+    const Review& review, const kube::Object& object, std::string_view overrides_path);
 
 }  // namespace tempo_admission::policy

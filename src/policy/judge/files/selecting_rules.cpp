@@ -51,14 +51,14 @@ bool is_stored_object_under(const TextRule& rule, const kube::AdmissionRequest& 
 // ConfigMap between rules. Returns the rule to which this request moves it from `rule`, or null.
 const TextRule* rule_after_upgrade(const Review& review, const TextRule& rule) {
   for (const TextRule& later_rule : review.rules)
-    if (upgrade_moves(review, rule, later_rule)) return &later_rule;
+    if (is_moved_by_chart_upgrade(review, rule, later_rule)) return &later_rule;
   return nullptr;
 }
 
 // Returns the rule from which this request moves the ConfigMap to `rule`, or null.
 const TextRule* rule_before_upgrade(const Review& review, const TextRule& rule) {
   for (const TextRule& earlier_rule : review.rules)
-    if (upgrade_moves(review, earlier_rule, rule)) return &earlier_rule;
+    if (is_moved_by_chart_upgrade(review, earlier_rule, rule)) return &earlier_rule;
   return nullptr;
 }
 

@@ -114,7 +114,7 @@ bool FilePair::may_be_read_by(tempo::Version version) const {
 
 std::uint64_t FilePair::instructions(const Model& model) const {
   const tempo::OverridesJudgement& parsed = overrides.tenants();
-  return instructions_for_retentions(&parsed, unknown_setup) +
+  return estimate_retention_instructions(&parsed, unknown_setup) +
          (parsed.tenants.size() * cost_of(model.suppressions));
 }
 
@@ -126,12 +126,12 @@ RetentionAndStorage FilePair::state(const Setup& setup,
   sources.version = older_version.value_or(sources.version);
   // The text says "stored" because callers stop earlier if the new file is unreadable.
   if (sources.layers.empty())
-    sources.why_no_layers =
+    sources.missing_config_reason =
         has_config() ? "the stored tempo.yaml cannot be read" : "tempo.yaml is in another object";
   // A setup has paired its files. Otherwise only the path in tempo.yaml says which file is read.
   if (config.of_setup == nullptr && overrides.of_setup == nullptr)
     sources.overrides_name = overrides.key;
-  return retention_and_storage(std::move(sources), setup);
+  return collect_retention_and_storage(std::move(sources), setup);
 }
 
 }  // namespace tempo_admission::policy

@@ -38,7 +38,7 @@ bool holds_recognized_file(FileKind kind, const std::string& key, std::string_vi
                            Readings& readings) {
   constexpr std::size_t steps_per_byte = 8;  // The cost for a file full of short keys.
   return std::ranges::any_of(readings.texts(key), [&](const ConfigMapText& file) {
-    const auto bytes = std::min(file.text().size(), tempo::recognized_bytes);
+    const auto bytes = std::min(file.text().size(), tempo::max_recognition_bytes);
     if (!readings.effort().spend(bytes * steps_per_byte, "recognizing a file")) return false;
     const auto recognition = tempo::recognize(std::string_view(file.text()).substr(0, bytes), kind);
     return recognition.kind == kind && (recognition.is_evident || !names_other_product(name));

@@ -75,7 +75,7 @@ const ReadConfig* config_with_defaults(FilesOfWrite& files, Side side) {
   const bool is_secret = file.origin == TempoFile::Origin::setup && !file.may_be_quoted();
   const ReadConfig* config = !is_secret && file.is_usable() ? file.config() : nullptr;
   if (config == nullptr || file.origin != TempoFile::Origin::neighbour) return config;
-  return files.is_one_tempo(*config) ? config : nullptr;
+  return files.is_same_installation(*config) ? config : nullptr;
 }
 
 // Returns the evidence for "this problem was there before the write". Evidence::old also lowers an
@@ -117,7 +117,8 @@ class DefaultsJudge {
     std::set<std::size_t> rule_indexes;
     for (const auto* object : {&review_.request.object, &review_.request.old_object})
       if (object->present())
-        for (const std::size_t rule_index : tenant_rules_of_tempo(review_, *object, overrides_path))
+        for (const std::size_t rule_index :
+             find_applicable_tenant_rules(review_, *object, overrides_path))
           rule_indexes.insert(rule_index);
     for (const std::size_t rule_index : rule_indexes) check_defaults(rule_index);
   }
@@ -203,7 +204,7 @@ class DefaultsJudge {
   }
 
   // A breach is old if the same value already broke the limit before this write.
-  EvidenceSet evidence_for(const LimitBreach& breach, const Limit& limit, const TextRule& rule) {
+  EvidenceSet evidence_for(const LimitViolation& breach, const Limit& limit, const TextRule& rule) {
     const auto old_breach =
         stored_ ? breach_to_report(Side::stored, limit, spare_budget_) : std::nullopt;
     if (old_breach && old_breach->diagnostic.offending_value == breach.diagnostic.offending_value)
@@ -217,7 +218,7 @@ class DefaultsJudge {
   }
 
   // Returns how the default breaks the limit, or nullopt if there is nothing to report.
-  std::optional<LimitBreach> breach_to_report(Side side, const Limit& limit, Effort& budget) {
+  std::optional<LimitViolation> breach_to_report(Side side, const Limit& limit, Effort& budget) {
     const EffectiveLimits& limits = side == Side::written ? written_ : *stored_;
     auto breach = limits.check_default(limit, budget);
     if (!breach) return std::nullopt;
@@ -232,7 +233,7 @@ class DefaultsJudge {
 
   [[nodiscard]] bool is_replaced_by_entries(Side side, const EffectiveLimits& limits,
                                             const Limit& limit) const {
-    return files_.is_one_tempo(limits.settings().value(tempo::overrides_path_field)) &&
+    return files_.is_same_installation(limits.settings().value(tempo::overrides_path_field)) &&
            limits.is_default_replaced_by(files_.find(TextFormat::overrides, side).tenants().tenants,
                                          limit.path);
   }
@@ -320,9 +321,9 @@ bool must_check_defaults_with_tenants(const ConfigMapUnderRule& under_tenant_rul
 }  // namespace
 
 std::vector<Decision> check_default_limits(FilesOfWrite& files) {
-  const ConfigMapUnderRule* primary = files.evaluation_of(TextFormat::config);
+  const ConfigMapUnderRule* primary = files.find_evaluation(TextFormat::config);
   if (primary == nullptr) {
-    primary = files.evaluation_of(TextFormat::overrides);
+    primary = files.find_evaluation(TextFormat::overrides);
     if (primary == nullptr || !must_check_defaults_with_tenants(*primary)) return {};
   }
   const auto has_no_limits = [](const TextRule& rule) { return rule.limits.empty(); };

@@ -63,7 +63,7 @@ void warn_of_stranded_tenants(const Review& review, const FilesOfWrite& files, D
   if (refusal == nullptr) return;
   const TempoFile running = files.in_object(TextFormat::config, Side::stored);
   const ReadConfig* config = running.config();
-  if (config == nullptr || !files.is_one_tempo(*config)) return;
+  if (config == nullptr || !files.is_same_installation(*config)) return;
   TempoFile tenants = files.in_neighbour(TextFormat::overrides);
   tenants.version = running.version;
   if (!tenants.is_refused()) return;

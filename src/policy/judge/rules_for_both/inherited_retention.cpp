@@ -30,7 +30,7 @@ namespace {
 // Returns the policy's limits on retention for this namespace. A limit for some tenants, such as
 // "archive-*", is restricted to their entries if no default retention could meet all limits.
 std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluation) {
-  return with_a_possible_default(evaluation.limits_here(evaluation.model.retention));
+  return resolve_default_conflicts(evaluation.limits_here(evaluation.model.retention));
 }
 
 // Checks the two files against the policy's limits on retention, and adds the findings to
@@ -62,9 +62,9 @@ class InheritedRetention {
   void check_with_neighbour(Neighbour& neighbour, const FileChange& in_object) {
     if (!neighbour.stored.object().present()) return;
     fetched_format_ = neighbour.rule.format;
-    if (const auto files = evaluation_.files.with_neighbour(in_object))
+    if (const auto files = evaluation_.files.complete_with_neighbour(in_object))
       check(*files, neighbour.effort);
-    if (neighbour.effort.is_spent()) neighbour.was_needed_in_vain = true;
+    if (neighbour.effort.is_spent()) neighbour.should_report_unread = true;
   }
 
  private:
@@ -74,22 +74,23 @@ class InheritedRetention {
     const auto& model = evaluation_.model;
     // The check is paid for in advance: instructions() estimates its cost in CPU instructions.
     if (!budget.spend(steps_of(stored.instructions(model) + written.instructions(model)),
-                      checking_retention))
+                      retention_check_activity))
       return;
     const RetentionAndStorage before = stored.state(evaluation_.review.setup);
     const RetentionAndStorage after = written.state(evaluation_.review.setup);
-    if (!after.has_all_entries() || !evaluation_.files.is_one_tempo(after.overrides_path)) return;
+    if (!after.has_all_entries() || !evaluation_.files.is_same_installation(after.overrides_path))
+      return;
     key_ = written.file(evaluation_.rule.format).key;
     const RetentionChange change{.before = evaluation_.was_selected ? &before : nullptr,
                                  .after = after,
                                  .fetched = fetched_format_};
     for (const Limit& limit : reconciled_retention_limits(evaluation_)) {
-      if (!pay_for_limit(limit, after, model, budget)) return;
+      if (!charge_for_retention_check(limit, after, model, budget)) return;
       check_inherited_retention(limit, change, [&](RetentionFinding violation) {
         return add_finding(limit.mode, std::move(violation));
       });
       // The check also went through the stored entries, to find the removed ones.
-      if (!pay_for_limit(limit, before, model, budget)) return;
+      if (!charge_for_retention_check(limit, before, model, budget)) return;
     }
   }
 
@@ -99,7 +100,7 @@ class InheritedRetention {
     if (violation.is_old && evaluation_.has_ratchet_in(mode)) return true;
     EvidenceSet evidence{Evidence::retention_limit, Evidence::inherited};
     if (fetched_format_) evidence.add(Evidence::fetched_file);
-    evidence.add(evidence_of_undo(evaluation_, violation.diagnostic, RetentionFrom::both_files));
+    evidence.add(evidence_of_undo(evaluation_, violation.diagnostic, RetentionSource::both_files));
     violation.diagnostic.tenant_name = violation.tenant;
     Finding finding{
         .mode = mode, .key = key_, .what = std::move(violation.diagnostic), .evidence = evidence};
@@ -127,8 +128,8 @@ class InheritedRetention {
 
 void note_inherited_retention(FilesOfWrite& files) {
   // The findings point at tenants' entries, so they go to the overrides file if the object has it.
-  ConfigMapUnderRule* evaluation = files.evaluation_of(TextFormat::overrides);
-  if (evaluation == nullptr) evaluation = files.evaluation_of(TextFormat::config);
+  ConfigMapUnderRule* evaluation = files.find_evaluation(TextFormat::overrides);
+  if (evaluation == nullptr) evaluation = files.find_evaluation(TextFormat::config);
   if (evaluation == nullptr || !evaluation->judges_new() ||
       evaluation->limits_here(evaluation->model.retention).empty())
     return;

@@ -202,7 +202,7 @@ class LiftedCaps {
 }  // namespace
 
 void warn_of_lifted_caps(FilesOfWrite& files) {
-  ConfigMapUnderRule* config_map = files.evaluation_of(TextFormat::overrides);
+  ConfigMapUnderRule* config_map = files.find_evaluation(TextFormat::overrides);
   if (config_map == nullptr || !config_map->was_selected || !config_map->is_selected) return;
   if (is_spared_as_operators(*config_map)) return;
   const TempoFile stored = files.in_object(TextFormat::overrides, Side::stored);

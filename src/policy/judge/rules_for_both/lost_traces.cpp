@@ -57,7 +57,7 @@ struct ComparedStates {
 
 // Returns whether the cause is about one tenant, and `state` has no entry for that tenant.
 bool names_tenant_absent_from(const RetentionAndStorage& state, const LossCause& cause) {
-  return !cause.tenant.empty() && state.block_of(cause.tenant) == nullptr;
+  return !cause.tenant.empty() && state.find_tenant_block(cause.tenant) == nullptr;
 }
 
 // Charges the estimated cost of comparing the files, and returns false if the budget does not
@@ -72,7 +72,7 @@ bool pay_for_loss_search(const FilePair& before, const FilePair& after, const Mo
 // retention.
 LossCause cause_for_removed_config() {
   static const Setting unknown{.missing = "the next tempo.yaml cannot be compared with this one"};
-  LossCause cause = unknown_cause(LossCause::Kind::config_file, unknown);
+  LossCause cause = cause_for_unknown_setting(LossCause::Kind::config_file, unknown);
   cause.evidence.add(Evidence::certain_if_strict);
   cause.evidence.add(Evidence::incomplete);
   return cause;
@@ -93,9 +93,9 @@ class UpdateComparison {
   [[nodiscard]] std::vector<LossCause> causes() {
     if (before_.has_config() && !after_.has_config()) return {cause_for_removed_config()};
     if (!pay_for_loss_search(before_, after_, review_.model, budget_for_stored_files_))
-      return {too_large_to_compare()};
-    std::vector<LossCause> causes = loss_causes_between(object_alone_.before, object_alone_.after,
-                                                        review_.request.namespace_name);
+      return {cause_for_oversized_files()};
+    std::vector<LossCause> causes =
+        find_loss_causes(object_alone_.before, object_alone_.after, review_.request.namespace_name);
     const bool changes_path = add_changed_overrides_path(causes);
     record_if_nothing_is_shortened(causes);
     if (!changes_path && is_neighbour_worth_reading(causes))
@@ -146,7 +146,7 @@ class UpdateComparison {
   // The history saves that fact in an annotation of this ConfigMap.
   void record_if_nothing_is_shortened(const std::vector<LossCause>& causes) const {
     if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
-      review_.history->note_that_nothing_is_shortened();
+      review_.history->record_no_retention_shortened();
   }
 
   // The neighbour can settle an uncertain loss. Its entries can even refute a certain loss, by
@@ -164,27 +164,27 @@ class UpdateComparison {
   // `causes_alone` unchanged if the neighbour cannot be used.
   std::vector<LossCause> refined_by_neighbour(std::vector<LossCause> causes_alone) {
     Neighbour& neighbour = *review_.neighbour;
-    if (after_.has_config() && !files_.is_one_tempo(object_alone_.after.overrides_path))
+    if (after_.has_config() && !files_.is_same_installation(object_alone_.after.overrides_path))
       return causes_alone;
-    const auto both = files_.with_neighbour({.before = before_, .after = after_});
+    const auto both = files_.complete_with_neighbour({.before = before_, .after = after_});
     if (!both) return causes_alone;
     if (!pay_for_loss_search(both->before, both->after, review_.model, neighbour.effort)) {
       // This flag tells the user that the neighbour was not read.
-      neighbour.was_needed_in_vain = true;
+      neighbour.should_report_unread = true;
       return causes_alone;
     }
     const ComparedStates& states = with_neighbour_.emplace(both->before, both->after);
     // If tempo.yaml is in the neighbour, this test has only now become possible.
-    if (!files_.is_one_tempo(states.after.overrides_path)) return causes_alone;
-    return joined_with_neighbour(
+    if (!files_.is_same_installation(states.after.overrides_path)) return causes_alone;
+    return merge_neighbour_causes(
         std::move(causes_alone),
-        loss_causes_between(states.before, states.after, review_.request.namespace_name),
-        neighbour.is_guarded ? NeighbourIs::guarded : NeighbourIs::unguarded);
+        find_loss_causes(states.before, states.after, review_.request.namespace_name),
+        neighbour.is_guarded ? NeighbourTrust::guarded : NeighbourTrust::unguarded);
   }
 
   // Returns which of the old value, the new value and the tenant's name only the neighbour shows.
   [[nodiscard]] LossCause::Hidden parts_from_neighbour(const LossCause& cause) const {
-    if (!cause.rests_on_neighbour()) return LossCause::Hidden();
+    if (!cause.is_revealed_by_neighbour()) return LossCause::Hidden();
     const TextFormat neighbours_file =
         after_.has_config() ? TextFormat::overrides : TextFormat::config;
     const auto file_that_sets = [](const Setting& setting) {
@@ -228,7 +228,7 @@ class UpdateComparison {
     if (!depends_on_neighbour) return true;
     // The undo restores the earlier retention only if the neighbour has not shortened it since.
     return review_.history->neighbour_has_shortened_nothing() &&
-           files_.is_one_tempo(
+           files_.is_same_installation(
                (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path);
   }
 
@@ -251,7 +251,7 @@ class UpdateComparison {
       return interim.is_certain() && new_retention_of(interim) < lasting->second;
     };
     for (LossCause& interim :
-         loss_causes_between(object_alone_.before, until_restart_.emplace(mixture.state()))) {
+         find_loss_causes(object_alone_.before, until_restart_.emplace(mixture.state()))) {
       if (!is_worse_than_lasting_loss(interim)) continue;
       interim.lasts_until_restart = true;
       interim.evidence.add(Evidence::incomplete);
@@ -272,10 +272,10 @@ class UpdateComparison {
                                  !is_in_compactor_section(object_alone_.after);
     if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
       return;
-    causes = loss_causes_between(
-        object_alone_.before,
-        for_tempo_2_.emplace(after_.state(unknown_setup, tempo::Version::v2_10)),
-        review_.request.namespace_name);
+    causes =
+        find_loss_causes(object_alone_.before,
+                         for_tempo_2_.emplace(after_.state(unknown_setup, tempo::Version::v2_10)),
+                         review_.request.namespace_name);
     for (LossCause& cause : causes) {
       cause.missing = "without a version label, Tempo 2 may still read this file";
       cause.is_only_in_tempo_2 = true;
@@ -311,7 +311,7 @@ bool looks_for_losses(const ConfigMapUnderRule& config_map) {
 FileChange comparable_files(const FilesOfWrite& files) {
   FileChange change = files.in_object();
   for (const TextFormat format : {TextFormat::config, TextFormat::overrides})
-    if (if_comparable(files.evaluation_of(format)) == nullptr)
+    if (if_comparable(files.find_evaluation(format)) == nullptr)
       change = change.with({.format = format});
   // An unreadable file has no settings to compare, and a first tempo.yaml nothing to be compared
   // with. Such a file counts as unchanged, so that it does not hide what the other file loses.
@@ -387,7 +387,7 @@ ChangeContext context_of(const Review& review, const std::vector<const Diagnosti
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
           .write = review.write(),
           .config_map = request.is_core("ConfigMap") ? request.name : "",
-          .release = release_of(request),
+          .release = release_name_of(request),
           .has_fetched_entries = review.is_of_copy};
 }
 
@@ -396,14 +396,15 @@ bool sees_all_entries(const FilePair& files, const ConfigMapUnderRule& config_ma
   const Neighbour* neighbour = config_map.review.neighbour;
   return files.overrides.is_present() ||
          (neighbour != nullptr && neighbour->stored.object().present() &&
-          !neighbour->was_needed_in_vain);
+          !neighbour->should_report_unread);
 }
 
 }  // namespace
 
 void note_lost_traces(const FilesOfWrite& files) {
-  ConfigMapUnderRule* under_config_rule = if_comparable(files.evaluation_of(TextFormat::config));
-  ConfigMapUnderRule* under_tenant_rule = if_comparable(files.evaluation_of(TextFormat::overrides));
+  ConfigMapUnderRule* under_config_rule = if_comparable(files.find_evaluation(TextFormat::config));
+  ConfigMapUnderRule* under_tenant_rule =
+      if_comparable(files.find_evaluation(TextFormat::overrides));
   ConfigMapUnderRule* primary =
       under_config_rule != nullptr ? under_config_rule : under_tenant_rule;
   if (primary == nullptr || !looks_for_losses(*primary)) return;
@@ -422,7 +423,7 @@ void note_lost_traces(const FilesOfWrite& files) {
   context.sees_all_entries = sees_all_entries(after, *primary);
   RemovalDigests removals(before.overrides.tenants(), after.overrides.tenants());
   if (!after.has_config()) context.removals = &removals;
-  for (Loss& loss : losses_of(primary->model, context, std::move(causes))) {
+  for (Loss& loss : build_loss_findings(primary->model, context, std::move(causes))) {
     ConfigMapUnderRule* under_rule_of_file =
         loss.file == TextFormat::config ? under_config_rule : under_tenant_rule;
     // A position in the neighbour's file would mean nothing in this object.

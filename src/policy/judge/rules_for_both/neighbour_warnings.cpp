@@ -48,7 +48,7 @@ bool is_left_to_workload(const Review& review, const Diagnostic& warning) {
 Diagnostics findings_of_pair(const FilePair& files, const ConfigMapUnderRule& config_map) {
   const ReadConfig* config = files.config.config();
   if (config == nullptr || files.is_unreadable() || files.is_refused() ||
-      !config_map.files.is_one_tempo(*config))
+      !config_map.files.is_same_installation(*config))
     return {};
   Diagnostics warnings = check_both_files({.collector = config_map.findings.collector(),
                                            .config = *config,
@@ -130,7 +130,7 @@ void keep_neighbour_warnings(Diagnostics warnings, const TempoFile& written,
 
 // Checks the written file together with the neighbour's file, if the write changes the file.
 void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files) {
-  ConfigMapUnderRule* evaluation = files.evaluation_of(other_format(neighbour.rule.format));
+  ConfigMapUnderRule* evaluation = files.find_evaluation(other_format(neighbour.rule.format));
   if (evaluation == nullptr || !evaluation->is_selected) return;
   ConfigMapUnderRule& config_map = *evaluation;
   // A deployment tool can create a copy of a ConfigMap, to learn whether the real write would be

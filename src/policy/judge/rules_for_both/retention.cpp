@@ -40,7 +40,7 @@ void drop_entries_unless_complete(tempo::Retentions& retentions, const Setup& se
   if (retentions.has_all_entries()) return;
   retentions.blocks.clear();
   // The setup may know that Tempo's overrides file is empty. The empty list is then the truth.
-  if (!setup.files_without_tenants.empty()) retentions.more_blocks = tempo::Setting();
+  if (!setup.files_without_tenants.empty()) retentions.unknown_tenants = tempo::Setting();
 }
 
 // Returns the retentions that the rule's file gives together with its counterpart, or nullopt if
@@ -49,7 +49,7 @@ std::optional<tempo::Retentions> retentions_with(const TempoFile& checked, Side 
                                                  const ConfigMapUnderRule& config_map) {
   const TempoFile counterpart = config_map.files.counterpart(config_map, side);
   tempo::ConfigSources sources{.version = checked.version->version,
-                               .why_no_layers = "tempo.yaml is not in this object"};
+                               .missing_config_reason = "tempo.yaml is not in this object"};
   for (const TempoFile* file : {&checked, &counterpart}) {
     // A tempo.yaml that Tempo refuses is not held to the limits, so it must not make a breach old.
     const bool is_own_config =
@@ -59,8 +59,8 @@ std::optional<tempo::Retentions> retentions_with(const TempoFile& checked, Side 
   const bool checks_config = checked.format == TextFormat::config;
   if (checks_config) sources.overrides_name = counterpart.key;
   const Setup& setup = config_map.review.setup;
-  const auto steps = steps_of(instructions_for_retentions(sources.overrides, setup));
-  if (!checked.readings->effort().spend(steps, checking_retention)) return std::nullopt;
+  const auto steps = steps_of(estimate_retention_instructions(sources.overrides, setup));
+  if (!checked.readings->effort().spend(steps, retention_check_activity)) return std::nullopt;
   tempo::Retentions retentions = effective_config(std::move(sources), setup).retentions();
   if (checks_config) drop_entries_unless_complete(retentions, setup);
   return retentions;
@@ -79,7 +79,7 @@ class RetentionJudge {
   void judge(const TempoFile& file, const std::optional<tempo::Retentions>& retentions,
              const tempo::Retentions* stored, bool is_unchanged) {
     Effort& budget = config_map_.readings.after.effort();
-    if (!retentions || !pay_for_limit(limit_, *retentions, config_map_.model, budget))
+    if (!retentions || !charge_for_retention_check(limit_, *retentions, config_map_.model, budget))
       add_finding({.diagnostic = yaml::too_costly(budget, Position()), .is_old = is_unchanged});
     else if (file.text->fault)
       add_finding({.diagnostic = *file.text->fault, .is_old = is_unchanged});
@@ -101,7 +101,7 @@ class RetentionJudge {
                    .is_old = is_unchanged});
     check_retention(limit_, format, retentions, stored, [this](RetentionFinding violation) {
       if (!is_needless_advice(violation)) add_finding(std::move(violation));
-      return true;  // pay_for_limit() has paid for every tenant.
+      return true;  // charge_for_retention_check() has paid for every tenant.
     });
   }
 
@@ -117,7 +117,7 @@ class RetentionJudge {
     if (improvements_ == nullptr) return false;
     if (violation.is_closer) return improvements_->only_improves(violation.tenant, limit_.mode);
     return !violation.is_old && violation.diagnostic.code == code::tenants_above_maximum.code &&
-           improvements_->is_first_throttle(violation.tenant, limit_.mode);
+           improvements_->is_throttled_by_first_entry(violation.tenant, limit_.mode);
   }
 
   // The evidence of a finding decides whether it refuses the write. Advice only warns, and so does
@@ -131,7 +131,8 @@ class RetentionJudge {
     // A default below a minimum hits whichever tenants the overrides leave to it.
     const bool is_short_default = config_map_.rule.format == TextFormat::config &&
                                   violation.diagnostic.code == code::tenants_below_minimum.code;
-    const auto source = is_short_default ? RetentionFrom::both_files : RetentionFrom::written_file;
+    const auto source =
+        is_short_default ? RetentionSource::both_files : RetentionSource::written_file;
     if (!violation.is_old && !violation.is_advice)
       evidence.add(evidence_of_undo(config_map_, violation.diagnostic, source));
     evidence.add(evidence_if(is_improved(violation), Evidence::improved));
@@ -168,7 +169,7 @@ void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text
   auto limits_of_namespace = config_map.limits_here(config_map.model.retention);
   // All tenants without an entry share one default retention, so every limit for them applies to
   // that default. Where those limits contradict each other, the default is exempted from some.
-  const std::vector<Limit> limits = with_a_possible_default(std::move(limits_of_namespace));
+  const std::vector<Limit> limits = resolve_default_conflicts(std::move(limits_of_namespace));
   std::optional<Improvements> improvements;
   if (stored_text != nullptr && file.format == TextFormat::overrides)
     improvements.emplace(config_map, config_map.read_stored(*stored_text), file.tenants());
@@ -189,11 +190,11 @@ bool is_under_rule_of_policy(const ConfigMapUnderRule& config_map) {
 }  // namespace
 
 EvidenceSet evidence_of_undo(const ConfigMapUnderRule& config_map, const Diagnostic& violation,
-                             RetentionFrom source) {
+                             RetentionSource source) {
   if (!catalog_row(violation).breaks_a_limit) return {};
   const EvidenceSet evidence = config_map.evidence_of_undo(config_map.rule);
   if (!evidence.has(Evidence::undo)) return evidence;
-  return evidence_if(source == RetentionFrom::written_file ||
+  return evidence_if(source == RetentionSource::written_file ||
                          config_map.review.neighbour == nullptr ||
                          config_map.review.history->neighbour_has_shortened_nothing(),
                      Evidence::undo);

@@ -15,11 +15,11 @@ namespace tempo_admission::policy {
 // check of a repository. This function fetches nothing from the cluster.
 void note_retention(ConfigMapUnderRule& config_map);
 
-enum class RetentionFrom : bool { written_file, both_files };
+enum class RetentionSource : bool { written_file, both_files };
 
 // Returns the evidence that the violation only comes back with an undo. It has none if a tenant may
 // have come to rely on the undone change, by an edit of the neighbour.
 [[nodiscard]] EvidenceSet evidence_of_undo(const ConfigMapUnderRule& config_map,
-                                           const Diagnostic& violation, RetentionFrom source);
+                                           const Diagnostic& violation, RetentionSource source);
 
 }  // namespace tempo_admission::policy

@@ -41,11 +41,11 @@ constexpr std::string_view all_without_entry = "*";
 
 const Setting& default_retention_in(const tempo::Retentions& retentions) {
   const TenantBlock* const no_entry = nullptr;
-  return retentions.retention_with(no_entry);
+  return retentions.retention_for_block(no_entry);
 }
 
 bool has_entry_for(std::string_view tenant, const tempo::Retentions& retentions) {
-  return retentions.block_of(tenant) != nullptr;
+  return retentions.find_tenant_block(tenant) != nullptr;
 }
 
 // A Setting is a value with its origin. Its `field` is the path in tempo.yaml, and is empty for a
@@ -67,16 +67,16 @@ std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
 std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
   const auto* source_file = retention.layer;
   if (source_file != nullptr && source_file->is_secret) return "for a time that is set in a Secret";
-  if (retention.number == for_ever) return "for ever";
+  if (retention.number == infinite_retention) return "for ever";
   return "for " + in_unit_of(bound, static_cast<long double>(retention.number),
-                             in_largest_unit(static_cast<std::uint64_t>(retention.number),
-                                             units_for_people));
+                             format_in_largest_unit(static_cast<std::uint64_t>(retention.number),
+                                                    display_duration_units));
 }
 
 // Returns the clause that says where the retention is set, or "" if an entry sets it.
 std::string source_of(const Setting& retention) {
   if (!retention.flag.empty()) return ", by the flag -" + std::string(retention.flag);
-  if (retention.number == for_ever) return ", because compaction is disabled";
+  if (retention.number == infinite_retention) return ", because compaction is disabled";
   if (!comes_from_config(retention)) return std::string();
   return (retention.position.known() ? ", by " : ", by the default of ") +
          std::string(retention.field);
@@ -116,9 +116,9 @@ std::optional<Diagnostic> retention_violation(const Limit& limit, const Setting&
                                  : "as long as tempo.yaml says";
   };
   if (limit.max && retention.number > nanoseconds_of(*limit.max))
-    return make_violation(
-        retention.number == for_ever ? code::tenants_unlimited : code::tenants_above_maximum,
-        duration_words(*limit.max) + but_at_most(*limit.max));
+    return make_violation(retention.number == infinite_retention ? code::tenants_unlimited
+                                                                 : code::tenants_above_maximum,
+                          duration_words(*limit.max) + but_at_most(*limit.max));
   if (limit.min && retention.number < nanoseconds_of(*limit.min))
     return make_violation(code::tenants_below_minimum,
                           duration_words(*limit.min) + but_at_least(*limit.min));
@@ -209,10 +209,10 @@ std::string how_to_set(std::string_view tenant, const tempo::Retentions& retenti
   return advice + ", or give the limit 'namespaces' if this Tempo has no such tenant";
 }
 
-// A RetentionReport takes a finding, and returns whether more findings are wanted. This wraps
+// A RetentionReporter takes a finding, and returns whether more findings are wanted. This wraps
 // `report` so that each message also says if the limit is only for some namespaces. The result
 // borrows both arguments.
-RetentionReport with_scope_of(const Limit& limit, const RetentionReport& report) {
+RetentionReporter with_scope_of(const Limit& limit, const RetentionReporter& report) {
   return [&](RetentionFinding finding) {
     add_scope_of_bound(limit, finding.tenant, finding.diagnostic);
     return report(std::move(finding));
@@ -223,7 +223,7 @@ RetentionReport with_scope_of(const Limit& limit, const RetentionReport& report)
 class RetentionCheck {
  public:
   RetentionCheck(const Limit& limit, const tempo::Retentions& retentions,
-                 const tempo::Retentions* stored, const RetentionReport& report)
+                 const tempo::Retentions* stored, const RetentionReporter& report)
       : limit_(limit),
         retentions_(retentions),
         default_retention_(default_retention_in(retentions)),
@@ -252,7 +252,7 @@ class RetentionCheck {
       if (!is_limited) continue;
       if (const bool wants_more = check_entry(entry); !wants_more) return;
     }
-    const TenantBlock* wildcard = retentions_.block_of(all_without_entry);
+    const TenantBlock* wildcard = retentions_.find_tenant_block(all_without_entry);
     if (!binds_default(limit_))
       return check_named_tenants_without_entry(wildcard != nullptr ? wildcard->position
                                                                    : Position());
@@ -262,7 +262,9 @@ class RetentionCheck {
   }
 
  private:
-  [[nodiscard]] bool is_compactor_disabled() const { return retentions_.is_stopped.is_on(); }
+  [[nodiscard]] bool is_compactor_disabled() const {
+    return retentions_.compactor_disabled.is_on();
+  }
   [[nodiscard]] const Setting& global_retention() const { return retentions_.of_process; }
 
   [[nodiscard]] bool supplies_default(const Setting& setting) const {
@@ -365,7 +367,7 @@ class RetentionCheck {
   const tempo::Retentions& retentions_;
   const Setting& default_retention_;
   const tempo::Retentions* stored_;
-  RetentionReport report_;
+  RetentionReporter report_;
 };
 
 // Checks the inherited retentions with both files at hand. RetentionCheck misses a tenant whose
@@ -374,7 +376,8 @@ class RetentionCheck {
 // writer may have no right to read it.
 class InheritanceCheck {
  public:
-  InheritanceCheck(const Limit& limit, const RetentionChange& change, const RetentionReport& report)
+  InheritanceCheck(const Limit& limit, const RetentionChange& change,
+                   const RetentionReporter& report)
       : limit_(limit),
         before_(change.before),
         after_(change.after),
@@ -419,7 +422,7 @@ class InheritanceCheck {
   // RetentionCheck reports that once. It must not be repeated for each tenant that inherits it.
   [[nodiscard]] bool is_reported_for_config(const Setting& retention) const {
     const auto default_in_config = [](const tempo::Retentions& retentions) -> const Setting& {
-      return retentions.retention_with(&retentions.defaults);
+      return retentions.retention_for_block(&retentions.defaults);
     };
     if (!is_general_limit(limit_) || !are_set_in_same_place(retention, default_in_config(after_)))
       return false;
@@ -443,7 +446,7 @@ class InheritanceCheck {
     auto violation = retention_violation(limit_, retention, who_keeps(tenant, after_),
                                          is_fetched ? Shown::nothing : Shown::value);
     if (!violation) return violation;
-    const TenantBlock* entry = after_.block_of(tenant);
+    const TenantBlock* entry = after_.find_tenant_block(tenant);
     const bool had_entry = before_ != nullptr && has_entry_for(tenant, *before_);
     violation->path = tenant;
     violation->position = entry != nullptr ? entry->position : Position();
@@ -480,14 +483,14 @@ class InheritanceCheck {
   const tempo::Retentions* before_;  // It is null for a creation.
   const tempo::Retentions& after_;
   std::optional<TextFormat> fetched_file_;
-  RetentionReport report_;
+  RetentionReporter report_;
 };
 
 }  // namespace
 
 // Narrows patterns, so that some default retention can meet all limits that still bind it. Patterns
 // give way first to the limits for all tenants, and then to each other.
-std::vector<Limit> with_a_possible_default(std::vector<Limit> limits) {
+std::vector<Limit> resolve_default_conflicts(std::vector<Limit> limits) {
   std::vector<Limit> for_all_tenants;
   for (const Limit& limit : limits)
     if (binds_default(limit) && is_general_or_lists_wildcard(limit))
@@ -502,7 +505,7 @@ std::vector<Limit> with_a_possible_default(std::vector<Limit> limits) {
 }
 
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
-                     const tempo::Retentions* stored, const RetentionReport& report) {
+                     const tempo::Retentions* stored, const RetentionReporter& report) {
   const RetentionCheck check(limit, retentions, stored, report);
   if (file == TextFormat::config)
     check.check_config();
@@ -511,15 +514,15 @@ void check_retention(const Limit& limit, TextFormat file, const tempo::Retention
 }
 
 void check_inherited_retention(const Limit& limit, const RetentionChange& change,
-                               const RetentionReport& report) {
+                               const RetentionReporter& report) {
   InheritanceCheck(limit, change, report).run();
 }
 
 // Charges the budget for the worst case of one check, in which every tenant under the limit gets a
 // finding, and returns whether the budget suffices. The costs are estimates in CPU instructions,
 // which steps_of() converts.
-bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions, const Model& model,
-                   Effort& budget) {
+bool charge_for_retention_check(const Limit& limit, const tempo::Retentions& retentions,
+                                const Model& model, Effort& budget) {
   constexpr std::uint64_t cost_per_limit = 30'000;
   constexpr std::uint64_t cost_per_name = 100;
   constexpr std::uint64_t cost_per_name_byte = 1;
@@ -529,7 +532,7 @@ bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions, cons
   const GlobCost pattern_cost = cost_of_names(limit);
   const std::uint64_t cost_per_finding = cost_of_wording + cost_of(model.suppressions);
   const auto pay = [&](std::uint64_t cost) {
-    return budget.spend(steps_of(cost), checking_retention);
+    return budget.spend(steps_of(cost), retention_check_activity);
   };
 
   // A tenant that the limit names can get a finding without having an entry.

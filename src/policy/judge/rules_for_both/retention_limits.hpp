@@ -28,20 +28,20 @@ struct RetentionFinding {
 };
 
 // Takes one finding; returns false if no more are wanted.
-using RetentionReport = std::function<bool(RetentionFinding)>;
+using RetentionReporter = std::function<bool(RetentionFinding)>;
 
 // All tenants without an entry share one default retention. A limit for "archive-*" applies to that
 // default too, because such a tenant may have no entry. But no default can be both "at least 365d"
 // for "archive-*" and "at most 30d" for the other tenants. This returns the limits with such
 // conflicts resolved: the limit for "archive-*" then applies only to tenants that have an entry.
-[[nodiscard]] std::vector<Limit> with_a_possible_default(std::vector<Limit> limits);
+[[nodiscard]] std::vector<Limit> resolve_default_conflicts(std::vector<Limit> limits);
 
 // Checks either tempo.yaml or the overrides file, as `file` says. The other file may be unknown.
 // - For tempo.yaml, this checks the default retention.
 // - For the overrides file, this checks the entries, and the tenants that the limit lists.
 // `stored` has the retentions before the write, or is null.
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
-                     const tempo::Retentions* stored, const RetentionReport& report);
+                     const tempo::Retentions* stored, const RetentionReporter& report);
 
 // Holds the retentions of one Tempo before and after a write.
 struct RetentionChange {
@@ -56,14 +56,15 @@ struct RetentionChange {
 // inherits from tempo.yaml, and what a tenant is left with if the write removes its entry. The two
 // functions may report the same violation, so the caller must drop repeats.
 void check_inherited_retention(const Limit& limit, const RetentionChange& change,
-                               const RetentionReport& report);
+                               const RetentionReporter& report);
 
 // If the budget runs out here, these words name the activity.
-inline constexpr std::string_view checking_retention = "checking the retention";
+inline constexpr std::string_view retention_check_activity = "checking the retention";
 
 // Charges the budget for checking all entries against the limit with one of the functions above.
 // Returns false if the budget does not suffice.
-[[nodiscard]] bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions,
-                                 const Model& model, Effort& budget);
+[[nodiscard]] bool charge_for_retention_check(const Limit& limit,
+                                              const tempo::Retentions& retentions,
+                                              const Model& model, Effort& budget);
 
 }  // namespace tempo_admission::policy

@@ -124,8 +124,8 @@ std::vector<Limit> BindingLimits::collect_limits_of_file() const {
 
 // Returns the limit with only the demands, such as `min` or `max`, that can refuse this tenant. The
 // policy waives a demand by suppressing its finding, or by lowering the finding's severity.
-Limit BindingLimits::refusing_form_of(Limit limit, std::string_view tenant,
-                                      std::string_view path) const {
+Limit BindingLimits::drop_waived_demands(Limit limit, std::string_view tenant,
+                                         std::string_view path) const {
   const FindingCollector& collector = config_map_.findings.collector();
   // A suppression names a retention as "retention", and any other field by its path.
   const std::string_view path_in_suppressions =
@@ -157,7 +157,7 @@ FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path
   const std::uint64_t cpu_instructions_per_search = config_map_.findings.collector().instructions();
   for (const Limit* limit : limits.written) {
     if (!budget.pay_to_search_suppressions(cpu_instructions_per_search)) return FieldLimits();
-    refusing_forms.push_back(refusing_form_of(*limit, tenant.name, path));
+    refusing_forms.push_back(drop_waived_demands(*limit, tenant.name, path));
     limits.refusing.push_back(&refusing_forms.back());
   }
 

@@ -37,8 +37,8 @@ class BindingLimits {
   [[nodiscard]] std::vector<Limit> collect_limits_of_file() const;
   // Removes a part of the limit, such as `min` or `max`, if the policy suppresses that part's
   // finding or lowers it to a warning.
-  [[nodiscard]] Limit refusing_form_of(Limit limit, std::string_view tenant,
-                                       std::string_view path) const;
+  [[nodiscard]] Limit drop_waived_demands(Limit limit, std::string_view tenant,
+                                          std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
   Mode mode_;

@@ -154,22 +154,22 @@ bool Improvements::may_lift_throttle(const tempo::Tenant& entry, BindingLimits& 
 
 Improvements::Edit Improvements::compare_entries(const TenantPair& entries, Mode mode) {
   if (!limits_.contains(mode))
-    limits_.emplace(mode, LimitsOfMode{.of_all_rules = BindingLimits(config_map_, mode, budget_),
-                                       .of_this_rule = config_map_.tenant_limits_in(mode)});
-  LimitsOfMode& limits = limits_.at(mode);
+    limits_.emplace(mode, LimitsInMode{.binding_limits = BindingLimits(config_map_, mode, budget_),
+                                       .rule_limits = config_map_.tenant_limits_in(mode)});
+  LimitsInMode& limits = limits_.at(mode);
   const auto field_count = entries.before->fields.size() + entries.after->fields.size();
   Edit edit;
   if (!budget_.spend(steps_of(for_tenant + (field_count * for_field)) +
-                         steps_for_limits(limits.of_this_rule, {entries.before, 1}),
+                         steps_for_limits(limits.rule_limits, {entries.before, 1}),
                      comparing))
     return edit;
-  check_limits(limits.of_this_rule, *entries.before, budget_, [&](const Diagnostic& old) {
+  check_limits(limits.rule_limits, *entries.before, budget_, [&](const Diagnostic& old) {
     edit.old_violations.emplace(path_and_code_of(old), old.offending_value);
     return budget_.spend(steps_of(for_finding), comparing);
   });
-  const bool may_lift = may_lift_throttle(*entries.after, limits.of_all_rules);
+  const bool may_lift = may_lift_throttle(*entries.after, limits.binding_limits);
   const auto is_improved = [&](const EditedField& field) {
-    const auto refusing = limits.of_all_rules.of(*entries.after, field.path).refusing;
+    const auto refusing = limits.binding_limits.of(*entries.after, field.path).refusing;
     return is_improved_field(field, entries, refusing, may_lift, budget_) && !budget_.is_spent();
   };
   edit.only_improves = has_same_unknowns(*entries.before, *entries.after) &&
@@ -198,7 +198,7 @@ const Improvements::Edit* Improvements::edit_of(std::string_view tenant, Mode mo
   return &edit->second;
 }
 
-Improvements::Inherited Improvements::read_inherited() const {
+Improvements::InheritedSettings Improvements::read_inherited_settings() const {
   tempo::ConfigSources sources{.version = config_map_.stored_version.version,
                                .overrides = &before_};
   if (const ReadConfig* config = config_map_.files.config_for_tenants(config_map_, Side::stored))
@@ -210,27 +210,27 @@ Improvements::Inherited Improvements::read_inherited() const {
           .retention = stored.retentions().retention_of("*")};
 }
 
-const tempo::Tenant* Improvements::first_entry_with_lower_rate(std::string_view tenant, Mode mode) {
+const tempo::Tenant* Improvements::find_new_throttling_entry(std::string_view tenant, Mode mode) {
   const TenantPair entries = entries_of(tenant, mode);
   if (entries.before != nullptr || entries.after == nullptr || entries.after->name_has_placeholder)
     return nullptr;
   if (!inherited_) {
-    const auto cost = instructions_for_retentions(&before_, config_map_.review.setup);
+    const auto cost = estimate_retention_instructions(&before_, config_map_.review.setup);
     if (!budget_.spend(steps_of(cost), comparing)) return nullptr;
-    inherited_ = read_inherited();
+    inherited_ = read_inherited_settings();
   }
   return lowers_rate_or_stops(*entries.after, inherited_->rate) ? entries.after : nullptr;
 }
 
-bool Improvements::is_first_throttle(std::string_view tenant, Mode mode) {
+bool Improvements::is_throttled_by_first_entry(std::string_view tenant, Mode mode) {
   if (tenant == "*") return false;
-  const tempo::Tenant* entry = first_entry_with_lower_rate(tenant, mode);
+  const tempo::Tenant* entry = find_new_throttling_entry(tenant, mode);
   return entry != nullptr && inherited_ && keeps_retention(*entry, inherited_->retention);
 }
 
 void Improvements::advise_on_wildcard_throttle(Diagnostic& violation, Mode mode) {
   if (violation.tenant_name == "*" && violation.code == code::tenants_above_maximum.code &&
-      first_entry_with_lower_rate("*", mode) != nullptr)
+      find_new_throttling_entry("*", mode) != nullptr)
     start_hint_with(violation,
                     "to throttle all tenants without an entry, lower the default rate in "
                     "tempo.yaml instead of adding this entry");
@@ -245,7 +245,8 @@ EvidenceSet Improvements::evidence_for(const Diagnostic& violation, Mode mode) {
   const bool keeps_too_long =
       violation.code == code::tenants_above_maximum.code &&
       violation.path == violation.tenant_name + '.' + std::string(retention_field);
-  if (keeps_too_long && is_first_throttle(violation.tenant_name, mode)) return {Evidence::improved};
+  if (keeps_too_long && is_throttled_by_first_entry(violation.tenant_name, mode))
+    return {Evidence::improved};
   const Edit* edit = edit_of(violation.tenant_name, mode);
   if (edit == nullptr) return {};
   const bool is_about_name = violation.path == violation.tenant_name;

@@ -42,7 +42,7 @@ class Improvements {
   // Returns whether the tenant gets its first entry, which keeps the retention that it inherited,
   // and lowers its rate or stops it. The entry "*" does not count, because it would pin that
   // retention for all present and future tenants.
-  [[nodiscard]] bool is_first_throttle(std::string_view tenant, Mode mode);
+  [[nodiscard]] bool is_throttled_by_first_entry(std::string_view tenant, Mode mode);
 
   // If a first entry "*" lowers the rate, and the violation is its value above a maximum, adds the
   // advice to lower the default rate instead.
@@ -58,13 +58,13 @@ class Improvements {
     // The offending values of the stored entry, by path and code.
     std::map<std::pair<std::string, std::string>, std::string> old_violations = {};
   };
-  struct LimitsOfMode {
-    BindingLimits of_all_rules;
-    std::vector<Limit> of_this_rule;
+  struct LimitsInMode {
+    BindingLimits binding_limits;
+    std::vector<Limit> rule_limits;
   };
 
   // What the tenants without an entry get from the stored files.
-  struct Inherited {
+  struct InheritedSettings {
     tempo::Setting rate;
     tempo::Setting retention;
   };
@@ -72,20 +72,20 @@ class Improvements {
   // Both are null if the ratchet does not apply.
   TenantPair entries_of(std::string_view tenant, Mode mode);
   // Returns the tenant's entry if it is new, and lowers the inherited rate or stops the tenant.
-  const tempo::Tenant* first_entry_with_lower_rate(std::string_view tenant, Mode mode);
+  const tempo::Tenant* find_new_throttling_entry(std::string_view tenant, Mode mode);
   bool may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits);
   // Returns null if the tenant is new, or the ratchet does not apply.
   const Edit* edit_of(std::string_view tenant, Mode mode);
   Edit compare_entries(const TenantPair& entries, Mode mode);
-  [[nodiscard]] Inherited read_inherited() const;
+  [[nodiscard]] InheritedSettings read_inherited_settings() const;
 
   const ConfigMapUnderRule& config_map_;
   const tempo::OverridesJudgement& before_;
   const tempo::OverridesJudgement& after_;
   Effort budget_;
   std::optional<std::pair<TenantsByName, TenantsByName>> entries_;
-  std::optional<Inherited> inherited_;
-  std::map<Mode, LimitsOfMode> limits_;
+  std::optional<InheritedSettings> inherited_;
+  std::map<Mode, LimitsInMode> limits_;
   std::map<std::pair<std::string_view, Mode>, Edit> edits_;
 };
 

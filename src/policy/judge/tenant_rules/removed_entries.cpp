@@ -67,7 +67,7 @@ struct Inheritance {
 // Returns the neighbour's tempo.yaml, unless it shuts out the tenants without an entry.
 const ReadConfig* fetched_defaults(const ConfigMapUnderRule& config_map) {
   const TempoFile file = config_map.files.in_neighbour(TextFormat::config);
-  if (!file.is_usable() || !config_map.files.is_one_tempo(*file.config())) return nullptr;
+  if (!file.is_usable() || !config_map.files.is_same_installation(*file.config())) return nullptr;
   const auto burst =
       file.config()->effective().value("overrides.defaults.ingestion.burst_size_bytes");
   return burst.is_known() && burst.number == 0 ? nullptr : file.config();

@@ -81,7 +81,7 @@ std::string directory_in(const TempoContainer& container, const DirectoryRow& ro
   const bool has_flag = !row.flag.empty() && container.may_set(row.flag);
   const auto text =
       has_flag ? container.value_of(row.flag) : reading.text(reading.in_form(row.path));
-  const auto directory = as_directory(text, container.directory);
+  const auto directory = normalize_directory(text, container.directory);
   return text.empty() || directory.find_first_of("${") != directory.npos ? std::string()
                                                                          : directory;
 }
@@ -92,10 +92,10 @@ std::optional<FileSystem> file_system_of(const std::string& directory,
                                          const TempoContainer& container) {
   FileSystem deepest;
   for (const FileSystem& one : container.file_systems) {
-    const auto top = as_directory(one.path);
+    const auto top = normalize_directory(one.path);
     if (top.find('$') != top.npos || directory.starts_with("/dev/")) return std::nullopt;
     if (directory.starts_with(top) && top.size() >= deepest.path.size())
-      deepest = {.path = top, .is = one.is, .volume = one.volume, .owner = one.owner};
+      deepest = {.path = top, .access = one.access, .volume = one.volume, .owner = one.owner};
   }
   return deepest;
 }
@@ -104,9 +104,9 @@ std::optional<FileSystem> file_system_of(const std::string& directory,
 bool may_exist(const std::string& directory, const FileSystem& on,
                const TempoContainer& container) {
   const bool is_in_image = container.has_own_image || is_one_of(directory, directories_of_image);
-  return (on.is == FileSystem::Is::read_only && (on.path != "/" || is_in_image)) ||
+  return (on.access == FileSystem::Access::read_only && (on.path != "/" || is_in_image)) ||
          std::ranges::any_of(container.file_systems, [&](const FileSystem& other) {
-           return as_directory(other.path).starts_with(directory);
+           return normalize_directory(other.path).starts_with(directory);
          });
 }
 
@@ -117,7 +117,8 @@ std::string shown(std::string_view directory) {
 
 // Where a volume for the directory belongs.
 std::string mount_for(const std::string& directory) {
-  return directory.starts_with(home_of_tempo) ? std::string(home_of_tempo) : directory;
+  return directory.starts_with(tempo_home_directory) ? std::string(tempo_home_directory)
+                                                     : directory;
 }
 
 // `mount` is the read-only one.
@@ -152,7 +153,7 @@ WrittenDirectories written_directories(const StartReport& report) {
       const auto target = target_of(container, reading);
       const auto directory = directory_in(container, row, reading);
       if ((modules_of(target, reading.version()) & row.modules) == 0 || directory.empty()) continue;
-      const auto made = as_directory(row.below, directory);
+      const auto made = normalize_directory(row.below, directory);
       if (auto on = file_system_of(made, container))
         all.push_back({&row, &container, target, directory, made, *std::move(on)});
     }
@@ -164,7 +165,7 @@ void check_read_only(const DirectoryRow& row, const WrittenDirectories& all,
                      const StartReport& report) {
   std::map<std::tuple<std::string, std::string, bool>, std::vector<std::string_view>> found;
   for (const auto& [its_row, container, target, directory, made, on] : all) {
-    if (its_row != &row || on.is == FileSystem::Is::writable) continue;
+    if (its_row != &row || on.access == FileSystem::Access::writable) continue;
     const bool stops_tempo = row.later.empty() && !may_exist(made, on, *container);
     // Queriers and the query-frontend make the directories of the store, but only read them.
     if (stops_tempo || !target.starts_with("quer"))
@@ -177,7 +178,7 @@ void check_read_only(const DirectoryRow& row, const WrittenDirectories& all,
     if (!stops_tempo) info.effect = Effect::warning;
     auto words = words_about(directory, mount, row.path);
     const auto later = row.later.empty() ? "Tempo cannot write there" : row.later;
-    words.message += " of " + first_and_more(names) + ": ";
+    words.message += " of " + summarize_names(names) + ": ";
     words.message += stops_tempo ? "Tempo would not start" : later;
     report_at(info, row.path, words, report);
   }
@@ -193,20 +194,21 @@ bool is_mounted(const FileSystem& on) {
 Obstacle obstacle_for(std::string_view user, const WrittenDirectory& one, Version version) {
   const FileSystem& on = one.on;
   // No user can write a read-only file system, which check_read_only() reports.
-  if (on.is != FileSystem::Is::writable) return Obstacle::none;
+  if (on.access != FileSystem::Access::writable) return Obstacle::none;
   // A claim gets its owner from the storage driver, whatever the image is.
   if (on.owner == FileSystem::Owner::root) return Obstacle::claim;
   // The rest depends on the owners of the image's directories, which are known only for Grafana's.
   if (!one.container->has_released_image) return Obstacle::none;
-  const auto open = open_directory_above(one.made, user, version);
+  const auto open = find_writable_ancestor(one.made, user, version);
   // Without a mount, the user can write only below a directory that the image opens to that user.
   if (!is_mounted(on)) return open.empty() ? Obstacle::image : Obstacle::none;
   // A new volume of Docker's copies its owners from the image, so it must contain such a directory.
   if (on.owner == FileSystem::Owner::as_in_image && !open.starts_with(on.path))
     return Obstacle::volume;
   // A writable volume is still out of reach below Tempo's home, if the user may not enter that.
-  const auto home = file_system_of(std::string(home_of_tempo), *one.container);
-  const bool is_behind_home = on.path.starts_with(home_of_tempo) && home && !is_mounted(*home);
+  const auto home = file_system_of(std::string(tempo_home_directory), *one.container);
+  const bool is_behind_home =
+      on.path.starts_with(tempo_home_directory) && home && !is_mounted(*home);
   return is_behind_home && !may_enter_home(user, version) ? Obstacle::image : Obstacle::none;
 }
 
@@ -231,7 +233,7 @@ struct ClosedPlace {
 
 Message words_about(Obstacle obstacle, const std::string& user, const std::string& mount,
                     const ClosedPlace& place) {
-  const auto of = " of " + first_and_more(place.containers);
+  const auto of = " of " + summarize_names(place.containers);
   if (obstacle == Obstacle::claim)
     return {"user " + user + " may be unable to write the claim at " + shown(mount) + of +
                 ": with most storage drivers, root owns it",
@@ -279,27 +281,28 @@ void check_permissions(const WrittenDirectories& all, const StartReport& report)
 bool holds_directory(const FileSystem& volume, const TempoContainer& container,
                      const WrittenDirectories& all) {
   return std::ranges::any_of(all, [&](const WrittenDirectory& one) {
-    return one.container == &container && one.on.path == as_directory(volume.path);
+    return one.container == &container && one.on.path == normalize_directory(volume.path);
   });
 }
 
 // Settings, certificates and logs are mounted too, so the place must suggest traces.
 bool is_named_for_traces(const FileSystem& volume, const TempoContainer& container) {
-  const auto top = as_directory(volume.path);
+  const auto top = normalize_directory(volume.path);
   const auto has = [&](std::string_view word) { return top.find(word) != std::string::npos; };
   return std::ranges::any_of(std::array{"tempo", "data", "trace", "storage"}, has) &&
          std::ranges::none_of(std::array{".", "/etc/", "/log", "conf", "cert", "tls", "overrides"},
                               has) &&
-         !as_directory(container.value_of("config.file"), container.directory).starts_with(top);
+         !normalize_directory(container.value_of("config.file"), container.directory)
+              .starts_with(top);
 }
 
 // The lasting volume that the directory was probably meant to be on; null if there is none. Whoever
 // gives a directory an emptyDir of its own, and uses the volume otherwise, has chosen so.
 const FileSystem* missed_volume(const WrittenDirectory& one, const WrittenDirectories& all) {
-  if (!one.on.volume.empty() || one.on.is != FileSystem::Is::writable) return nullptr;
+  if (!one.on.volume.empty() || one.on.access != FileSystem::Access::writable) return nullptr;
   const bool is_chosen = is_mounted(one.on) && one.on.path != "/tmp/";
   for (const FileSystem& volume : one.container->file_systems) {
-    if (volume.volume.empty() || volume.is != FileSystem::Is::writable) continue;
+    if (volume.volume.empty() || volume.access != FileSystem::Access::writable) continue;
     if (holds_directory(volume, *one.container, all) ? !is_chosen
                                                      : is_named_for_traces(volume, *one.container))
       return &volume;
@@ -316,7 +319,7 @@ void check_kept(const TracesRow& row, const WrittenDirectories& all, const Start
         (!row.needs_single_binary || one.target == "all");
     const FileSystem* volume = has_traces ? missed_volume(one, all) : nullptr;
     if (volume == nullptr || !said.insert(one.directory).second) continue;
-    const auto top = as_directory(volume->path);
+    const auto top = normalize_directory(volume->path);
     const auto hint = ", or mount a volume at " + shown(mount_for(one.directory));
     report_at(
         code::config_unkept_path, row.path,
@@ -333,9 +336,9 @@ void check_kept(const TracesRow& row, const WrittenDirectories& all, const Start
 
 bool is_lost_with_container(std::string_view path, const TempoContainer& container) {
   if (!container.mount_paths || path.empty()) return false;
-  const std::string directory = as_directory(path, container.directory);
+  const std::string directory = normalize_directory(path, container.directory);
   const auto is_volume_below = [&](const FileSystem& mount) {
-    return !mount.volume.empty() && as_directory(mount.path).starts_with(directory);
+    return !mount.volume.empty() && normalize_directory(mount.path).starts_with(directory);
   };
   const auto file_system = file_system_of(directory, container);
   return file_system && file_system->volume.empty() &&

@@ -155,7 +155,7 @@ struct FlagError {
 std::vector<FlagError> value_errors(const ConfigSettings& settings) {
   std::map<std::pair<std::string_view, std::string>, std::vector<std::string_view>> passed_by;
   for (const TempoContainer& container : settings.containers)
-    for (const PassedFlag& flag : flags_in(container.arguments))
+    for (const PassedFlag& flag : parse_tempo_flags(container.arguments))
       if (!container.has_own_image && has_invalid_value(flag, settings.version))
         passed_by[{flag.name, advice_on_value(flag)}].emplace_back(container.name);
   std::vector<FlagError> errors;
@@ -164,7 +164,7 @@ std::vector<FlagError> value_errors(const ConfigSettings& settings) {
     const auto shown = '-' + std::string(name);
     errors.push_back({shown,
                       {"invalid value for " + in_quotes(shown) + " in " +
-                           first_and_more(containers) + ": Tempo would not start",
+                           summarize_names(containers) + ": Tempo would not start",
                        hint}});
   }
   return errors;
@@ -174,7 +174,7 @@ std::vector<FlagError> value_errors(const ConfigSettings& settings) {
 std::vector<FlagError> flag_errors(const ConfigSettings& settings) {
   std::map<std::string_view, std::vector<std::string_view>> passed_by;
   for (const TempoContainer& container : settings.containers)
-    for (const std::string_view name : unknown_flags(container.arguments, settings.version))
+    for (const std::string_view name : find_unknown_flags(container.arguments, settings.version))
       if (!container.has_own_image) passed_by[name].emplace_back(container.name);
   std::vector<FlagError> errors = value_errors(settings);
   for (const auto& [name, containers] : passed_by) {
@@ -182,7 +182,7 @@ std::vector<FlagError> flag_errors(const ConfigSettings& settings) {
     errors.push_back(
         {shown,
          {"unknown flag " + quoted_excerpt(shown + (name.find(' ') == name.npos ? "" : " ...")) +
-              " in " + first_and_more(containers) + ": Tempo would not start",
+              " in " + summarize_names(containers) + ": Tempo would not start",
           advice_on(flag_named(name), settings.version)}});
   }
   return errors;
@@ -219,7 +219,7 @@ std::vector<FlagError> ignored_arguments(const TempoContainer& container, Versio
   std::vector<FlagError> errors;
   std::vector<std::string> after_stray_word;
   PassedFlag last_parsed;
-  for (const PassedFlag& flag : flags_in(container.arguments)) {
+  for (const PassedFlag& flag : parse_tempo_flags(container.arguments)) {
     const bool is_defined = flag_named(flag.name).versions.contains(version);
     if (flag.parsing == Parsing::parsed) {
       if (!is_defined || has_invalid_value(flag, version)) return errors;
@@ -247,7 +247,7 @@ std::optional<Message> flag_as_command(const ConfigSettings& settings) {
   for (const TempoContainer& container : settings.containers)
     if (container.has_flag_as_command) affected.add(container);
   if (affected.names.empty()) return std::nullopt;
-  return Message{.message = "the command of " + first_and_more(affected.names) +
+  return Message{.message = "the command of " + summarize_names(affected.names) +
                             " starts with a flag: the container has no program and cannot start",
                  .hint = "move the flags to args, because command replaces the image's entrypoint",
                  .detail = Detail::fails_to_start,
@@ -256,10 +256,10 @@ std::optional<Message> flag_as_command(const ConfigSettings& settings) {
 
 }  // namespace
 
-std::vector<std::string_view> unknown_flags(const std::vector<std::string>& words,
-                                            Version version) {
+std::vector<std::string_view> find_unknown_flags(const std::vector<std::string>& words,
+                                                 Version version) {
   std::vector<std::string_view> names;
-  for (const PassedFlag& flag : flags_in(words))
+  for (const PassedFlag& flag : parse_tempo_flags(words))
     if (flag.parsing == Parsing::parsed &&
         flag_named(flag.name).versions.holds_for(version) == VersionSet::Holds::never)
       names.push_back(flag.name);

@@ -108,7 +108,7 @@ unsigned setup_of(const StartScene& scene) {
   const auto bit = [](unsigned value, bool holds) { return holds ? value : 0U; };
   return bit(setup::started, scene.runs(module::metrics_generator)) |
          bit(setup::left_out,
-             knows_all_parts(reading) &&
+             knows_all_components(reading) &&
                  std::ranges::none_of(reading.settings().containers, is_generator)) |
          bit(setup::alone, std::ranges::any_of(reading.targets(), is_own)) |
          bit(setup::path, scene.has_generator()) |

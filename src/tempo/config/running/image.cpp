@@ -16,7 +16,7 @@ namespace {
 constexpr auto on_alpine = VersionSet::before(Version::v2_8);
 // Distroless with BusyBox, whose programs are in /busybox and in PATH. Later images have none.
 constexpr auto on_debug_image = VersionSet::between(Version::v2_8, Version::v2_9_3);
-constexpr auto with_own_user = VersionSet::since(Version::v2_5);  // who owns `home_of_tempo`
+constexpr auto with_own_user = VersionSet::since(Version::v2_5);  // who owns `tempo_home_directory`
 constexpr auto with_private_home = VersionSet::since(Version::v2_7);
 constexpr std::string_view tempos_user = "10001";
 
@@ -53,10 +53,10 @@ std::string unprivileged_user_of(const TempoContainer& container, Version versio
   return is_number && user != "0" && user.size() <= 10 ? user : std::string();
 }
 
-std::string_view open_directory_above(std::string_view directory, std::string_view user,
-                                      Version version) {
-  if (directory.starts_with(home_of_tempo))
-    return user == tempos_user && with_own_user.contains(version) ? home_of_tempo : "";
+std::string_view find_writable_ancestor(std::string_view directory, std::string_view user,
+                                        Version version) {
+  if (directory.starts_with(tempo_home_directory))
+    return user == tempos_user && with_own_user.contains(version) ? tempo_home_directory : "";
   const auto* const open = std::ranges::find_if(
       open_to_all, [&](std::string_view one) { return directory.starts_with(one); });
   return open == open_to_all.end() ? "" : *open;

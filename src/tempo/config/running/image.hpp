@@ -11,7 +11,7 @@
 namespace tempo_admission::tempo {
 
 // Directories are written from the root, with one slash at their end.
-inline constexpr std::string_view home_of_tempo = "/var/tempo/";
+inline constexpr std::string_view tempo_home_directory = "/var/tempo/";
 
 // True only if each image that `version` may stand for lacks it. `program` is a path, or a name
 // that is looked up in PATH.
@@ -22,10 +22,10 @@ inline constexpr std::string_view home_of_tempo = "/var/tempo/";
 
 // The directory of the image that the user may write, and that is or contains this one; empty if
 // there is none.
-[[nodiscard]] std::string_view open_directory_above(std::string_view directory,
-                                                    std::string_view user, Version version);
+[[nodiscard]] std::string_view find_writable_ancestor(std::string_view directory,
+                                                      std::string_view user, Version version);
 
-// Whether the user can reach what is mounted below `home_of_tempo`.
+// Whether the user can reach what is mounted below `tempo_home_directory`.
 [[nodiscard]] bool may_enter_home(std::string_view user, Version version);
 
 }  // namespace tempo_admission::tempo

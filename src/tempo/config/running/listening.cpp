@@ -21,31 +21,32 @@ bool any_may_set(std::span<const TempoContainer> containers, std::string_view fl
                              [&](const TempoContainer& one) { return one.may_set(flag); });
 }
 
-std::optional<std::int64_t> http_port_of(const WrittenText& written,
+std::optional<std::int64_t> http_port_of(const RawScalarLookup& written,
                                          std::optional<Version> version) {
-  if (const auto text = written(http_port_path)) return port_in(*text);
+  if (const auto text = written(http_port_path)) return parse_port_number(*text);
   const auto* field = version ? find_config_field(http_port_path, *version) : nullptr;
-  return field == nullptr ? std::nullopt : port_in(field->default_value);
+  return field == nullptr ? std::nullopt : parse_port_number(field->default_value);
 }
 
-std::optional<std::int64_t> otlp_port_of(const WrittenText& written, std::string_view protocol,
+std::optional<std::int64_t> otlp_port_of(const RawScalarLookup& written, std::string_view protocol,
                                          std::int64_t default_port) {
   const auto block = "distributor.receivers.otlp.protocols." + std::string(protocol);
   if (!written(block)) return std::nullopt;
   const std::string endpoint = written(block + ".endpoint").value_or("");
-  return endpoint.empty() ? default_port : port_in(endpoint.substr(endpoint.rfind(':') + 1));
+  return endpoint.empty() ? default_port
+                          : parse_port_number(endpoint.substr(endpoint.rfind(':') + 1));
 }
 
 }  // namespace
 
-std::optional<std::int64_t> port_in(std::string_view text) {
+std::optional<std::int64_t> parse_port_number(std::string_view text) {
   std::uint16_t port = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
   if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
   return port;
 }
 
-ClientPorts client_ports(const WrittenText& written, std::span<const TempoContainer> containers,
+ClientPorts client_ports(const RawScalarLookup& written, std::span<const TempoContainer> containers,
                          std::optional<Version> version) {
   const bool has_flag = any_may_set(containers, http_port_flag);
   return {.http = has_flag ? std::nullopt : http_port_of(written, version),

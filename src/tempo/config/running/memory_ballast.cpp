@@ -40,7 +40,7 @@ void check_memory_ballast(const StartReport& report) {
   if (names.empty()) return;
   report_at(
       code::manifest_memory_ballast, "-mem-ballast-size-mbs",
-      {"the memory ballast of " + first_and_more(names) +
+      {"the memory ballast of " + summarize_names(names) +
            " is at least its memory limit: it is OOM-killed under load, before Go collects garbage",
        "set the flag -mem-ballast-size-mbs to 0"},
       report);

@@ -16,9 +16,10 @@ namespace {
 
 bool may_be_mounted(std::string_view file, const TempoContainer& container) {
   if (!container.has_released_image || !container.mount_paths) return true;
-  const std::string wanted = as_directory(file, container.directory);
+  const std::string wanted = normalize_directory(file, container.directory);
   return std::ranges::any_of(*container.mount_paths, [&](const std::string& mount) {
-    return mount.find_first_of("${") != mount.npos || wanted.starts_with(as_directory(mount));
+    return mount.find_first_of("${") != mount.npos ||
+           wanted.starts_with(normalize_directory(mount));
   });
 }
 
@@ -38,7 +39,7 @@ void check_overrides_mount(const StartReport& report) {
   }
   if (names.empty()) return;
   report_at(code::manifest_unmounted_overrides, field,
-            {"no volume of " + first_and_more(names) +
+            {"no volume of " + summarize_names(names) +
                  " provides the file of overrides: Tempo would not start",
              "mount its ConfigMap or its directory in every component, or correct the path"},
             report);

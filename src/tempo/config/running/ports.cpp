@@ -53,7 +53,7 @@ Address address_of(const Listener& listener, Version version) {
   const auto host = text.substr(0, colon);
   if (colon == text.npos || (host.find(':') != host.npos && !host.starts_with('[')))
     return {Address::Is::invalid};
-  const auto port = port_in(text.substr(colon + 1));
+  const auto port = parse_port_number(text.substr(colon + 1));
   return port ? Address{Address::Is::known, host, *port} : Address{};
 }
 
@@ -150,7 +150,7 @@ class PortCheck {
       add(code::config_unreachable_receiver, empty,
           {.message = in_quotes(is_otlp ? "otlp" : "jaeger") +
                       " has no protocols, so it receives no traces",
-           .hint = advice_on_protocols(empty),
+           .hint = missing_protocols_hint(empty),
            .impact = outage_if(is_cut_off_)});
     }
   }
@@ -173,7 +173,7 @@ class PortCheck {
     for (const std::string_view field : multitenancy_fields)
       excerpt.add(field, reading_.flag(field));
     const auto needs = [&](const TempoContainer& container) {
-      const EffectiveConfig config = excerpt.with({&container, 1});
+      const EffectiveConfig config = excerpt.effective_config({&container, 1});
       return config.multitenancy().is_on() && !config.has_unknown_flags();
     };
     const auto& all = reading_.settings().containers;
@@ -315,7 +315,7 @@ class PortCheck {
   void check_http_port(const ExposedPort& port, const TempoContainer& container) const {
     if (!is_usual_http_port(port.number) || probed_in_vain_.contains(port.number)) return;
     const bool has_flag = container.may_set(http_port_flag);
-    const auto http = port_of(container, http_port_flag, http_port_path, reading_);
+    const auto http = effective_port(container, http_port_flag, http_port_path, reading_);
     if (!http || http == port.number || is_used_otherwise(port.number)) return;
     const auto wanted = std::to_string(port.number);
     const bool has_other_way = std::ranges::count(container.ports, *http, &ExposedPort::number) > 0;
@@ -332,7 +332,7 @@ class PortCheck {
   // ports.
   [[nodiscard]] bool may_listen_on(std::int64_t port, const TempoContainer& container) const {
     const auto may_be = [&](std::string_view flag, std::string_view path) {
-      return port_of(container, flag, path, reading_).value_or(port) == port;
+      return effective_port(container, flag, path, reading_).value_or(port) == port;
     };
     const bool may_receive =
         !knows_receivers_ && runs(container, "distributor", reading_) && !is_usual_http_port(port);
@@ -351,10 +351,11 @@ class PortCheck {
   }
 
   void report_closed_port(const ProbedPort& port, const TempoContainer& container) const {
-    const auto http = port_of(container, http_port_flag, http_port_path, reading_).value_or(0);
+    const auto http =
+        effective_port(container, http_port_flag, http_port_path, reading_).value_or(0);
     const auto asked = std::to_string(port.number);
     const bool is_tempos = port.is_declared || port.number == 3100 || port.number == 3200;
-    Message words = about_probe(
+    Message words = build_probe_message(
         port, container, "asks port " + asked + ", but Tempo listens on " + std::to_string(http),
         container.may_get_sidecar && !is_tempos ? Detail::probes_sidecar
                                                 : Detail::probes_closed_port);

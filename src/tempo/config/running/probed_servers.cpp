@@ -127,7 +127,7 @@ std::optional<ProbeFault> fault_of_probe(const ProbedPort& port, const TempoCont
                                          const StartReport& report) {
   if (container.has_own_image) return std::nullopt;
   const ConfigReading& reading = report.reading();
-  const auto http_port = port_of(container, http_port_flag, http_port_path, reading);
+  const auto http_port = effective_port(container, http_port_flag, http_port_path, reading);
   const bool is_internal = report.scene().has_internal_server() &&
                            reading.number("internal_server.http_listen_port") == port.number;
   if (!is_internal && http_port != port.number) return std::nullopt;
@@ -137,8 +137,8 @@ std::optional<ProbeFault> fault_of_probe(const ProbedPort& port, const TempoCont
 
 }  // namespace
 
-Message about_probe(const ProbedPort& port, const TempoContainer& container,
-                    const std::string& fault, Detail detail) {
+Message build_probe_message(const ProbedPort& port, const TempoContainer& container,
+                            const std::string& fault, Detail detail) {
   const bool must_fail = is_probe_that_must_fail(detail);
   return {.message = "the " + port.probe + " of " + container.name + ' ' + fault +
                      (must_fail ? ": the pod never gets ready, or keeps restarting"
@@ -154,7 +154,7 @@ void check_probed_servers(const StartReport& report) {
     for (const ProbedPort& port : container.probed_ports) {
       const auto fault = fault_of_probe(port, container, report);
       if (!fault || !reported.emplace(fault->field, fault->detail).second) continue;
-      Message words = about_probe(port, container, fault->fault, fault->detail);
+      Message words = build_probe_message(port, container, fault->fault, fault->detail);
       words.hint = fault->hint;
       report_at(code::config_closed_port, fault->field, words, report);
     }

@@ -15,8 +15,8 @@ namespace tempo_admission::tempo {
 void check_probed_servers(const StartReport& report);
 
 // Words a probe that Tempo does not answer. `fault` continues "the probe of the container".
-[[nodiscard]] Message about_probe(const ProbedPort& port, const TempoContainer& container,
-                                  const std::string& fault, Detail detail);
+[[nodiscard]] Message build_probe_message(const ProbedPort& port, const TempoContainer& container,
+                                          const std::string& fault, Detail detail);
 
 [[nodiscard]] inline bool is_loopback_host(std::string_view host) {
   return host == "localhost" || host == "[::1]" || host == "::1" || host.starts_with("127.");

@@ -54,7 +54,7 @@ std::vector<std::string> first_command_of_script(const std::vector<std::string>&
 
 // Where Tempo answers HTTP; empty if a variable decides.
 std::string http_port_in(const TempoContainer& container, const ConfigReading& reading) {
-  const auto port = port_of(container, http_port_flag, http_port_path, reading);
+  const auto port = effective_port(container, http_port_flag, http_port_path, reading);
   return port ? std::to_string(*port) : std::string();
 }
 
@@ -90,7 +90,7 @@ std::string lack_of(const std::vector<std::string>& words, const TempoContainer&
            " lacks";
   if (!words[0].ends_with("/tempo"))
     return lack_of(first_command_of_script(words), container, reading);
-  if (const auto flags = unknown_flags(words, reading.version()); !flags.empty())
+  if (const auto flags = find_unknown_flags(words, reading.version()); !flags.empty())
     return "passes " + quoted_excerpt('-' + std::string(flags[0].substr(0, flags[0].find(' ')))) +
            ", a flag that " + tempo + " lacks";
   const TempoContainer check{.name = {}, .arguments = words};
@@ -121,7 +121,7 @@ void check_probes(const StartReport& report) {
     const bool prevents_start = key == "lifecycle.postStart";
     report_at(code::manifest_health_check, key,
               {.message = in_quotes(key) + ' ' + lack + ": it always fails in " +
-                          first_and_more(containers.names),
+                          summarize_names(containers.names),
                .hint = hint,
                .detail = prevents_start ? Detail::fails_to_start : Detail::none,
                .impact = outage_if((is_of_kubelet || prevents_start) && containers.has_pods)},

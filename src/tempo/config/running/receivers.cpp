@@ -165,7 +165,7 @@ class ReceiverReader {
       return found_.without_protocols.push_back(empty);
     refuse(code::config_invalid_receiver, entry.key, path, [&] {
       return Message{"'jaeger' has no protocols" + std::string(no_distributor),
-                     advice_on_protocols(empty)};
+                     missing_protocols_hint(empty)};
     });
   }
 
@@ -234,7 +234,7 @@ class ReceiverReader {
 
 }  // namespace
 
-std::string advice_on_protocols(const Listener& empty) {
+std::string missing_protocols_hint(const Listener& empty) {
   return "write protocols: {grpc: {endpoint: 0.0.0.0:" + std::to_string(empty.default_port) +
          "}} in it";
 }

@@ -45,7 +45,7 @@ void check_members(const StartReport& report) {
   const auto& reading = report.reading();
   const auto members = reading.node(join_members);
   const Path path{.name = join_members};
-  const Impact of_only_member = outage_if(knows_all_parts(reading));
+  const Impact of_only_member = outage_if(knows_all_components(reading));
   if (members && members.kind() == yaml::NodeKind::scalar)
     return check_member(members, path, of_only_member, reading);
   if (members && members.size() > 0) {
@@ -57,7 +57,7 @@ void check_members(const StartReport& report) {
   const auto store =
       reading.text(reading.version() < Version::v3_0 ? "ingester.lifecycler.ring.kvstore.store"
                                                      : "live_store.partition_ring.kvstore.store");
-  if (store != "memberlist" || !knows_all_parts(reading)) return;
+  if (store != "memberlist" || !knows_all_components(reading)) return;
   if (may_have_flag("memberlist.host-port", reading)) return;
   report_at(
       code::config_broken_ring, join_members,

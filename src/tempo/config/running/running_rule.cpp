@@ -27,7 +27,7 @@ bool runs(const TempoContainer& container, std::string_view target, const Config
   return own.starts_with(target) || own == "all" || own == "scalable-single-binary";
 }
 
-bool knows_all_parts(const ConfigReading& reading) {
+bool knows_all_components(const ConfigReading& reading) {
   std::set<std::string_view> targets;
   for (const TempoContainer& container : reading.settings().containers) {
     const auto target = target_of(container, reading);
@@ -38,9 +38,10 @@ bool knows_all_parts(const ConfigReading& reading) {
          (targets.contains("ingester") || targets.contains("live-store"));
 }
 
-std::optional<std::int64_t> port_of(const TempoContainer& container, std::string_view flag,
-                                    std::string_view path, const ConfigReading& reading) {
-  return container.may_set(flag) ? port_in(container.value_of(flag)) : reading.number(path);
+std::optional<std::int64_t> effective_port(const TempoContainer& container, std::string_view flag,
+                                           std::string_view path, const ConfigReading& reading) {
+  return container.may_set(flag) ? parse_port_number(container.value_of(flag))
+                                 : reading.number(path);
 }
 
 bool may_have_flag(std::string_view flag, const ConfigReading& reading) {
@@ -49,12 +50,12 @@ bool may_have_flag(std::string_view flag, const ConfigReading& reading) {
   });
 }
 
-std::string first_and_more(const std::vector<std::string_view>& names) {
+std::string summarize_names(const std::vector<std::string_view>& names) {
   return std::string(names.front()) +
          (names.size() > 1 ? " and " + std::to_string(names.size() - 1) + " more" : "");
 }
 
-std::string as_directory(std::string_view path, std::string_view from) {
+std::string normalize_directory(std::string_view path, std::string_view from) {
   return (std::filesystem::path("/") / from / path / "").lexically_normal().string();
 }
 

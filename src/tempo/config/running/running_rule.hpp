@@ -38,7 +38,7 @@ struct Receivers {
 };
 
 // The hint for one of `without_protocols`.
-[[nodiscard]] std::string advice_on_protocols(const Listener& empty);
+[[nodiscard]] std::string missing_protocols_hint(const Listener& empty);
 
 // Reports what the Collector's decoder refuses below distributor.receivers.
 [[nodiscard]] Receivers read_receivers(const ConfigReading& reading);
@@ -62,19 +62,20 @@ void check_variables(yaml::GoNode root, const ConfigReading& reading);
                         const ConfigReading& reading);
 // True if the containers are a whole Tempo in parts, as far as their targets show: a distributor,
 // and what it writes to. Other files may have the rest of the containers otherwise.
-[[nodiscard]] bool knows_all_parts(const ConfigReading& reading);
+[[nodiscard]] bool knows_all_components(const ConfigReading& reading);
 // The names of the flags in a command line of Tempo that this version does not define.
-[[nodiscard]] std::vector<std::string_view> unknown_flags(const std::vector<std::string>& words,
-                                                          Version version);
+[[nodiscard]] std::vector<std::string_view> find_unknown_flags(
+    const std::vector<std::string>& words, Version version);
 // True if some container may have this flag.
 [[nodiscard]] bool may_have_flag(std::string_view flag, const ConfigReading& reading);
 // Returns the port that the container's flag sets, or else the field at `path`. It is nullopt if a
 // variable decides.
-[[nodiscard]] std::optional<std::int64_t> port_of(const TempoContainer& container,
-                                                  std::string_view flag, std::string_view path,
-                                                  const ConfigReading& reading);
+[[nodiscard]] std::optional<std::int64_t> effective_port(const TempoContainer& container,
+                                                         std::string_view flag,
+                                                         std::string_view path,
+                                                         const ConfigReading& reading);
 // "Deployment 'a'", "Deployment 'a' and 2 more". There must be a name.
-[[nodiscard]] std::string first_and_more(const std::vector<std::string_view>& names);
+[[nodiscard]] std::string summarize_names(const std::vector<std::string_view>& names);
 
 // Collects the containers that share one finding. It borrows their names.
 struct AffectedContainers {
@@ -88,7 +89,7 @@ struct AffectedContainers {
 };
 
 // From the root, with one slash at its end.
-[[nodiscard]] std::string as_directory(std::string_view path, std::string_view from = {});
+[[nodiscard]] std::string normalize_directory(std::string_view path, std::string_view from = {});
 
 // Reports at the field, or where the file would have it.
 void report_at(const FindingInfo& code, std::string_view path, const Message& message,

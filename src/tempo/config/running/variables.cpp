@@ -51,7 +51,7 @@ void check_variables(yaml::GoNode root, const ConfigReading& reading) {
   const bool is_overruled =
       reading.settings().expand_env && names.size() == reading.settings().containers.size();
   if (names.empty() || is_overruled) return;
-  const auto who = first_and_more(names);
+  const auto who = summarize_names(names);
   report_variables(root, {}, deepest_field,
                    {"${...} is not expanded by " + who + ": Tempo uses the text as it is written",
                     "run each container with -config.expand-env=true; if Flux replaces it, check "

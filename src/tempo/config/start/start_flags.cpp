@@ -55,7 +55,7 @@ bool is_left_to_flag(std::string_view field, const ConfigReading& reading) {
     return is_set_by_all_users({field, flag, module::distributor}, reading);
   }
   const FieldFlag* row = std::ranges::find(flags_for_starting, field, &FieldFlag::field);
-  if (row == flags_for_starting.end()) row = flag_of_field(field);
+  if (row == flags_for_starting.end()) row = find_field_flag(field);
   return row != nullptr && is_set_by_all_users(*row, reading);
 }
 
