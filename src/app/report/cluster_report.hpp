@@ -1,4 +1,4 @@
-// All that the report of a scan says, before it has a format.
+// The contents of a scan's report, independent of the output format.
 #pragma once
 
 #include <chrono>
@@ -17,7 +17,7 @@
 
 namespace tempo_admission::app {
 
-// The writes that the webhook's Events record as refused, or as ones that it would refuse.
+// The writes that the webhook refused or would have refused, according to its Events.
 struct RecentWrites {
   // An Event that lacks the annotations of refusal_event_fields.hpp has no tenant, code or user.
   struct Group {
@@ -40,11 +40,11 @@ struct ClusterReport {
   check::StoredReport scan;
   std::string cluster = {};  // kubectl's context, or the API server's address
   std::chrono::sys_seconds time = {};
-  std::optional<WebhookState> webhook = {};        // nullopt: `scan.policy` says why
-  std::optional<RecentWrites> recent_writes = {};  // nullopt: they were not asked for
+  std::optional<WebhookState> webhook = {};        // if nullopt, `scan.policy` has the reason
+  std::optional<RecentWrites> recent_writes = {};  // nullopt if the Events were not requested
   std::vector<check::BoundedTable> limits = {};    // only for HTML
   std::vector<policy::PolicyException> exceptions = {};
-  bool has_custom_exceptions = false;   // beside the namespaces that are always exempt
+  bool has_custom_exceptions = false;   // other than the namespaces that are always exempt
   std::vector<std::string> scope = {};  // the scanned namespaces; empty for the whole cluster
   bool has_explicit_policy = true;      // false for a scan without --policy
   std::string annotate_command = {};    // the `scan --annotate` command for the same scope
@@ -56,7 +56,7 @@ struct ClusterReport {
   return command.namespaces.empty() || is_one_of("", command.namespaces);
 }
 
-// The whole output of one scan.
+// Returns the complete output of a scan, in the format that `command` selects.
 [[nodiscard]] std::string format_scan_report(ClusterReport report, const ScanCommand& command);
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-// Repeats at the end of a text report what it has denied, because a terminal shows only that end.
+// Repeats the denials at the end of a long text report, because a terminal shows only the end.
 #pragma once
 
 #include <algorithm>
@@ -19,38 +19,42 @@ class DenialRecap {
  public:
   void add(const CheckResult& result) {
     std::set<std::string> codes;
-    std::string first_place;
-    for (const ReportedFinding& found : result.findings) {
-      if (!policy::denies(found.finding)) continue;
-      if (codes.empty()) first_place = place_of(result, found);
-      codes.insert(found.finding.what.code);
+    std::string first_location;
+    for (const ReportedFinding& reported : result.findings) {
+      if (!policy::denies(reported.finding)) continue;
+      if (codes.empty()) first_location = place_of(result, reported);
+      codes.insert(reported.finding.what.code);
     }
-    if (codes.empty() || ++denied_ > max_named) return;
+    if (codes.empty() || ++denial_count_ > max_listed) return;
     const std::string object = result.written == Written::object ? title_of(result) + " at " : "";
-    named_.push_back(object + first_place + " [" + joined(codes) + ']');
+    listed_denials_.push_back(object + first_location + " [" + joined(codes) + ']');
   }
 
-  // Takes note of a part of the report, and returns it.
+  // Counts the lines of a part of the report, and returns the part unchanged.
   [[nodiscard]] std::string printed(std::string part) {
-    lines_ += static_cast<std::size_t>(std::ranges::count(part, '\n'));
+    printed_lines_ += static_cast<std::size_t>(std::ranges::count(part, '\n'));
     return part;
   }
 
-  // Writes nothing if the whole report fits on a screen. Each line begins with `label`.
+  // Writes one line for each denial, starting with `label`. Writes nothing if the whole report fits
+  // on one screen.
   void put(TerminalText& text, std::string_view label) const {
-    if (lines_ <= screen_height_lines) return;
-    for (const std::string& denial : named_) text.put(label, Style::red).put(denial).end_line();
-    if (denied_ > max_named)
-      text.put(label, Style::red).put(std::to_string(denied_ - max_named) + " more").end_line();
+    if (printed_lines_ <= screen_height_lines) return;
+    for (const std::string& denial : listed_denials_)
+      text.put(label, Style::red).put(denial).end_line();
+    if (denial_count_ > max_listed)
+      text.put(label, Style::red)
+          .put(std::to_string(denial_count_ - max_listed) + " more")
+          .end_line();
   }
 
  private:
-  static constexpr std::size_t max_named = 10;
-  static constexpr std::size_t screen_height_lines = 20;  // The counts and a prompt make it 24.
+  static constexpr std::size_t max_listed = 10;
+  static constexpr std::size_t screen_height_lines = 20;  // 24, minus the summary and the prompt
 
-  std::vector<std::string> named_;
-  std::size_t denied_ = 0;
-  std::size_t lines_ = 0;
+  std::vector<std::string> listed_denials_;
+  std::size_t denial_count_ = 0;
+  std::size_t printed_lines_ = 0;
 };
 
 }  // namespace tempo_admission::app

@@ -19,70 +19,73 @@ namespace {
 
 constexpr std::size_t max_merged_names = 20;
 
-const std::string& literal_key(const ReportedFinding& found) {
-  return found.written_path.empty() ? found.finding.what.path : found.written_path;
+const std::string& literal_key(const ReportedFinding& reported) {
+  return reported.written_path.empty() ? reported.finding.what.path : reported.written_path;
 }
 
-bool is_refused_by_other_version(const ReportedFinding& found) {
-  const Diagnostic& problem = found.finding.what;
-  return problem.is_of_some_versions && problem.severity == Severity::warning &&
-         problem.code.starts_with("config/") && catalog_row(problem).stops_tempo();
+bool is_refused_by_other_version(const ReportedFinding& reported) {
+  const Diagnostic& diagnostic = reported.finding.what;
+  return diagnostic.is_of_some_versions && diagnostic.severity == Severity::warning &&
+         diagnostic.code.starts_with("config/") && catalog_row(diagnostic).stops_tempo();
 }
 
-// Each finding's own advice is to remove a setting that the running Tempo may need.
+// If only Tempo 2 loads the file, merges the warnings about fields that other versions reject.
+// Their separate hints would advise removing settings that the running Tempo may need.
 void merge_tempo_2_field_warnings(CheckResult& result) {
   const auto tempo_3 = tempo::VersionSet::since(tempo::Version::v3_0);
   if (result.loaded_by.empty() || !(result.loaded_by & tempo_3).empty()) return;
   auto& findings = result.findings;
   const auto first = std::ranges::find_if(findings, is_refused_by_other_version);
   if (first == findings.end()) return;
-  const auto is_alike = [&](const ReportedFinding& found) {
-    return is_refused_by_other_version(found) && found.installations == first->installations;
+  const auto is_mergeable = [&](const ReportedFinding& reported) {
+    return is_refused_by_other_version(reported) && reported.installations == first->installations;
   };
   std::vector<std::string> fields;
-  for (const ReportedFinding& found : findings)
-    if (is_alike(found)) add_once(fields, in_quotes(literal_key(found)));
+  for (const ReportedFinding& reported : findings)
+    if (is_mergeable(reported)) add_once(fields, in_quotes(literal_key(reported)));
   Diagnostic& merged = first->finding.what;
   if (fields.size() > 1)
     merged.message = "this file is for Tempo " + list_of(result.loaded_by) +
                      ": other versions refuse " + first_few(fields, max_merged_names);
   merged.hint = "name your Tempo with --tempo-version; --upgrade 3.0 lists what Tempo 3 needs";
-  findings.erase(std::remove_if(first + 1, findings.end(), is_alike), findings.end());
+  findings.erase(std::remove_if(first + 1, findings.end(), is_mergeable), findings.end());
 }
 
 void merge_findings_shared_by_tenants(CheckResult& result) {
-  std::vector<const policy::Finding*> all;
-  all.reserve(result.findings.size());
-  for (const ReportedFinding& found : result.findings) all.push_back(&found.finding);
+  std::vector<const policy::Finding*> findings;
+  findings.reserve(result.findings.size());
+  for (const ReportedFinding& reported : result.findings) findings.push_back(&reported.finding);
   std::vector<ReportedFinding> merged;
-  auto found = result.findings.begin();
-  for (const policy::SharedCause& cause : policy::by_cause(all)) {
-    while (&found->finding != cause.first) ++found;
-    Diagnostic& problem = merged.emplace_back(*found).finding.what;
+  auto current = result.findings.begin();
+  for (const policy::SharedCause& cause : policy::by_cause(findings)) {
+    while (&current->finding != cause.first) ++current;
+    Diagnostic& diagnostic = merged.emplace_back(*current).finding.what;
     if (!cause.other_tenants.empty())
-      problem.message += "; likewise " + first_few(cause.other_tenants, max_merged_names);
+      diagnostic.message += "; likewise " + first_few(cause.other_tenants, max_merged_names);
   }
   result.findings = std::move(merged);
 }
 
 }  // namespace
 
-void merge_causes(CheckResult& result, Listed listed) {
+void merge_causes(CheckResult& result, Listed listing) {
   std::erase_if(result.findings,
-                [](const ReportedFinding& found) { return found.is_covered_by_another; });
+                [](const ReportedFinding& reported) { return reported.is_covered_by_another; });
   merge_tempo_2_field_warnings(result);
-  if (listed == Listed::of_cluster) merge_findings_shared_by_tenants(result);
+  if (listing == Listed::of_cluster) merge_findings_shared_by_tenants(result);
 }
 
-void MinorNote::add(const ReportedFinding& found) {
-  std::vector<std::string>& keys = keys_by_code_[found.finding.what.code];
-  if (!literal_key(found).empty()) add_once(keys, literal_key(found));
+void MinorNote::add(const ReportedFinding& reported) {
+  std::vector<std::string>& keys = keys_by_code_[reported.finding.what.code];
+  if (!literal_key(reported).empty()) add_once(keys, literal_key(reported));
 }
 
 void MinorNote::take_from(CheckResult& result) {
-  const auto is_minor = [](const ReportedFinding& found) { return found.finding.what.is_minor(); };
-  for (const ReportedFinding& found : result.findings)
-    if (is_minor(found)) add(found);
+  const auto is_minor = [](const ReportedFinding& reported) {
+    return reported.finding.what.is_minor();
+  };
+  for (const ReportedFinding& reported : result.findings)
+    if (is_minor(reported)) add(reported);
   std::erase_if(result.findings, is_minor);
 }
 

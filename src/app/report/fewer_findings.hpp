@@ -1,4 +1,5 @@
-// Shortens a result for people. Reports for programs, and all counts, keep each finding.
+// Condenses findings for human-readable reports. Machine-readable reports and all counts still
+// include every finding.
 #pragma once
 
 #include <map>
@@ -9,18 +10,19 @@
 
 namespace tempo_admission::app {
 
-// Leaves one finding for each cause: for the fields of a file that only Tempo 2 loads, and in a
-// scan, for a mistake that tenants share. In a repository, each of those has a line to edit.
-void merge_causes(CheckResult& result, Listed listed);
+// Merges findings that have the same cause: the fields of a file that only Tempo 2 loads and, in a
+// scan, a mistake that several tenants share. In a repository, each tenant keeps its finding,
+// because each has a line to edit.
+void merge_causes(CheckResult& result, Listed listing);
 
-// Collects minor findings for one line.
+// Collects minor findings, so that they can be summarized in one line.
 class MinorNote {
  public:
-  void add(const ReportedFinding& found);
-  // Moves the result's minor findings here.
+  void add(const ReportedFinding& reported);
+  // Removes the minor findings from `result` and adds them to this note.
   void take_from(CheckResult& result);
   [[nodiscard]] bool empty() const { return keys_by_code_.empty(); }
-  // "note: minor: ingress, retention [values/ignored-key]; ..."
+  // Returns, for example, "note: minor: ingress, retention [values/ignored-key]; ...".
   [[nodiscard]] std::string text() const;
 
  private:

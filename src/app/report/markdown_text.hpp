@@ -1,4 +1,4 @@
-// Users' text in Markdown. Knows nothing of what the page is about.
+// Escapes user-supplied text for Markdown.
 #pragma once
 
 #include <cstddef>
@@ -9,7 +9,8 @@
 
 namespace tempo_admission::app {
 
-// Whether this character would make a list or a rule of a line: as in "1. x", "- x" and "---".
+// Returns whether the character at `at` would turn the line into a list item or a horizontal rule,
+// as in "1. x", "- x" and "---".
 [[nodiscard]] inline bool starts_list(std::string_view line, std::size_t at) {
   if (line[at] == '-' || line[at] == '+') return at == line.find_first_not_of(' ');
   const bool ends_word = at + 1 == line.size() || line[at + 1] == ' ';
@@ -17,7 +18,8 @@ namespace tempo_admission::app {
          at == line.find_first_not_of(" 0123456789");
 }
 
-// The line in "file:12:3" is not taken for a name.
+// Returns whether `text` starts with an emoji shortcode such as ":smile:". A line number, as in
+// "file:12:3", does not count.
 [[nodiscard]] inline bool starts_emoji(std::string_view text) {
   if (!text.starts_with(':')) return false;
   const auto end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_+-", 1);
@@ -26,19 +28,20 @@ namespace tempo_admission::app {
          text.starts_with(":1234:");
 }
 
-// One line in which nothing is markup, for CommonMark and for what GitHub and GitLab add to it:
-// tables, formulas, emoji, and addresses that become links.
+// Returns `text` as one line with all markup escaped. This covers CommonMark and the extensions of
+// GitHub and GitLab: tables, math, emoji and autolinks.
 [[nodiscard]] inline std::string markdown_text(std::string_view text) {
   constexpr std::string_view markup = "\\`*_{}[]<>|#~&$@";
   const std::string line = one_terminal_line(text);
   std::string escaped;
   for (std::size_t i = 0; i < line.size(); ++i) {
-    const bool is_in_address = std::string_view(line).substr(i).starts_with("://") ||
-                               (line[i] == '.' && escaped.ends_with("www"));
-    if (is_in_address || starts_list(line, i) || markup.find(line[i]) != std::string_view::npos)
+    const bool is_in_url = std::string_view(line).substr(i).starts_with("://") ||
+                           (line[i] == '.' && escaped.ends_with("www"));
+    if (is_in_url || starts_list(line, i) || markup.find(line[i]) != std::string_view::npos)
       escaped += '\\';
     escaped += line[i];
-    // Emoji are replaced after Markdown is read, so only an element can break their names.
+    // Emoji are substituted after the Markdown is parsed, so a backslash does not help. An empty
+    // element splits the shortcode instead.
     if (starts_emoji(std::string_view(line).substr(i))) escaped += "<span></span>";
   }
   return escaped;

@@ -1,5 +1,5 @@
-// Lets a report say once of each installation that its Tempo is newer than the records, although
-// every file of it has that warning. Knows nothing of formats.
+// Every file of an installation gets a warning if its Tempo is newer than the known versions. This
+// class keeps only the first such warning of each installation, for any report format.
 #pragma once
 
 #include <set>
@@ -15,25 +15,27 @@ namespace tempo_admission::app {
 
 class NewerNotices {
  public:
-  // Call it with the parts of a report in their order. What a policy has made an error stays,
-  // because it is the reason for a denial.
+  // Call this with the parts of a report in order. A finding that the policy has raised to an error
+  // is always kept, because it explains a denial.
   void drop_repeats(check::CheckReport& part) {
     for (check::CheckResult& result : part.results)
-      std::erase_if(result.findings, [&](const auto& found) { return is_repeat(result, found); });
+      std::erase_if(result.findings,
+                    [&](const auto& reported) { return is_repeat(result, reported); });
   }
 
  private:
-  bool is_repeat(const check::CheckResult& result, const check::ReportedFinding& found) {
-    const Diagnostic& what = found.finding.what;
-    if (what.code != code::tempo_version_newer.code || what.severity == Severity::error)
+  bool is_repeat(const check::CheckResult& result, const check::ReportedFinding& reported) {
+    const Diagnostic& diagnostic = reported.finding.what;
+    if (diagnostic.code != code::tempo_version_newer.code || diagnostic.severity == Severity::error)
       return false;
-    const auto before = said_.size();
-    if (found.installations.empty()) said_.emplace(result.installation, what.message);
-    for (const std::string& place : found.installations) said_.emplace(place, what.message);
-    return said_.size() == before;
+    const auto size_before = seen_.size();
+    if (reported.installations.empty()) seen_.emplace(result.installation, diagnostic.message);
+    for (const std::string& location : reported.installations)
+      seen_.emplace(location, diagnostic.message);
+    return seen_.size() == size_before;
   }
 
-  std::set<std::pair<std::string, std::string>> said_;  // by installation and message
+  std::set<std::pair<std::string, std::string>> seen_;  // pairs of installation and message
 };
 
 }  // namespace tempo_admission::app

@@ -20,7 +20,7 @@
 namespace tempo_admission::app {
 namespace {
 
-constexpr std::string_view old_but_blocking =
+constexpr std::string_view old_but_blocking_hint =
     "the base has this error too, but the webhook refuses this change until it is fixed";
 
 void remove_all(std::string_view part, std::string& text) {
@@ -29,49 +29,54 @@ void remove_all(std::string_view part, std::string& text) {
     text.erase(at, part.size());
 }
 
-// What was not judged has no code, and its reason may name a line or a version.
-std::string gap_identity(const NotJudgedObject& gap, std::string_view prefix_of_files) {
+// A "not judged" entry has no code, so its reason identifies it. Digits are removed, because the
+// reason may contain a line number or a version.
+std::string gap_identity(const NotJudgedObject& gap, std::string_view file_prefix) {
   std::string reason = gap.reason;
-  remove_all(prefix_of_files, reason);
+  remove_all(file_prefix, reason);
   std::erase_if(reason, is_digit);
   return gap.name + '\0' + gap.key + '\0' + reason;
 }
 
-// The places of the installations that have the finding; one empty place if it belongs to none.
+// Returns the locations of the installations that have the finding, or one empty string if it
+// belongs to none.
 std::vector<std::string> affected_installations(const CheckResult& result,
-                                                const ReportedFinding& found) {
-  if (!found.installations.empty()) return found.installations;
+                                                const ReportedFinding& reported) {
+  if (!reported.installations.empty()) return reported.installations;
   return {result.tempo_version.empty() ? "" : result.installation};
 }
 
 }  // namespace
 
-// A file that only one tree has may have been renamed, so all such files count as one.
-std::string OldFindings::name_of(const std::string& file, Side side,
-                                 std::initializer_list<std::string_view> words) const {
-  std::string name = joined(words);
-  remove_all(tree_.prefix(), name);
+// Builds the key by which findings of the two trees are matched. A file that exists in only one
+// tree may have been renamed, so the paths of such files are left out of the key.
+std::string OldFindings::identity_key(const std::string& file, Side side,
+                                      std::initializer_list<std::string_view> parts) const {
+  std::string key = joined(parts);
+  remove_all(tree_.prefix(), key);
   const std::string path = tree_.name_of(file, side);
   const bool is_in_both = tree_.has(path, side == Side::base ? Side::today : Side::base);
-  return name + '\0' + (is_in_both ? path : "");
+  return key + '\0' + (is_in_both ? path : "");
 }
 
-std::string OldFindings::name_of(const CheckResult& result, const ReportedFinding& found,
-                                 Side side) const {
-  const Diagnostic& what = found.finding.what;
-  return name_of(file_of(result, found), side,
-                 {result.kind, result.namespace_name, result.name, found.finding.key,
-                  policy::identity_across_states(what), what.severity == Severity::error ? "!" : "",
-                  is_probe_that_must_fail(what.detail) ? "probe" : ""});
+std::string OldFindings::identity_key(const CheckResult& result, const ReportedFinding& reported,
+                                      Side side) const {
+  const Diagnostic& diagnostic = reported.finding.what;
+  return identity_key(file_of(result, reported), side,
+                      {result.kind, result.namespace_name, result.name, reported.finding.key,
+                       policy::identity_across_states(diagnostic),
+                       diagnostic.severity == Severity::error ? "!" : "",
+                       is_probe_that_must_fail(diagnostic.detail) ? "probe" : ""});
 }
 
-void OldFindings::add(const CheckReport& of_base) {
-  for (const CheckResult& result : of_base.results)
-    for (const ReportedFinding& found : result.findings)
-      for (std::string& place : affected_installations(result, found))
-        base_findings_[name_of(result, found, Side::base)].insert(std::move(place));
-  for (const NotJudgedObject& gap : of_base.not_judged)
-    base_findings_[name_of(gap.file, Side::base, {gap_identity(gap, tree_.prefix())})].insert("");
+void OldFindings::add(const CheckReport& base_report) {
+  for (const CheckResult& result : base_report.results)
+    for (const ReportedFinding& reported : result.findings)
+      for (std::string& location : affected_installations(result, reported))
+        base_findings_[identity_key(result, reported, Side::base)].insert(std::move(location));
+  for (const NotJudgedObject& gap : base_report.not_judged)
+    base_findings_[identity_key(gap.file, Side::base, {gap_identity(gap, tree_.prefix())})].insert(
+        "");
 }
 
 void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
@@ -82,87 +87,94 @@ void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
   refusals_ = std::move(refusals);
   for (const auto& [before, after] : pairs) {
     if (after == nullptr) continue;
-    std::string& earlier = base_location_of_[after->installation.place.text()];
+    std::string& base_location = base_location_of_[after->installation.place.text()];
     if (before == nullptr) continue;
-    earlier = before->installation.place.text();
-    paired_base_locations_.insert(earlier);
+    base_location = before->installation.place.text();
+    paired_base_locations_.insert(base_location);
   }
 }
 
-// A finding that belonged to no installation of today's excuses one of any.
-bool OldFindings::take(const std::string& name, const std::string& installation) {
-  const auto had = base_findings_.find(name);
-  if (had == base_findings_.end()) return false;
-  std::multiset<std::string>& places = had->second;
-  const auto earlier = base_location_of_.find(installation);
-  const bool is_followed = earlier != base_location_of_.end();
-  auto place = is_followed ? places.find(earlier->second) : places.begin();
-  if (place == places.end())
-    place = std::ranges::find_if(
-        places, [&](const auto& one) { return !paired_base_locations_.contains(one); });
-  if (place == places.end()) return false;
-  places.erase(place);
+// Removes one matching finding of the base, and returns whether there was one. A base finding that
+// belongs to no surviving installation matches in any installation.
+bool OldFindings::consume_base_finding(const std::string& key, const std::string& installation) {
+  const auto base_entry = base_findings_.find(key);
+  if (base_entry == base_findings_.end()) return false;
+  std::multiset<std::string>& locations = base_entry->second;
+  const auto base_location = base_location_of_.find(installation);
+  const bool is_current_installation = base_location != base_location_of_.end();
+  auto location =
+      is_current_installation ? locations.find(base_location->second) : locations.begin();
+  if (location == locations.end())
+    location = std::ranges::find_if(locations, [&](const auto& candidate) {
+      return !paired_base_locations_.contains(candidate);
+    });
+  if (location == locations.end()) return false;
+  locations.erase(location);
   return true;
 }
 
-// A finding that belongs to no installation of today's may be one of any.
-bool OldFindings::is_among(const check::PlacesByError& errors, const Diagnostic& what,
-                           const std::string& installation) const {
-  const auto same = errors.find({what.code, what.tenant_name});
-  if (same == errors.end() || what.severity != Severity::error) return false;
-  return same->second.contains(installation) || !base_location_of_.contains(installation);
+// Returns whether `errors` lists this error for `installation`. If that is not one of the current
+// installations, an entry for any installation matches.
+bool OldFindings::contains_error(const check::PlacesByError& errors, const Diagnostic& diagnostic,
+                                 const std::string& installation) const {
+  const auto match = errors.find({diagnostic.code, diagnostic.tenant_name});
+  if (match == errors.end() || diagnostic.severity != Severity::error) return false;
+  return match->second.contains(installation) || !base_location_of_.contains(installation);
 }
 
-// Leaves the finding the installations for which it is new.
-bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
-  const std::string name = name_of(result, found, Side::today);
-  std::vector<std::string> places = affected_installations(result, found);
-  Diagnostic& what = found.finding.what;
+// Returns whether the finding can be dropped as old. Otherwise narrows `reported.installations` to
+// those in which it is new or still blocks the change, and adjusts its hint and severity.
+bool OldFindings::is_old(const CheckResult& result, ReportedFinding& reported) {
+  const std::string key = identity_key(result, reported, Side::today);
+  std::vector<std::string> locations = affected_installations(result, reported);
+  Diagnostic& diagnostic = reported.finding.what;
   bool is_old_and_blocks = false;
-  std::erase_if(places, [&](const std::string& place) {
-    if (!take(name, place)) return false;
-    const bool blocks = is_among(refusals_, what, place);
+  std::erase_if(locations, [&](const std::string& location) {
+    if (!consume_base_finding(key, location)) return false;
+    const bool blocks = contains_error(refusals_, diagnostic, location);
     is_old_and_blocks |= blocks;
     return !blocks;
   });
-  if (is_old_and_blocks) start_hint_with(what, old_but_blocking);
-  const auto is_improved = [&](const std::string& place) {
-    return is_among(improvements_, what, place);
+  if (is_old_and_blocks) start_hint_with(diagnostic, old_but_blocking_hint);
+  const auto is_improved = [&](const std::string& location) {
+    return contains_error(improvements_, diagnostic, location);
   };
-  if (!places.empty() && std::ranges::all_of(places, is_improved)) {
-    what.severity = Severity::warning;
-    start_hint_with(what, policy::note_on_improvement);
+  if (!locations.empty() && std::ranges::all_of(locations, is_improved)) {
+    diagnostic.severity = Severity::warning;
+    start_hint_with(diagnostic, policy::note_on_improvement);
   }
-  if (!found.installations.empty()) found.installations = places;
-  return places.empty();
+  if (!reported.installations.empty()) reported.installations = locations;
+  return locations.empty();
 }
 
-// Only a new finding is raised, because pods with an old one cannot have been ready.
+// Raises a finding about a probe that must fail to an error. Call this only for new findings: if
+// the probe already failed in the base, the pods cannot have been ready.
 void OldFindings::escalate_if_failing_probe(const CheckResult& result,
-                                            ReportedFinding& found) const {
-  if (!is_probe_that_must_fail(found.finding.what.detail)) return;
-  for (const std::string& place : affected_installations(result, found))
-    if (const auto guarded = probes_.find(place); guarded != probes_.end()) {
-      found.finding.what.severity = Severity::error;
-      found.finding.mode = guarded->second;
+                                            ReportedFinding& reported) const {
+  if (!is_probe_that_must_fail(reported.finding.what.detail)) return;
+  for (const std::string& location : affected_installations(result, reported))
+    if (const auto guarded = probes_.find(location); guarded != probes_.end()) {
+      reported.finding.what.severity = Severity::error;
+      reported.finding.mode = guarded->second;
     }
 }
 
 void OldFindings::leave_out(CheckReport& report) {
   for (CheckResult& result : std::exchange(report.results, {})) {
     std::vector<ReportedFinding> findings = std::exchange(result.findings, {});
-    for (ReportedFinding& found : findings)
-      if (!is_old(result, found)) result.findings.push_back(std::move(found));
-    for (ReportedFinding& found : result.findings) escalate_if_failing_probe(result, found);
+    for (ReportedFinding& reported : findings)
+      if (!is_old(result, reported)) result.findings.push_back(std::move(reported));
+    for (ReportedFinding& reported : result.findings) escalate_if_failing_probe(result, reported);
     count_ += findings.size() - result.findings.size();
     if (findings.empty() || !result.findings.empty()) report.results.push_back(std::move(result));
   }
   if (summarize(report).errors == 0)
     for (CheckResult& result : report.results) result.has_denial_listed_elsewhere = false;
-  report.unselected.clear();  // a review of a change is about what it breaks
+  report.unselected.clear();  // these notices are not about the change
   if (gaps_ == Gaps::kept) return;
   count_ += std::erase_if(report.not_judged, [this](const NotJudgedObject& gap) {
-    return take(name_of(gap.file, Side::today, {gap_identity(gap, tree_.prefix())}), "");
+    return consume_base_finding(
+        identity_key(gap.file, Side::today, {gap_identity(gap, tree_.prefix())}), "");
   });
 }
 

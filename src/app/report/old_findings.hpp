@@ -1,4 +1,4 @@
-// What `check --base` leaves out of a report: the findings that the files had before a change.
+// Removes from the report of `check --base` the findings that already existed before the change.
 #pragma once
 
 #include <cstddef>
@@ -16,46 +16,50 @@
 
 namespace tempo_admission::app {
 
-// Borrows the tree.
+// `tree` must outlive this object.
 class OldFindings {
  public:
-  // What was not judged is left out only where it would fail the run.
+  // Whether to remove old "not judged" entries too. That is done only if they would fail the run.
   enum class Gaps : bool { kept, left_out };
 
   OldFindings(const BaseTree& tree, Gaps gaps) : tree_(tree), gaps_(gaps) {}
 
-  void add(const CheckReport& of_base);
-  // Says which installation of the base each of today's is, and which errors are reported however
-  // old they are. Call it after the last add().
+  void add(const CheckReport& base_report);
+  // Records which base installation corresponds to each current one, and the errors that need
+  // special treatment: `refusals` are reported even if they are old, `improvements` become
+  // warnings, and new failures of `probes` become errors. Call this after the last add().
   void follow(const std::vector<check::InstallationPair>& pairs, check::PlacesByError refusals,
               check::PlacesByError improvements, check::GuardedProbes probes);
 
-  // Each old finding excuses one that is equal, in the same installation. A result that had only
-  // such findings goes with them.
+  // Removes the old findings from `report`. Each finding of the base cancels one equal finding in
+  // the same installation. A result is removed too if all of its findings were old.
   void leave_out(CheckReport& report);
 
-  [[nodiscard]] std::size_t count() const { return count_; }  // of those that were left out
+  [[nodiscard]] std::size_t count() const { return count_; }  // the number of removed findings
 
  private:
-  [[nodiscard]] bool is_among(const check::PlacesByError& errors, const Diagnostic& what,
-                              const std::string& installation) const;
+  [[nodiscard]] bool contains_error(const check::PlacesByError& errors,
+                                    const Diagnostic& diagnostic,
+                                    const std::string& installation) const;
   using Side = BaseTree::Side;
 
-  [[nodiscard]] std::string name_of(const std::string& file, Side side,
-                                    std::initializer_list<std::string_view> words) const;
-  [[nodiscard]] std::string name_of(const CheckResult& result, const ReportedFinding& found,
-                                    Side side) const;
-  [[nodiscard]] bool take(const std::string& name, const std::string& installation);
-  [[nodiscard]] bool is_old(const CheckResult& result, ReportedFinding& found);
-  void escalate_if_failing_probe(const CheckResult& result, ReportedFinding& found) const;
+  [[nodiscard]] std::string identity_key(const std::string& file, Side side,
+                                         std::initializer_list<std::string_view> parts) const;
+  [[nodiscard]] std::string identity_key(const CheckResult& result, const ReportedFinding& reported,
+                                         Side side) const;
+  [[nodiscard]] bool consume_base_finding(const std::string& key, const std::string& installation);
+  [[nodiscard]] bool is_old(const CheckResult& result, ReportedFinding& reported);
+  void escalate_if_failing_probe(const CheckResult& result, ReportedFinding& reported) const;
 
   const BaseTree& tree_;
   Gaps gaps_;
-  // By the name of a finding, the places of the installations that had it; "" for none.
+  // Maps a finding's identity key to the locations of the base installations that had it. The
+  // location is "" for a finding outside any installation.
   std::map<std::string, std::multiset<std::string>> base_findings_;
-  // By the place of one of today's installations, that of the base; "" if it is new.
+  // Maps the location of each current installation to its location in the base, or to "" if it is
+  // new.
   std::map<std::string, std::string> base_location_of_;
-  std::set<std::string> paired_base_locations_;  // places in the base
+  std::set<std::string> paired_base_locations_;  // of the base installations that still exist
   check::PlacesByError improvements_;
   check::PlacesByError refusals_;
   check::GuardedProbes probes_;

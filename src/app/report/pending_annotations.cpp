@@ -19,15 +19,15 @@
 namespace tempo_admission::app {
 namespace {
 
-// Writes a list after `start`. A line that would be too long ends after one of the list's commas.
+// Writes `start` followed by a comma-separated list, and wraps long lines after a comma.
 void write_wrapped_list(TerminalText& text, std::string_view start, std::string_view list,
                         Style style) {
   constexpr std::size_t terminal_columns = 120;
   constexpr std::string_view separator = ", ";
-  const std::size_t room = terminal_columns - start.size();
+  const std::size_t available_width = terminal_columns - start.size();
   std::string prefix(start);
-  while (list.size() > room) {
-    std::size_t comma = list.rfind(separator, room - 1);
+  while (list.size() > available_width) {
+    std::size_t comma = list.rfind(separator, available_width - 1);
     if (comma == std::string_view::npos) comma = list.find(separator);
     if (comma == std::string_view::npos) break;
     text.put(prefix).put(list.substr(0, comma + 1), style).end_line();
@@ -45,16 +45,16 @@ bool has_only_pending_annotations(const check::CheckResult& result) {
 
 }  // namespace
 
-// In a scan, `step` marks a hint that offers a command. The scan clears it if a patch would do
-// nothing, or would do harm, as on a load balancer.
-bool is_fixed_by_patch(const check::ReportedFinding& found) {
-  const policy::Finding& finding = found.finding;
+// In a scan, `step` is set if the finding's hint offers a command. The scan clears it if a patch
+// would have no effect or would do harm, for example on a load balancer.
+bool is_fixed_by_patch(const check::ReportedFinding& reported) {
+  const policy::Finding& finding = reported.finding;
   return !annotation_text(finding).empty() &&
          (finding.step || finding.what.code == code::service_would_patch.code);
 }
 
-bool is_pending_annotation(const check::ReportedFinding& found) {
-  return found.finding.what.severity != Severity::error && is_fixed_by_patch(found);
+bool is_pending_annotation(const check::ReportedFinding& reported) {
+  return reported.finding.what.severity != Severity::error && is_fixed_by_patch(reported);
 }
 
 std::string annotation_text(const policy::Finding& finding) {
@@ -65,10 +65,10 @@ void PendingAnnotations::add(const check::CheckResult& service) {
   std::vector<std::string> annotations;
   for (const auto& [key, value] : check::annotations_in(service.patch))
     if (key != policy::added_annotation) annotations.push_back(key + '=' + value);
-  for (const check::ReportedFinding& found : service.findings) {
-    if (!is_fixed_by_patch(found)) continue;
-    annotations.push_back(annotation_text(found.finding));
-    codes_.insert(found.finding.what.code);
+  for (const check::ReportedFinding& reported : service.findings) {
+    if (!is_fixed_by_patch(reported)) continue;
+    annotations.push_back(annotation_text(reported.finding));
+    codes_.insert(reported.finding.what.code);
   }
   names_.push_back(service.name);
   names_by_annotations_[joined(annotations)].push_back(service.name);

@@ -16,23 +16,25 @@ namespace tempo_admission::app {
 
 // Returns whether the finding is about an annotation that the enforcing webhook adds or updates at
 // the Service's next write.
-[[nodiscard]] bool is_fixed_by_patch(const check::ReportedFinding& found);
-// The same, but only for a warning. A required annotation is an error, and is listed as one.
-[[nodiscard]] bool is_pending_annotation(const check::ReportedFinding& found);
+[[nodiscard]] bool is_fixed_by_patch(const check::ReportedFinding& reported);
+// Like is_fixed_by_patch(), but only for warnings. A missing required annotation is an error, and
+// is listed with the other errors.
+[[nodiscard]] bool is_pending_annotation(const check::ReportedFinding& reported);
 
-// Returns the annotation of such a finding as "key=value", with a mark if it replaces a value.
-// Returns "" for a finding that has no annotation.
+// Returns the finding's annotation as "key=value", followed by " (new value)" if it replaces an
+// existing value. Returns "" if the finding is not about an annotation.
 [[nodiscard]] std::string annotation_text(const policy::Finding& finding);
 
 // Services, grouped by the annotations that they would get.
 class PendingAnnotations {
  public:
-  // Adds a Service with the annotations of its patch and of the findings that a patch fixes.
+  // Adds a Service. Its annotations come from its patch and from the findings that a patch would
+  // fix.
   void add(const check::CheckResult& service);
 
   [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
 
-  // Returns a text such as "3 Services of tempo-prod/tempo lack annotations [CODE]". `scope` is
+  // Returns a heading such as "3 Services of tempo-prod/tempo lack annotations [CODE]". `scope` is
   // the part after "Services".
   [[nodiscard]] std::string heading(const std::string& scope) const;
 
@@ -46,8 +48,9 @@ class PendingAnnotations {
   std::map<std::string, std::vector<std::string>> names_by_annotations_;
 };
 
-// For `check`. Takes the Services that only have pending annotations out of `results`, and returns
-// their text. A single such Service stays, because its own block also shows its place.
+// Removes from `results` the Services whose only problem is pending annotations, and returns a
+// grouped listing of them for `check`. If there is only one such Service, it stays in `results`,
+// because its own entry also shows its location.
 [[nodiscard]] std::string take_pending_services(std::vector<check::CheckResult>& results,
                                                 Colour colour);
 

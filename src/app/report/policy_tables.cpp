@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::size_t max_unmatched_rules_in_verdict = 5;
 
-// An incomplete scan may have missed the very objects of a rule.
+// Qualifies the counts of a partial or failed scan, which may have missed the objects of a rule.
 std::string scan_scope_suffix(const ClusterReport& report) {
   if (!report.scan.failures.empty()) return " in what could be scanned";
   return report.is_partial() ? " in the scanned namespaces" : "";
@@ -78,14 +78,15 @@ Table exceptions_table(const ClusterReport& report) {
   return rows;
 }
 
-// The verdict has the reasons of the first ones that reach nothing.
+// The verdict already explains the first few rules that match nothing, so the table explains only
+// the rest.
 Table reach_table(const ClusterReport& report) {
   Table rows{{"your rule or limit", "reaches" + scan_scope_suffix(report)}};
-  std::size_t idle = 0;
+  std::size_t unmatched_count = 0;
   for (const policy::Reach& reach : report.scan.reach) {
     std::string cell = format_reach_counts(reach);
     if (cell.empty()) cell = "nothing";
-    if (!reach.no_match_reason.empty() && ++idle > max_unmatched_rules_in_verdict)
+    if (!reach.no_match_reason.empty() && ++unmatched_count > max_unmatched_rules_in_verdict)
       cell += ": " + reach.no_match_reason;
     rows.push_back({reach.rule + (reach.limit.empty() ? "" : ": " + reach.limit), cell});
   }
@@ -94,19 +95,20 @@ Table reach_table(const ClusterReport& report) {
 
 Lines describe_unmatched_rules(const ClusterReport& report) {
   Lines lines;
-  if (report.scan.namespaces.empty()) return lines;  // The verdict says that there is no Tempo.
-  std::size_t idle = 0;
+  if (report.scan.namespaces.empty()) return lines;  // The verdict reports that no Tempo was found.
+  std::size_t unmatched_count = 0;
   for (const policy::Reach& reach : report.scan.reach) {
-    if (reach.no_match_reason.empty() || ++idle > max_unmatched_rules_in_verdict) continue;
+    if (reach.no_match_reason.empty() || ++unmatched_count > max_unmatched_rules_in_verdict)
+      continue;
     lines.push_back(
         (reach.limit.empty() ? "The rule " + reach.rule : "The limit " + in_quotes(reach.limit)) +
         (reach.is_empty() ? " reaches nothing" : " reaches only the defaults") +
         scan_scope_suffix(report) + ": " + reach.no_match_reason +
         (reach.no_match_reason.ends_with('?') ? "" : "."));
   }
-  if (idle > lines.size())
-    lines.push_back("The table of your rules has " + std::to_string(idle - lines.size()) +
-                    " more without effect.");
+  if (unmatched_count > lines.size())
+    lines.push_back("The table of your rules has " +
+                    std::to_string(unmatched_count - lines.size()) + " more without effect.");
   return lines;
 }
 

@@ -1,4 +1,5 @@
-// What a scan says about the policy itself: what its rules reach, and what it lets pass on purpose.
+// The parts of a scan's report about the policy itself: the objects that each rule matches (its
+// "reach"), and the exceptions that the policy allows.
 #pragma once
 
 #include "app/command.hpp"
@@ -8,17 +9,17 @@
 
 namespace tempo_admission::app {
 
-// Sets the report's exceptions. A partial scan keeps only those of its namespaces, also in its
-// reach.
+// Fills `report.exceptions`. If only some namespaces were scanned, exceptions that match nothing in
+// them are omitted, and are also removed from `report.scan.reach`.
 void record_policy_exceptions(const ReadyPolicy& ready, const ScanCommand& command,
                               ClusterReport& report);
 
 [[nodiscard]] Table exceptions_table(const ClusterReport& report);
 
-// A row for each of the user's own rules and limits.
+// Returns a row for each user-defined rule and limit, with the number of objects that it matches.
 [[nodiscard]] Table reach_table(const ClusterReport& report);
 
-// The sentences for the verdict about those that reach nothing.
+// Returns the verdict's sentences about the rules and limits that match nothing.
 [[nodiscard]] Lines describe_unmatched_rules(const ClusterReport& report);
 
 }  // namespace tempo_admission::app

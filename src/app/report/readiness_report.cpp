@@ -37,34 +37,35 @@ std::string format_first_and_count(const std::set<std::string>& objects) {
          (objects.size() == 1 ? "" : " and " + std::to_string(objects.size() - 1) + " more");
 }
 
-std::string format_refused_edits(const check::RefusedEdits& edits, Tenants tenants) {
+std::string format_refused_edits(const check::RefusedEdits& edits, TenantDisplay tenant_display) {
   Lines parts;
   if (!edits.objects.empty()) parts.push_back(format_first_and_count(edits.objects));
   if (!edits.tenants.empty())
-    parts.push_back(tenants == Tenants::counted
+    parts.push_back(tenant_display == TenantDisplay::counted
                         ? counted(edits.tenants.size(), "tenant")
                         : named_tenants({edits.tenants.begin(), edits.tenants.end()}));
   return joined(parts, "; ");
 }
 
-// What is blocked already is not repeated as audited.
-std::string refused_cell(const check::NamespaceReadiness& row, Tenants tenants) {
+// An object or tenant that is already blocked is not listed again as audited.
+std::string refused_cell(const check::NamespaceReadiness& row, TenantDisplay tenant_display) {
   check::RefusedEdits audited = row.audited;
   for (const std::string& object : row.blocked.objects) audited.objects.erase(object);
   for (const std::string& tenant : row.blocked.tenants) audited.tenants.erase(tenant);
   Lines parts;
-  if (!row.blocked.empty()) parts.push_back(format_refused_edits(row.blocked, tenants));
-  if (!audited.empty()) parts.push_back("audited: " + format_refused_edits(audited, tenants));
+  if (!row.blocked.empty()) parts.push_back(format_refused_edits(row.blocked, tenant_display));
+  if (!audited.empty())
+    parts.push_back("audited: " + format_refused_edits(audited, tenant_display));
   return parts.empty() ? "none" : joined(parts, "; ");
 }
 
 std::string readiness_cell(const check::NamespaceReadiness& row) {
   if (row.is_exempt) return "exempt";
-  const std::string why = why_not_ready(row);
-  return why.empty() ? "ready" : "not ready: " + why;
+  const std::string reason = why_not_ready(row);
+  return reason.empty() ? "ready" : "not ready: " + reason;
 }
 
-// The further lines of a hint are to be pasted, and stay with the finding.
+// A multi-line hint contains text to paste, so it is shown only with the finding, not in this cell.
 std::string reason_cell(const check::BlockedEdit& edit) {
   const Diagnostic& reason = edit.reason;
   const std::string message =
@@ -80,25 +81,26 @@ struct WriteRow {
   std::size_t waiting_workloads = 0;
 };
 
-// A workload is refused because its ConfigMap was, so it joins the row that is nearest in time
-// among its writer's ConfigMaps. If that Event has expired, the workloads share a row.
+// A workload that was refused only because its ConfigMap had been refused gets no row. It is
+// counted in the row of the same user's ConfigMap that is nearest in time. If the ConfigMap's Event
+// has expired, such workloads share one row.
 std::vector<WriteRow> group_writes_by_cause(const RecentWrites& writes) {
-  const auto waits = [](const RecentWrites::Group& group) {
+  const auto is_waiting_for_config = [](const RecentWrites::Group& group) {
     return group.code == code::manifest_config_not_stored.code;
   };
-  const auto writer_of = [](const RecentWrites::Group& group) {
+  const auto writer_key = [](const RecentWrites::Group& group) {
     return std::array<std::string_view, 3>{group.namespace_name, group.user, group.reason};
   };
   std::vector<WriteRow> rows;
   std::map<std::array<std::string_view, 3>, std::vector<std::size_t>> causes_by_writer;
   for (const auto& [group, tally] : writes.groups) {
-    if (waits(group)) continue;
-    if (group.kind == "ConfigMap") causes_by_writer[writer_of(group)].push_back(rows.size());
+    if (is_waiting_for_config(group)) continue;
+    if (group.kind == "ConfigMap") causes_by_writer[writer_key(group)].push_back(rows.size());
     rows.push_back({group, tally});
   }
   for (const auto& [group, tally] : writes.groups) {
-    if (!waits(group)) continue;
-    std::vector<std::size_t>& causes = causes_by_writer[writer_of(group)];
+    if (!is_waiting_for_config(group)) continue;
+    std::vector<std::size_t>& causes = causes_by_writer[writer_key(group)];
     if (causes.empty()) {
       causes.push_back(rows.size());
       rows.push_back({group, tally});
@@ -119,29 +121,30 @@ bool shows_readiness(ReportFormat format) {
          format == ReportFormat::json || format == ReportFormat::html;
 }
 
-std::string describe_used_policy(const check::UsedPolicy& used) {
+std::string describe_used_policy(const check::UsedPolicy& used_policy) {
   constexpr std::array endings{
       "; it was not compared with the installed one: ",
       "; no webhook is registered, so writes pass unchecked.", ", as installed.",
       "; the installed one differs, so give --policy installed to predict the webhook."};
-  std::string line = "The policy is " + used.name +
-                     endings.at(static_cast<std::size_t>(used.installed)) + used.why_unknown;
-  if (used.unsent.empty()) return line;
-  return line + " The API server does not send everything to " + first_few(used.unsent, 1) +
+  std::string line = "The policy is " + used_policy.name +
+                     endings.at(static_cast<std::size_t>(used_policy.installed)) +
+                     used_policy.why_unknown;
+  if (used_policy.unsent.empty()) return line;
+  return line + " The API server does not send everything to " + first_few(used_policy.unsent, 1) +
          ". Upgrade the release without a value 'webhooks', or print the webhooks again.";
 }
 
 std::string describe_unlisted_kinds(const check::StoredReport& scan) {
   if (scan.unlisted_kinds.empty()) return {};
   std::vector<std::string> resources;
-  std::set<std::string> values;
+  std::set<std::string> chart_values;
   for (const check::StoredKind& kind : check::stored_kinds) {
     if (!is_one_of(kind.kind, scan.unlisted_kinds)) continue;
     resources.push_back(std::string(kind.resource) + '.' + std::string(kind.group));
-    values.emplace(kind.granted_by);
+    chart_values.emplace(kind.granted_by);
   }
   return "no " + joined(scan.unlisted_kinds, " or ") + " was checked; grant the verb 'list' on " +
-         joined(resources) + ", or set the chart's " + joined(values, " and ");
+         joined(resources) + ", or set the chart's " + joined(chart_values, " and ");
 }
 
 std::string format_readable_time(std::chrono::sys_seconds time) {
@@ -172,14 +175,14 @@ Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
   return lines;
 }
 
-Table readiness_table(const ClusterReport& report, Tenants tenants) {
+Table readiness_table(const ClusterReport& report, TenantDisplay tenant_display) {
   const bool enforces = enforces_everything(report);
   Table rows{{"namespace", "mode", "errors", enforces ? "blocked edits" : "would refuse",
               "lack annotations", "not guarded", enforces ? "state" : "to enforce"}};
   for (const auto& [name, row] : report.scan.namespaces)
     rows.push_back({name, std::string(to_string(row.mode)),
                     at_least_if(row.is_cut) + std::to_string(row.errors),
-                    refused_cell(row, tenants),
+                    refused_cell(row, tenant_display),
                     row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
                     format_first_and_count(row.unguarded), readiness_cell(row)});
   return rows;

@@ -1,5 +1,5 @@
-// The words and tables with which a scan answers: how is the webhook set up, who would be blocked,
-// and where may it enforce? The formats for people share them.
+// The sentences and tables that the human-readable formats of a scan's report share: how the
+// webhook is set up, whose edits would be blocked, and which namespaces are ready to enforce.
 #pragma once
 
 #include <chrono>
@@ -16,38 +16,43 @@ namespace tempo_admission::app {
 
 inline constexpr const char* report_title = "Tempo admission report";
 
-// Other formats list only findings.
+// Returns whether the format includes the verdict and the readiness of each namespace. The other
+// formats list only findings.
 [[nodiscard]] bool shows_readiness(ReportFormat format);
 
-// "2027-01-01 09:30 UTC"
+// Returns, for example, "2027-01-01 09:30 UTC".
 [[nodiscard]] std::string format_readable_time(std::chrono::sys_seconds time);
 
-// What the scan had no right to list; empty if there is nothing.
+// Describes the kinds that the scan had no permission to list. Returns "" if there are none.
 [[nodiscard]] std::string describe_unlisted_kinds(const check::StoredReport& scan);
 
-[[nodiscard]] std::string describe_used_policy(const check::UsedPolicy& used);
+[[nodiscard]] std::string describe_used_policy(const check::UsedPolicy& used_policy);
 
-// Which cluster was scanned, and when.
+// Describes which cluster and namespaces were scanned, and when.
 [[nodiscard]] std::string describe_scan_scope(const ClusterReport& report,
                                               const ScanCommand& command);
 
-// The state of the webhook, the policy of the scan, and what the scan could not know.
+// Describes the webhook's state, the policy that the scan used, and anything that the scan could
+// not determine.
 [[nodiscard]] Lines status_lines(const ClusterReport& report, const ScanCommand& command);
 
-// A page that lists the tenants elsewhere only counts them in the table.
-enum class Tenants : bool { named, counted };
+// Whether the readiness table lists tenants by name, or only counts them because the page lists
+// them elsewhere.
+enum class TenantDisplay : bool { named, counted };
 
-// A row for each namespace.
-[[nodiscard]] Table readiness_table(const ClusterReport& report, Tenants tenants = Tenants::named);
+// Returns a table with a row for each namespace.
+[[nodiscard]] Table readiness_table(const ClusterReport& report,
+                                    TenantDisplay tenant_display = TenantDisplay::named);
 
-// A row for each reason to refuse the next edit of a tenant or an object.
+// Returns a table with a row for each reason why the next edit of a tenant or object would be
+// refused.
 [[nodiscard]] Table blocked_edits_table(const check::CheckReport& report);
-// What it means to be blocked; empty if nobody is, or would be.
+// Explains the consequences for a blocked tenant. Returns "" if no edit is blocked or audited.
 [[nodiscard]] std::string explain_blocked_edits(const check::StoredReport& scan);
 
-// The latest come first.
+// Returns a table of the refused writes, newest first.
 [[nodiscard]] Table recent_writes_table(const RecentWrites& writes);
-// How far back that table reaches, or why it is empty.
+// Returns a sentence that gives the period which that table covers, or explains why it is empty.
 [[nodiscard]] std::string recent_writes_caption(const RecentWrites& writes);
 
 }  // namespace tempo_admission::app

@@ -39,12 +39,12 @@ nlohmann::ordered_json readiness_json(const check::StoredReport& scan) {
   return rows;
 }
 
-nlohmann::ordered_json policy_json(const check::UsedPolicy& used) {
-  constexpr std::array words{"unknown", "none", "same", "differs"};
-  return {{"name", used.name},
-          {"installed", words.at(static_cast<std::size_t>(used.installed))},
-          {"effects", used.effects},
-          {"notSent", used.unsent}};
+nlohmann::ordered_json policy_json(const check::UsedPolicy& used_policy) {
+  constexpr std::array state_names{"unknown", "none", "same", "differs"};
+  return {{"name", used_policy.name},
+          {"installed", state_names.at(static_cast<std::size_t>(used_policy.installed))},
+          {"effects", used_policy.effects},
+          {"notSent", used_policy.unsent}};
 }
 
 nlohmann::ordered_json reach_json(const ClusterReport& report) {
@@ -69,11 +69,12 @@ nlohmann::ordered_json exceptions_json(const ClusterReport& report) {
   return rows;
 }
 
-nlohmann::ordered_json edits_json(const check::CheckReport& report,
-                                  std::vector<check::BlockedEdit> check::CheckResult::* listed) {
+nlohmann::ordered_json edits_json(
+    const check::CheckReport& report,
+    std::vector<check::BlockedEdit> check::CheckResult::* edits_member) {
   auto edits = nlohmann::ordered_json::array();
   for (const check::CheckResult& result : report.results)
-    for (const check::BlockedEdit& edit : result.*listed)
+    for (const check::BlockedEdit& edit : result.*edits_member)
       edits.push_back({{"namespace", result.namespace_name},
                        {"kind", result.kind},
                        {"name", result.name},
@@ -91,8 +92,8 @@ nlohmann::ordered_json verdict_json(const Verdict& verdict) {
 
 nlohmann::ordered_json probe_json(const ProbeResult& probe) {
   const char* result = "not tested";
-  if (probe.is == ProbeResult::Is::answered) result = "answers";
-  if (probe.is == ProbeResult::Is::unanswered) result = "does not answer";
+  if (probe.status == ProbeResult::Status::answered) result = "answers";
+  if (probe.status == ProbeResult::Status::unanswered) result = "does not answer";
   return {{"result", result},
           {"reason", or_null(probe.reason)},
           {"nextStep", or_null(probe.next_step)},
@@ -104,7 +105,7 @@ nlohmann::ordered_json webhook_state_json(const WebhookState& webhook) {
   return {{"name", webhook.deployment},
           {"mode", to_string(webhook.mode)},
           {"failurePolicy", webhook.failure_policy()},
-          {"registered", !webhook.unsent.lacks_mutating_configuration},
+          {"registered", !webhook.unsent.lacks_mutating_config},
           {"replicas", webhook.replicas.desired},
           {"readyReplicas", webhook.replicas.ready},
           {"probe", probe_json(webhook.probe)},

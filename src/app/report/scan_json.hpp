@@ -1,4 +1,5 @@
-// The members that the JSON report of a scan has beyond that of `check`. docs/scan.md lists them.
+// The members that the JSON report of `scan` adds to the JSON report of `check`. docs/scan.md lists
+// them.
 #pragma once
 
 #include <string>
@@ -7,7 +8,7 @@
 
 namespace tempo_admission::app {
 
-// The text begins with a comma, and belongs before the report's last brace.
+// Returns a JSON fragment that starts with a comma. Insert it before the report's closing brace.
 [[nodiscard]] std::string scan_members_as_json(const ClusterReport& report);
 
 }  // namespace tempo_admission::app

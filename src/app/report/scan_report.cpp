@@ -1,4 +1,5 @@
-// What the report of a scan has beyond that of `check`.
+// Assembles a scan's report: the findings as `check` prints them, plus the sections about the
+// cluster.
 #include "app/command.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/report/html/html_report.hpp"
@@ -32,9 +33,10 @@
 
 namespace tempo_admission::app {
 
-// Before the webhook enforces, every Service lacks annotations.
-bool is_told_by_release(const ReportedFinding& found) {
-  return is_pending_annotation(found) && found.finding.step;
+// Until the webhook enforces, every Service lacks annotations, so these findings are grouped by
+// release instead of being listed one by one.
+bool is_told_by_release(const ReportedFinding& reported) {
+  return is_pending_annotation(reported) && reported.finding.step;
 }
 
 namespace {
@@ -42,24 +44,24 @@ namespace {
 // Gives one command for all Services of a release that have the same leftover annotations.
 void group_leftover_annotations(check::StoredReport& scan, const ScanCommand& command) {
   struct Services {
-    Diagnostic* first = nullptr;
+    Diagnostic* first_diagnostic = nullptr;
     std::vector<std::string> names;
   };
   using Keys = std::vector<std::string>;
   std::map<std::tuple<std::string, std::string, Keys>, Services> groups;
   for (CheckResult& result : scan.report.results)
-    for (ReportedFinding& found : result.findings) {
-      if (found.finding.keys_to_remove.empty()) continue;
+    for (ReportedFinding& reported : result.findings) {
+      if (reported.finding.keys_to_remove.empty()) continue;
       Services& services = groups[{result.namespace_name, scan.references.at(result.file).release,
-                                   found.finding.keys_to_remove}];
+                                   reported.finding.keys_to_remove}];
       services.names.push_back(result.name);
-      found.is_covered_by_another = services.first != nullptr;
-      if (services.first == nullptr) services.first = &found.finding.what;
+      reported.is_covered_by_another = services.first_diagnostic != nullptr;
+      if (services.first_diagnostic == nullptr) services.first_diagnostic = &reported.finding.what;
     }
   for (const auto& [group, services] : groups) {
     if (services.names.size() == 1) continue;
     const auto& [namespace_name, release, keys] = group;
-    services.first->hint =
+    services.first_diagnostic->hint =
         "remove them from all " + counted(services.names.size(), "Service") + " with:\n" +
         check::annotation_removal_command(
             kubectl_command_for(command.cluster).add({"-n", namespace_name}), services.names, keys)
@@ -67,30 +69,32 @@ void group_leftover_annotations(check::StoredReport& scan, const ScanCommand& co
   }
 }
 
-// One command serves all Services, so an error about a required annotation does not give its own.
+// Replaces the hint of each error about a required annotation, because the report gives one command
+// that annotates all Services.
 void refer_to_common_command(CheckReport& report) {
   for (CheckResult& result : report.results)
-    for (ReportedFinding& found : result.findings)
-      if (found.finding.what.severity == Severity::error && is_fixed_by_patch(found))
-        found.finding.what.hint = "see the list of Services that lack annotations";
+    for (ReportedFinding& reported : result.findings)
+      if (reported.finding.what.severity == Severity::error && is_fixed_by_patch(reported))
+        reported.finding.what.hint = "see the list of Services that lack annotations";
 }
 
 // Returns a lower number for a more urgent finding.
-int urgency_rank(const ReportedFinding& found) {
-  if (check::fails_new_pods(found)) return 0;
-  if (found.finding.what.severity == Severity::error) return 1;
-  return found.finding.what.impact == Impact::outage ? 2 : 3;
+int urgency_rank(const ReportedFinding& reported) {
+  if (check::fails_new_pods(reported)) return 0;
+  if (reported.finding.what.severity == Severity::error) return 1;
+  return reported.finding.what.impact == Impact::outage ? 2 : 3;
 }
 
 // Errors come first within each object, and objects are ordered by their most urgent finding.
 void put_errors_first(CheckReport& report) {
   for (CheckResult& result : report.results)
-    std::ranges::stable_partition(result.findings, [](const ReportedFinding& found) {
-      return found.finding.what.severity == Severity::error;
+    std::ranges::stable_partition(result.findings, [](const ReportedFinding& reported) {
+      return reported.finding.what.severity == Severity::error;
     });
   std::ranges::stable_sort(report.results, {}, [](const CheckResult& result) {
     int rank = std::numeric_limits<int>::max();
-    for (const ReportedFinding& found : result.findings) rank = std::min(rank, urgency_rank(found));
+    for (const ReportedFinding& reported : result.findings)
+      rank = std::min(rank, urgency_rank(reported));
     return rank;
   });
 }
@@ -107,14 +111,14 @@ std::string installation_line(const check::ListedInstallation& tempo) {
 
 // A terminal shows the end of a report, so the verdict comes last.
 std::string summary_as_text(const ClusterReport& report, const ScanCommand& command) {
-  constexpr std::size_t half_a_line = 60;
+  constexpr std::size_t max_column_width = 60;
   std::string text;
   for (const check::ListedInstallation& tempo : report.scan.report.installations)
     text += installation_line(tempo);
   text += '\n';
   if (report.has_custom_exceptions) text += table_as_text(exceptions_table(report)) + '\n';
   if (const Table rows = reach_table(report); has_rows(rows))
-    text += table_as_text(rows, half_a_line) + '\n';
+    text += table_as_text(rows, max_column_width) + '\n';
   if (report.recent_writes) {
     text += one_terminal_line(recent_writes_caption(*report.recent_writes)) + '\n';
     if (const Table rows = recent_writes_table(*report.recent_writes); has_rows(rows))
@@ -167,7 +171,7 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
                                  unannotated_services_as_markdown(report, command));
 }
 
-// What `check` would print of these objects, with `before_counts` in front of its last part.
+// Formats the findings as `check` does, and inserts `before_counts` before the closing summary.
 std::string format_findings_report(check::StoredReport scan, const ScanCommand& command,
                                    const std::string& before_counts = {}) {
   const auto writer = writer_of(command, Listed::of_cluster);
@@ -181,7 +185,7 @@ std::string format_findings_report(check::StoredReport scan, const ScanCommand& 
 
 std::string format_scan_report(ClusterReport report, const ScanCommand& command) {
   check::StoredReport& scan = report.scan;
-  if (command.format != ReportFormat::json)  // Their findings say what Services would get.
+  if (command.format != ReportFormat::json)  // The findings already list the missing annotations.
     for (CheckResult& result : scan.report.results) result.patch.clear();
   for (std::string& message : scan.failures) tempo::redact_urls(message);
   NewerNotices().drop_repeats(scan.report);

@@ -1,4 +1,4 @@
-// A table for people. The first row has the headings, and every cell is cleaned.
+// Formats a table as text or Markdown. The first row holds the headings. Every cell is sanitized.
 #pragma once
 
 #include <cstddef>

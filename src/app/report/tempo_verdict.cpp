@@ -13,26 +13,27 @@
 namespace tempo_admission::app {
 namespace {
 
-// "Tempo 2.8 to 3.0 load it".
+// Returns, for example, "Tempo 2.8 to 3.0 load it".
 std::string describe_loading_versions(const CheckResult& result) {
   const auto list = list_of(result.loaded_by);
   return "Tempo " + list + (list.find(' ') == list.npos ? " loads it" : " load it");
 }
 
 std::string explain_missing_verdict(const CheckResult& result) {
-  const auto has = [&result](const auto&... kinds) {
-    return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
-      return ((found.finding.what.code == kinds.code) || ...);
+  const auto has_any_code = [&result](const auto&... kinds) {
+    return std::ranges::any_of(result.findings, [&](const ReportedFinding& reported) {
+      return ((reported.finding.what.code == kinds.code) || ...);
     });
   };
   if (result.is_partial) return "no verdict: its installation is partial";
-  if (has(code::yaml_too_large, code::yaml_too_many_nodes, code::yaml_too_deep,
-          code::yaml_too_costly))
+  if (has_any_code(code::yaml_too_large, code::yaml_too_many_nodes, code::yaml_too_deep,
+                   code::yaml_too_costly))
     return "not read to the end";
-  if (has(code::overrides_older_field, code::config_older_field))
+  if (has_any_code(code::overrides_older_field, code::config_older_field))
     return "no verdict: this Tempo is older than " + result.tempo_version +
            ", and its fields are not known here";
-  if (has(code::overrides_newer_field, code::config_newer_field, code::config_leaving_field))
+  if (has_any_code(code::overrides_newer_field, code::config_newer_field,
+                   code::config_leaving_field))
     return "no verdict: this Tempo may have fields that are not known here";
   if (result.tempo_version_from == policy::VersionSource::unknown && only_some_load(result))
     return "not every version of Tempo loads it; " + describe_loading_versions(result);
@@ -59,8 +60,8 @@ std::string tempo_verdict(const CheckResult& result) {
                                 : "Tempo " + version + " (" + source + ")";
   if (!*result.tempo_accepts) return tempo + " refuses it";
   if (result.tempo_runs != false) return tempo + " loads it";
-  const bool starts = std::ranges::none_of(result.findings, [](const ReportedFinding& found) {
-    return found.finding.what.tempo_fatal == Fatal::start;
+  const bool starts = std::ranges::none_of(result.findings, [](const ReportedFinding& reported) {
+    return reported.finding.what.tempo_fatal == Fatal::start;
   });
   return tempo + (starts ? " loads it and crashes later" : " loads it but does not start");
 }

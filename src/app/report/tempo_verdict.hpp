@@ -1,4 +1,4 @@
-// Says in words what Tempo does with the files of one result.
+// Describes whether Tempo loads and runs with the files of one result.
 #pragma once
 
 #include <string>
@@ -7,10 +7,10 @@
 
 namespace tempo_admission::app {
 
-// Returns whether the version is unknown, and only some of the known ones load the files.
+// Returns whether Tempo's version is unknown and only some of the known versions load the files.
 [[nodiscard]] bool only_some_load(const CheckResult& result);
 
-// For example "Tempo 2.9 (flag) loads it", or why that cannot be said.
+// Returns, for example, "Tempo 2.9 (flag) loads it", or the reason why that cannot be determined.
 [[nodiscard]] std::string tempo_verdict(const CheckResult& result);
 
 }  // namespace tempo_admission::app

@@ -26,11 +26,11 @@ namespace {
 
 using Installed = check::UsedPolicy::Installed;
 
-// How the reader can have a Service annotated.
-enum class Method : std::uint8_t {
-  scan,                    // `scan --annotate` does it.
-  kubectl,                 // The reader may not read the webhook, which that command needs.
-  kubectl_without_labels,  // That command skips a Service without Tempo's labels.
+// The way in which the user can get a Service annotated.
+enum class AnnotationMethod : std::uint8_t {
+  scan,                    // Run `scan --annotate`.
+  kubectl,                 // The user cannot read the webhook, which --annotate needs.
+  kubectl_without_labels,  // --annotate skips a Service that lacks Tempo's labels.
   none                     // The API server does not send the Service to the webhook.
 };
 
@@ -38,7 +38,7 @@ enum class Method : std::uint8_t {
 struct GroupKey {
   std::string namespace_name;
   std::string release;
-  Method method = Method::scan;
+  AnnotationMethod method = AnnotationMethod::scan;
   bool is_enforced = false;  // The installed webhook would add the annotations today.
 
   std::strong_ordering operator<=>(const GroupKey&) const = default;
@@ -51,10 +51,11 @@ struct Advice {
   std::string command = {};
 };
 
-Method choose_annotation_method(const CheckResult& service, const ClusterReport& report) {
-  if (service.is_unguarded) return Method::none;
-  if (report.scan.policy.installed == Installed::unknown) return Method::kubectl;
-  return service.lacks_tempo_labels ? Method::kubectl_without_labels : Method::scan;
+AnnotationMethod choose_annotation_method(const CheckResult& service, const ClusterReport& report) {
+  if (service.is_unguarded) return AnnotationMethod::none;
+  if (report.scan.policy.installed == Installed::unknown) return AnnotationMethod::kubectl;
+  return service.lacks_tempo_labels ? AnnotationMethod::kubectl_without_labels
+                                    : AnnotationMethod::scan;
 }
 
 bool is_webhook_enforcing(const ClusterReport& report, const ScanCommand& command) {
@@ -64,9 +65,9 @@ bool is_webhook_enforcing(const ClusterReport& report, const ScanCommand& comman
          report.webhook->mode == policy::Mode::enforce;
 }
 
-Groups groups_of(const ClusterReport& report, const ScanCommand& command) {
-  const auto has_enforced_rule = [](const ReportedFinding& found) {
-    return !is_fixed_by_patch(found) || found.finding.mode == policy::Mode::enforce;
+Groups group_unannotated_services(const ClusterReport& report, const ScanCommand& command) {
+  const auto has_enforced_rule = [](const ReportedFinding& reported) {
+    return !is_fixed_by_patch(reported) || reported.finding.mode == policy::Mode::enforce;
   };
   Groups groups;
   for (const CheckResult& result : report.scan.report.results) {
@@ -81,7 +82,7 @@ Groups groups_of(const ClusterReport& report, const ScanCommand& command) {
   return groups;
 }
 
-std::string heading_of(const GroupKey& key, const PendingAnnotations& services) {
+std::string group_heading(const GroupKey& key, const PendingAnnotations& services) {
   return services.heading(key.release.empty() ? "in " + key.namespace_name
                                               : "of " + key.namespace_name + '/' + key.release);
 }
@@ -101,35 +102,37 @@ std::string empty_patch_command(const GroupKey& key, const PendingAnnotations& s
 // Returns whether `scan --annotate` would annotate any of the Services today.
 bool would_annotate_today(const Groups& groups) {
   return std::ranges::any_of(groups, [](const Groups::value_type& group) {
-    return group.first.method == Method::scan && group.first.is_enforced;
+    return group.first.method == AnnotationMethod::scan && group.first.is_enforced;
   });
 }
 
-// Returns the one command for all groups that `scan --annotate` serves, if there are any.
+// Returns the single `scan --annotate` command that covers all groups with AnnotationMethod::scan,
+// or nullopt if there is no such group.
 std::optional<Advice> common_advice(const Groups& groups, bool annotates_today,
                                     const ClusterReport& report) {
   const auto is_for_scan = [](const Groups::value_type& group) {
-    return group.first.method == Method::scan;
+    return group.first.method == AnnotationMethod::scan;
   };
   if (std::ranges::none_of(groups, is_for_scan)) return std::nullopt;
   return Advice{command_introduction(annotates_today), report.annotate_command};
 }
 
-// Returns what the common advice does not say about this group.
+// Returns the advice that this group needs in addition to common_advice(), or nullopt if it needs
+// none.
 std::optional<Advice> group_specific_advice(const Groups::value_type& group, bool annotates_today,
                                             const ScanCommand& command) {
   const auto& [key, services] = group;
   switch (key.method) {
-    case Method::none:
+    case AnnotationMethod::none:
       return Advice{"No command adds them, because the webhook's selectors leave these out."};
-    case Method::kubectl:
+    case AnnotationMethod::kubectl:
       return Advice{command_introduction(key.is_enforced),
                     empty_patch_command(key, services, command)};
-    case Method::kubectl_without_labels:
+    case AnnotationMethod::kubectl_without_labels:
       return Advice{"--annotate skips a Service without Tempo's name or chart label. " +
                         command_introduction(key.is_enforced),
                     empty_patch_command(key, services, command)};
-    case Method::scan:
+    case AnnotationMethod::scan:
       break;
   }
   if (key.is_enforced || !annotates_today) return std::nullopt;
@@ -141,7 +144,8 @@ void write_advice(TerminalText& text, const Advice& advice, const std::string& i
   if (!advice.command.empty()) text.put(indent + "  " + advice.command).end_line();
 }
 
-// The command is an indented block, which no text in it can end.
+// The command is an indented code block, because unlike a fenced block, its contents cannot close
+// it.
 std::string advice_as_markdown(const std::optional<Advice>& advice) {
   if (!advice) return {};
   return markdown_text(advice->sentence) + "\n\n" +
@@ -151,11 +155,11 @@ std::string advice_as_markdown(const std::optional<Advice>& advice) {
 }  // namespace
 
 std::string unannotated_services_as_text(const ClusterReport& report, const ScanCommand& command) {
-  const Groups groups = groups_of(report, command);
+  const Groups groups = group_unannotated_services(report, command);
   const bool annotates_today = would_annotate_today(groups);
   TerminalText text(command.colour.value_or(colour_for_standard_output()));
   for (const auto& group : groups) {
-    text.put(heading_of(group.first, group.second), Style::bold).put(":").end_line();
+    text.put(group_heading(group.first, group.second), Style::bold).put(":").end_line();
     group.second.write_groups(text);
     if (const auto advice = group_specific_advice(group, annotates_today, command))
       write_advice(text, *advice, "  ");
@@ -168,11 +172,11 @@ std::string unannotated_services_as_text(const ClusterReport& report, const Scan
 
 std::string unannotated_services_as_markdown(const ClusterReport& report,
                                              const ScanCommand& command) {
-  const Groups groups = groups_of(report, command);
+  const Groups groups = group_unannotated_services(report, command);
   const bool annotates_today = would_annotate_today(groups);
   std::string text;
   for (const auto& group : groups) {
-    text += markdown_text(heading_of(group.first, group.second)) + ":\n\n";
+    text += markdown_text(group_heading(group.first, group.second)) + ":\n\n";
     text += table_as_markdown(group.second.table()) + '\n';
     text += advice_as_markdown(group_specific_advice(group, annotates_today, command));
   }

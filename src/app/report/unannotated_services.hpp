@@ -1,5 +1,5 @@
-// The part of a scan's report that lists the stored Services with pending annotations, and says how
-// to have them annotated.
+// The section of a scan's report that lists the stored Services with pending annotations, and
+// explains how to get them annotated.
 #pragma once
 
 #include <string>

@@ -28,15 +28,16 @@ namespace {
 
 constexpr std::size_t max_names_in_reason = 3;
 
-// The reasons of a verdict, by what they mean for it.
+// The reasons for a verdict, grouped by their effect on the answer.
 struct VerdictReasons {
-  Lines faults;
+  Lines problems;
   Lines outages;
   Lines unknowns;
   Lines good;
 };
 
-// What is wrong in the namespace itself, apart from the state of the webhook and of the scan.
+// Returns the most serious problem of the namespace itself, or "" if it has none. The state of the
+// webhook and the completeness of the scan are not considered.
 std::string find_namespace_problem(const check::NamespaceReadiness& row) {
   if (row.is_exempt) return {};
   if (row.cannot_restart) return "Tempo cannot restart";
@@ -52,72 +53,76 @@ std::string find_namespace_problem(const check::NamespaceReadiness& row) {
   return row.unguarded.empty() ? "" : "an object is not guarded";
 }
 
-bool is_preview(const ClusterReport& report) {
+bool uses_uninstalled_policy(const ClusterReport& report) {
   return report.scan.policy.installed == check::UsedPolicy::Installed::differs;
 }
 
-// A policy that is not installed is no fault, but leaves open how the webhook answers. Some rules
-// depend on the edit, so this speaks only of what is stored.
-void add_preview_reason(const ClusterReport& report, VerdictReasons& seen) {
+// Scanning with a policy that is not installed is not a problem, but leaves the verdict unknown.
+// Some rules apply only to edits, so the message makes a claim only about stored objects.
+void add_preview_reason(const ClusterReport& report, VerdictReasons& reasons) {
   std::string reason =
       "The scan used the default policy, but another one is installed. Scan with "
       "--policy installed.";
   if (report.has_explicit_policy)
-    reason = seen.faults.empty() ? "Nothing stored violates this policy. It is not installed yet."
-                                 : "This policy is not installed yet.";
-  seen.unknowns.insert(seen.unknowns.begin(), std::move(reason));
+    reason = reasons.problems.empty()
+                 ? "Nothing stored violates this policy. It is not installed yet."
+                 : "This policy is not installed yet.";
+  reasons.unknowns.insert(reasons.unknowns.begin(), std::move(reason));
 }
 
-void add_webhook_reasons(const ClusterReport& report, VerdictReasons& seen) {
+void add_webhook_reasons(const ClusterReport& report, VerdictReasons& reasons) {
   if (report.scan.policy.installed == check::UsedPolicy::Installed::none) {
-    seen.faults.emplace_back("No webhook is registered. Install or upgrade its release.");
+    reasons.problems.emplace_back("No webhook is registered. Install or upgrade its release.");
     return;
   }
   if (!report.webhook) {
-    seen.unknowns.emplace_back(
+    reasons.unknowns.emplace_back(
         "The webhook was not tested. Scan with --policy installed to test it.");
     return;
   }
   const WebhookState& webhook = *report.webhook;
-  switch (webhook.probe.is) {
-    case ProbeResult::Is::answered:
-      seen.good.push_back(probe_line(webhook));
+  switch (webhook.probe.status) {
+    case ProbeResult::Status::answered:
+      reasons.good.push_back(probe_line(webhook));
       break;
-    case ProbeResult::Is::unanswered:
-      seen.faults.push_back(probe_line(webhook));
+    case ProbeResult::Status::unanswered:
+      reasons.problems.push_back(probe_line(webhook));
       break;
-    case ProbeResult::Is::not_tested:
-      // Without a named policy, the reason of the preview gives the same advice.
-      if (!is_preview(report) || report.has_explicit_policy)
-        seen.unknowns.push_back(probe_line(webhook));
+    case ProbeResult::Status::not_tested:
+      // Without --policy, add_preview_reason() gives the same advice.
+      if (!uses_uninstalled_policy(report) || report.has_explicit_policy)
+        reasons.unknowns.push_back(probe_line(webhook));
   }
-  std::ranges::move(problems_of(webhook), std::back_inserter(seen.faults));
+  std::ranges::move(problems_of(webhook), std::back_inserter(reasons.problems));
   if (report.scan.namespaces.empty() && !report.scan.policy.unsent.empty())
-    seen.faults.emplace_back("Some writes bypass the webhook.");
+    reasons.problems.emplace_back("Some writes bypass the webhook.");
   if (!webhook.unsent.is_complete)
-    seen.unknowns.emplace_back(
+    reasons.unknowns.emplace_back(
         "A webhook configuration cannot be listed, so some writes may bypass the webhook.");
 }
 
-void add_namespace_problems(const check::StoredReport& scan, VerdictReasons& seen) {
-  std::map<std::string, Lines> by_fault;
+void add_namespace_problems(const check::StoredReport& scan, VerdictReasons& reasons) {
+  std::map<std::string, Lines> namespaces_by_problem;
   for (const auto& [name, row] : scan.namespaces)
-    if (const std::string fault = find_namespace_problem(row);
-        !fault.empty() && !row.cannot_restart)
-      by_fault[fault].push_back(name);
-  std::size_t named = 0;
-  std::size_t others = 0;
-  for (const auto& [fault, names] : by_fault) {
-    if (++named > max_names_in_reason)
-      others += names.size();
+    if (const std::string problem = find_namespace_problem(row);
+        !problem.empty() && !row.cannot_restart)
+      namespaces_by_problem[problem].push_back(name);
+  std::size_t problem_count = 0;
+  std::size_t omitted_namespaces = 0;
+  for (const auto& [problem, names] : namespaces_by_problem) {
+    if (++problem_count > max_names_in_reason)
+      omitted_namespaces += names.size();
     else
-      seen.faults.push_back("Not ready in " + first_few(names, max_names_in_reason) + ": " + fault +
-                            '.');
+      reasons.problems.push_back("Not ready in " + first_few(names, max_names_in_reason) + ": " +
+                                 problem + '.');
   }
-  if (others > 0) seen.faults.push_back("Not ready in " + counted(others, "more namespace") + '.');
+  if (omitted_namespaces > 0)
+    reasons.problems.push_back("Not ready in " + counted(omitted_namespaces, "more namespace") +
+                               '.');
 }
 
-// These may be intended, so they change no answer.
+// Describes the namespaces and workloads that were not checked. These gaps may be intended, so they
+// do not change the answer.
 Lines describe_coverage_gaps(const ClusterReport& report) {
   Lines lines;
   if (report.is_partial())
@@ -131,13 +136,13 @@ Lines describe_coverage_gaps(const ClusterReport& report) {
   return lines;
 }
 
-std::string object_title_or_file(const CheckResult& result, const ReportedFinding& found) {
-  return result.written == Written::object ? title_of(result) : file_of(result, found);
+std::string object_title_or_file(const CheckResult& result, const ReportedFinding& reported) {
+  return result.written == Written::object ? title_of(result) : file_of(result, reported);
 }
 
-void add_namespace_reasons(const ClusterReport& report, VerdictReasons& seen) {
+void add_namespace_reasons(const ClusterReport& report, VerdictReasons& reasons) {
   const check::StoredReport& scan = report.scan;
-  add_namespace_problems(scan, seen);
+  add_namespace_problems(scan, reasons);
   bool are_all_ready = true;
   bool is_any_exempt = false;
   std::size_t unread_secrets = 0;
@@ -147,15 +152,15 @@ void add_namespace_reasons(const ClusterReport& report, VerdictReasons& seen) {
     unread_secrets += row.unread_secrets.size();
   }
   if (!scan.failures.empty())
-    seen.unknowns.emplace_back("The scan is incomplete.");
+    reasons.unknowns.emplace_back("The scan is incomplete.");
   else if (scan.namespaces.empty())
-    seen.good.emplace_back("The scan found no object of Tempo.");
-  else if (are_all_ready && seen.outages.empty())
-    seen.good.push_back(std::string(report.is_partial() ? "Every scanned" : "Every") +
-                        " namespace is ready" + (is_any_exempt ? " or exempt." : "."));
+    reasons.good.emplace_back("The scan found no object of Tempo.");
+  else if (are_all_ready && reasons.outages.empty())
+    reasons.good.push_back(std::string(report.is_partial() ? "Every scanned" : "Every") +
+                           " namespace is ready" + (is_any_exempt ? " or exempt." : "."));
   if (unread_secrets > 0)
-    seen.good.push_back("The scan did not read " + counted(unread_secrets, "Secret") +
-                        " with a tempo.yaml, which a rule checks when it is written.");
+    reasons.good.push_back("The scan did not read " + counted(unread_secrets, "Secret") +
+                           " with a tempo.yaml, which a rule checks when it is written.");
 }
 
 }  // namespace
@@ -176,35 +181,36 @@ std::string_view Verdict::answer_label() const {
 }
 
 Verdict verdict_of(const ClusterReport& report) {
-  VerdictReasons seen;
+  VerdictReasons reasons;
   if (const Lines obstacles = obstacles_to_restart(report.scan.report); !obstacles.empty())
-    seen.faults.push_back(cannot_restart_line(obstacles));
-  add_webhook_reasons(report, seen);
+    reasons.problems.push_back(cannot_restart_line(obstacles));
+  add_webhook_reasons(report, reasons);
   Outages outages;
   outages.add(report.scan.report);
-  seen.outages = outages.lines();
-  add_namespace_reasons(report, seen);
-  if (is_preview(report)) add_preview_reason(report, seen);
-  Lines unseen = describe_coverage_gaps(report);
+  reasons.outages = outages.lines();
+  add_namespace_reasons(report, reasons);
+  if (uses_uninstalled_policy(report)) add_preview_reason(report, reasons);
+  Lines coverage_gaps = describe_coverage_gaps(report);
 
-  // Clusters share policies, so a rule that reaches nothing here changes no answer.
-  Lines idle_rules = describe_unmatched_rules(report);
+  // Several clusters may share a policy, so a rule that matches nothing here does not change the
+  // answer.
+  Lines unmatched_rules = describe_unmatched_rules(report);
 
   const bool is_enforcing = enforces_everything(report);
   Verdict verdict{is_enforcing ? "Is all well?" : "May I enforce?"};
-  if (!seen.faults.empty() || (is_enforcing && !seen.outages.empty()))
+  if (!reasons.problems.empty() || (is_enforcing && !reasons.outages.empty()))
     verdict.answer = Verdict::Answer::no;
-  else if (seen.unknowns.empty())
+  else if (reasons.unknowns.empty())
     verdict.answer = Verdict::Answer::yes;
-  for (Lines* reasons :
-       {&seen.faults, &seen.outages, &seen.unknowns, &seen.good, &unseen, &idle_rules})
-    std::ranges::move(*reasons, std::back_inserter(verdict.reasons));
+  for (Lines* group : {&reasons.problems, &reasons.outages, &reasons.unknowns, &reasons.good,
+                       &coverage_gaps, &unmatched_rules})
+    std::ranges::move(*group, std::back_inserter(verdict.reasons));
   return verdict;
 }
 
 std::string why_not_ready(const check::NamespaceReadiness& row) {
-  if (std::string fault = find_namespace_problem(row); !fault.empty() || row.is_exempt)
-    return fault;
+  if (std::string problem = find_namespace_problem(row); !problem.empty() || row.is_exempt)
+    return problem;
   if (row.is_webhook_unresponsive) return "the webhook does not answer";
   if (row.has_other_policy) return "another policy is installed";
   return row.is_complete ? "" : "the scan is incomplete";
@@ -224,19 +230,20 @@ Lines obstacles_to_restart(const check::CheckReport& report) {
 void Outages::add(const check::CheckReport& report) {
   for (const CheckResult& result : report.results) {
     std::map<std::string, std::vector<const ReportedFinding*>> by_code;
-    // Running pods keep their last good file, so one that Tempo does not load causes no outage.
+    // Running pods keep their last valid file, so a file that Tempo cannot load does not cause an
+    // outage.
     std::set<std::string_view> unloaded_keys;
-    for (const ReportedFinding& found : result.findings)
-      if (check::prevents_restart(found)) unloaded_keys.insert(found.finding.key);
-    for (const ReportedFinding& found : result.findings)
-      if (found.finding.what.impact == Impact::outage && !check::fails_new_pods(found) &&
-          !unloaded_keys.contains(found.finding.key))
-        by_code[found.finding.what.code].push_back(&found);
-    for (const auto& [finding_code, alike] : by_code)
-      causes_.push_back("Outage in " + object_title_or_file(result, *alike.front()) + ": " +
-                        policy::message_with_tenant(alike.front()->finding.what) +
-                        (alike.size() > 1
-                             ? " (and " + std::to_string(alike.size() - 1) + " more like it)."
+    for (const ReportedFinding& reported : result.findings)
+      if (check::prevents_restart(reported)) unloaded_keys.insert(reported.finding.key);
+    for (const ReportedFinding& reported : result.findings)
+      if (reported.finding.what.impact == Impact::outage && !check::fails_new_pods(reported) &&
+          !unloaded_keys.contains(reported.finding.key))
+        by_code[reported.finding.what.code].push_back(&reported);
+    for (const auto& [finding_code, same_code] : by_code)
+      causes_.push_back("Outage in " + object_title_or_file(result, *same_code.front()) + ": " +
+                        policy::message_with_tenant(same_code.front()->finding.what) +
+                        (same_code.size() > 1
+                             ? " (and " + std::to_string(same_code.size() - 1) + " more like it)."
                              : "."));
   }
 }

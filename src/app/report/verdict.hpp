@@ -1,5 +1,5 @@
-// The answer of a scan's report. Every format takes it from here, and it claims only
-// what the scan has observed.
+// The overall verdict of a scan, which all report formats share. It claims only what the scan has
+// observed.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@ struct Verdict {
 
   std::string question;
   Answer answer = Answer::unknown;
-  Lines reasons = {};  // in sentences, the most urgent first
+  Lines reasons = {};  // whole sentences, the most urgent first
 
   [[nodiscard]] std::string_view answer_label() const;
   [[nodiscard]] std::string headline() const {
@@ -29,23 +29,25 @@ struct Verdict {
 // Whether the installed webhook enforces every rule and limit in all scanned namespaces.
 [[nodiscard]] bool enforces_everything(const ClusterReport& report);
 
-// The answer is yes only if the webhook has answered as it is installed, the scan is complete, and
-// every namespace is ready or exempt. An outage is always named, but is no reason not to enforce.
+// The answer is "yes" only if the webhook answered the probe with its installed mode and policy,
+// the scan is complete, and every namespace is ready or exempt. An outage is always listed, but is
+// not a reason against enforcing.
 [[nodiscard]] Verdict verdict_of(const ClusterReport& report);
 
-// Why the webhook should not enforce in a namespace; empty if it is ready or exempt.
+// Returns the reason why the webhook should not enforce in a namespace, or "" if the namespace is
+// ready or exempt.
 [[nodiscard]] std::string why_not_ready(const check::NamespaceReadiness& row);
 
-// The names of the report's objects and files with which Tempo does not start.
+// Returns the names of the objects and files in the report that keep Tempo from starting.
 [[nodiscard]] Lines obstacles_to_restart(const check::CheckReport& report);
-// "Tempo cannot restart with ..."; there must be an obstacle.
+// Returns "Tempo cannot restart with ...". `obstacles` must not be empty.
 [[nodiscard]] std::string cannot_restart_line(const Lines& obstacles);
 
-// The outages of a report, apart from the obstacles to a restart.
+// Collects the findings that cause an outage, except those that obstacles_to_restart() covers.
 class Outages {
  public:
   void add(const check::CheckReport& report);
-  // A sentence for each of the first few causes, and one for the rest.
+  // Returns a sentence for each of the first three outages, and one that counts the rest.
   [[nodiscard]] Lines lines() const;
 
  private:

@@ -35,11 +35,12 @@
 
 namespace tempo_admission::app {
 
-std::string_view embedded_text(std::string_view name);  // The build generates it.
+std::string_view embedded_text(std::string_view name);  // The build generates the definition.
 
 namespace {
 
-// The page's policy forbids scripts and loads, which is a second guard behind the escaping.
+// The Content-Security-Policy forbids scripts and external resources, as a second line of defence
+// after escaping.
 std::string build_html_page(const std::string& title, const std::string& scope,
                             const Html& content) {
   const Html body =
@@ -88,18 +89,18 @@ Html failures_section(const std::vector<std::string>& messages) {
                         paragraphs);
 }
 
-Html severity_cell(const Diagnostic& problem) {
-  if (problem.severity == Severity::error) return {"td class=bad", "error"};
-  if (problem.impact == Impact::outage) return {"td class=bad", "outage"};
-  return {"td", problem.is_minor() ? "minor" : "warning"};
+Html severity_cell(const Diagnostic& diagnostic) {
+  if (diagnostic.severity == Severity::error) return {"td class=bad", "error"};
+  if (diagnostic.impact == Impact::outage) return {"td class=bad", "outage"};
+  return {"td", diagnostic.is_minor() ? "minor" : "warning"};
 }
 
-Html finding_row(const CheckResult& result, const ReportedFinding& found) {
-  const Diagnostic& what = found.finding.what;
-  return {"tr", severity_cell(what) + Html("td", place_of(result, found)) +
-                    Html("td", Html(policy::message_with_tenant(what)) +
-                                   hint_as_html(hint_of(found.finding))) +
-                    Html("td", what.code)};
+Html finding_row(const CheckResult& result, const ReportedFinding& reported) {
+  const Diagnostic& diagnostic = reported.finding.what;
+  return {"tr", severity_cell(diagnostic) + Html("td", place_of(result, reported)) +
+                    Html("td", Html(policy::message_with_tenant(diagnostic)) +
+                                   hint_as_html(hint_of(reported.finding))) +
+                    Html("td", diagnostic.code)};
 }
 
 Html findings_table(const Html& rows) {
@@ -111,28 +112,28 @@ Html findings_table(const Html& rows) {
 Html restart_section(const CheckReport& report) {
   Html rows;
   for (const CheckResult& result : report.results)
-    for (const ReportedFinding& found : result.findings)
-      if (prevents_restart(found)) rows += finding_row(result, found);
+    for (const ReportedFinding& reported : result.findings)
+      if (prevents_restart(reported)) rows += finding_row(result, reported);
   return titled_section("section id=restart", "Errors that stop Tempo", findings_table(rows));
 }
 
-// It lists what no section above it has.
+// Lists the findings that no earlier section of the page shows.
 Html findings_section(const CheckReport& report, const Summary& summary) {
   Html errors;
   std::map<Impact, Html> warnings;
-  std::size_t unannotated = 0;
+  std::size_t unannotated_count = 0;
   for (CheckResult result : report.results) {
     merge_causes(result, summary.files == 0 ? Listed::of_cluster : Listed::all);
-    for (const ReportedFinding& found : result.findings) {
-      if (is_told_by_release(found))
-        ++unannotated;
-      else if (!prevents_restart(found) && !is_violation_by_tenant(found.finding.what))
-        (found.finding.what.severity == Severity::error ? errors
-                                                        : warnings[found.finding.what.impact]) +=
-            finding_row(result, found);
+    for (const ReportedFinding& reported : result.findings) {
+      if (is_told_by_release(reported))
+        ++unannotated_count;
+      else if (!prevents_restart(reported) && !is_violation_by_tenant(reported.finding.what))
+        (reported.finding.what.severity == Severity::error
+             ? errors
+             : warnings[reported.finding.what.impact]) += finding_row(result, reported);
     }
   }
-  const Html content("p", counts_of_findings(summary, unannotated) +
+  const Html content("p", counts_of_findings(summary, unannotated_count) +
                               (summary.old ? "; " + left_out(*summary.old) : "") + '.');
   return titled_section(
       "section id=findings", "Other findings",
@@ -140,8 +141,9 @@ Html findings_section(const CheckReport& report, const Summary& summary) {
                                warnings[Impact::minor]));
 }
 
-Html row_with_reason(const std::string& place, const std::string& reason, std::string_view hint) {
-  return {"tr", Html("td", place) + Html("td", Html(reason) + hint_as_html(hint))};
+Html row_with_reason(const std::string& location, const std::string& reason,
+                     std::string_view hint) {
+  return {"tr", Html("td", location) + Html("td", Html(reason) + hint_as_html(hint))};
 }
 
 Html reasons_table(const Html& rows) {
@@ -156,7 +158,7 @@ Html not_judged_section(const CheckReport& report) {
   return titled_section("section id=unchecked", "Not checked", reasons_table(rows));
 }
 
-// A Service without a hint leaves the reader nothing to do.
+// A Service without a hint is omitted, because there is nothing for the user to do.
 Html unselected_section(const CheckReport& report) {
   Html rows;
   for (const check::UnselectedService& service : report.unselected)
@@ -167,13 +169,14 @@ Html unselected_section(const CheckReport& report) {
                         reasons_table(rows));
 }
 
-// A rule that enforces has a patch. Another rule, and a stored Service, have findings instead.
+// The annotations are in the patch if the rule enforces. For other modes, and for a stored Service,
+// they are in the findings.
 std::string format_pending_annotations(const CheckResult& service) {
   std::set<std::string> annotations;
   for (const auto& [key, value] : check::annotations_in(service.patch))
     annotations.insert(key + '=' + value);
-  for (const ReportedFinding& found : service.findings)
-    annotations.insert(annotation_text(found.finding));
+  for (const ReportedFinding& reported : service.findings)
+    annotations.insert(annotation_text(reported.finding));
   annotations.erase("");
   return joined(annotations);
 }
@@ -186,9 +189,9 @@ std::size_t count_services_lacking_annotations(const CheckReport& report) {
   return static_cast<std::size_t>(std::ranges::count_if(report.results, lacks_annotations));
 }
 
-// `patched` is the number of Services that enforcing would patch.
-Html services_section(const CheckReport& report, std::size_t patched) {
-  // The key is a namespace, and the annotations.
+// `patched_count` is the number of Services that enforcing would patch.
+Html services_section(const CheckReport& report, std::size_t patched_count) {
+  // Service names, keyed by namespace and missing annotations.
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> groups;
   for (const CheckResult& result : report.results)
     if (lacks_annotations(result))
@@ -199,8 +202,8 @@ Html services_section(const CheckReport& report, std::size_t patched) {
   if (!has_rows(rows)) return {};
   Html content =
       Html("p", "An enforcing webhook adds these at a Service's next write.") + plain_table(rows);
-  if (patched < count_services_lacking_annotations(report))
-    content += Html("p", "Enforcing patches only " + std::to_string(patched) +
+  if (patched_count < count_services_lacking_annotations(report))
+    content += Html("p", "Enforcing patches only " + std::to_string(patched_count) +
                              " of these. The others are not sent to the webhook, or their rules do "
                              "not enforce an update.");
   return titled_section("section id=services", "Services that lack annotations", content);
@@ -211,7 +214,7 @@ Html namespaces_section(const ClusterReport& report) {
   for (const auto& [name, row] : report.scan.namespaces)
     if (!why_not_ready(row).empty()) not_ready.insert(name);
   return titled_section("section id=namespaces", "Namespaces",
-                        plain_table(readiness_table(report, Tenants::counted), not_ready));
+                        plain_table(readiness_table(report, TenantDisplay::counted), not_ready));
 }
 
 Html policy_section(const ClusterReport& report) {
@@ -222,6 +225,7 @@ Html policy_section(const ClusterReport& report) {
   return titled_section("section id=policy", "Your rules", content);
 }
 
+// Returns the sections about errors that stop Tempo and about tenants that violate the policy.
 // `introduction` may be empty.
 Html urgent_sections(const CheckReport& report, const TenantSections& tenants,
                      const std::string& introduction = {}) {
@@ -242,7 +246,8 @@ Html closing_sections(const CheckReport& report, const Summary& summary,
              tenants.others);
 }
 
-// A long list of writes comes last, or it would push the tenants several screens down on a phone.
+// Puts a short list of writes before `details` and a long one after it, so that it does not push
+// the tenants several screens down on a phone.
 Html add_recent_writes_section(const Html& details, const RecentWrites& writes) {
   constexpr std::size_t max_rows_above_tenants = 3;
   const Table rows = recent_writes_table(writes);
@@ -258,10 +263,10 @@ class HtmlWriter : public ReportWriter {
 
   std::string add(CheckReport part) override {
     summary_ += part;
-    std::ranges::move(part.results, std::back_inserter(whole_.results));
-    std::ranges::move(part.not_judged, std::back_inserter(whole_.not_judged));
-    std::ranges::move(part.unselected, std::back_inserter(whole_.unselected));
-    whole_.files += part.files;
+    std::ranges::move(part.results, std::back_inserter(merged_report_.results));
+    std::ranges::move(part.not_judged, std::back_inserter(merged_report_.not_judged));
+    std::ranges::move(part.unselected, std::back_inserter(merged_report_.unselected));
+    merged_report_.files += part.files;
     return {};
   }
 
@@ -275,22 +280,24 @@ class HtmlWriter : public ReportWriter {
     const std::string scope = counted(summary_.files, "file") + ", checked against the policy " +
                               command_.policy.source + " on " +
                               format_readable_time(command_.options.now.value()) + '.';
-    const TenantSections tenants = tenant_sections(whole_, limits_, "edits would be refused");
+    const TenantSections tenants =
+        tenant_sections(merged_report_, limits_, "edits would be refused");
     return build_html_page(
         report_title, scope,
-        verdict_panel(verdict()) + failures_section(messages) + urgent_sections(whole_, tenants) +
-            services_section(whole_, count_services_lacking_annotations(whole_)) +
-            closing_sections(whole_, summary_, tenants));
+        verdict_panel(verdict()) + failures_section(messages) +
+            urgent_sections(merged_report_, tenants) +
+            services_section(merged_report_, count_services_lacking_annotations(merged_report_)) +
+            closing_sections(merged_report_, summary_, tenants));
   }
 
  private:
-  // A check that passes only by --fail-on is not green.
+  // A report with errors gets the answer "No" even if --fail-on lets the check pass.
   [[nodiscard]] Verdict verdict() const {
     Verdict verdict{"Is all well?", Verdict::Answer::yes};
-    if (const auto obstacles = obstacles_to_restart(whole_); !obstacles.empty())
+    if (const auto obstacles = obstacles_to_restart(merged_report_); !obstacles.empty())
       verdict.reasons.push_back(cannot_restart_line(obstacles));
     Outages outages;
-    outages.add(whole_);
+    outages.add(merged_report_);
     std::ranges::move(outages.lines(), std::back_inserter(verdict.reasons));
     const bool is_broken = !verdict.reasons.empty() || summary_.errors > 0;
     if (summary_.denied > 0)
@@ -310,7 +317,7 @@ class HtmlWriter : public ReportWriter {
   }
 
   const ReportCommand& command_;
-  CheckReport whole_;
+  CheckReport merged_report_;
   Summary summary_;
   std::vector<check::BoundedTable> limits_;
 };
@@ -320,8 +327,8 @@ class HtmlWriter : public ReportWriter {
 std::string scan_as_html(const ClusterReport& report, const ScanCommand& command) {
   const check::StoredReport& scan = report.scan;
   const Summary summary = summarize(scan.report);
-  std::size_t patched = 0;
-  for (const auto& [name, row] : scan.namespaces) patched += row.patched.size();
+  std::size_t patched_count = 0;
+  for (const auto& [name, row] : scan.namespaces) patched_count += row.patched.size();
   const TenantSections tenants =
       tenant_sections(scan.report, report.limits,
                       enforces_everything(report) ? "edits are refused" : "edits would be refused");
@@ -330,7 +337,7 @@ std::string scan_as_html(const ClusterReport& report, const ScanCommand& command
   content += failures_section(scan.failures);
   content += urgent_sections(scan.report, tenants, explain_blocked_edits(scan));
   content += namespaces_section(report);
-  const Html details = policy_section(report) + services_section(scan.report, patched) +
+  const Html details = policy_section(report) + services_section(scan.report, patched_count) +
                        closing_sections(scan.report, summary, tenants);
   content +=
       report.recent_writes ? add_recent_writes_section(details, *report.recent_writes) : details;

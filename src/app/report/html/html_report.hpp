@@ -1,4 +1,4 @@
-// The report as one page to hand over, which loads nothing and has no script.
+// Renders the report as one self-contained HTML page, without scripts or external resources.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ namespace tempo_admission::app {
 
 [[nodiscard]] std::string scan_as_html(const ClusterReport& report, const ScanCommand& command);
 
-// Adds lines below the title of a whole page.
+// Inserts each note as a paragraph below the title of a complete page.
 [[nodiscard]] std::string add_notes_to_header(std::string page,
                                               const std::vector<std::string>& notes);
 

@@ -18,10 +18,10 @@ using check::BoundedTable;
 using check::BoundedTenant;
 using RangeStatus = BoundedLimit::RangeStatus;
 
-// report.css draws the mark of the cap at this share of a bar's track.
+// report.css draws the cap's mark at this fraction of the bar's full width.
 constexpr double cap_mark_position = 0.6;
 
-// The words repeat what the colour says, for print and for those who cannot tell colours apart.
+// The text repeats the meaning of the bar's colour, for printouts and for colour-blind readers.
 std::string bounds_text(const BoundedLimit& limit) {
   const auto& [min, max] = limit.bounds;
   if (limit.range_status() == RangeStatus::above_max) return "above the cap of " + max->text;
@@ -69,7 +69,7 @@ LimitBars::LimitBars(const BoundedTable& table)
         column_maxima_[column] = std::max(column_maxima_[column], *number);
 }
 
-Html LimitBars::of_tenant(const BoundedTenant& tenant) const {
+Html LimitBars::render_tenant(const BoundedTenant& tenant) const {
   Html bars;
   for (std::size_t column = 0; column < column_maxima_.size(); ++column)
     bars += Html("div", Html("small", column_title(column)) +

@@ -1,4 +1,4 @@
-// Draws the limits of one Tempo's tenants as bars beside the policy's caps.
+// Draws the limits of one installation's tenants as bars, with a mark at the policy's cap.
 #pragma once
 
 #include <cstddef>
@@ -17,13 +17,13 @@ inline constexpr const char* bar_legend =
 [[nodiscard]] bool violates_a_bound(const check::BoundedTenant& tenant);
 [[nodiscard]] bool has_known_limit(const check::BoundedTenant& tenant);
 
-// Borrows the table. Its tenants share one scale for each limit.
+// All tenants of the table share one scale for each limit. The table must outlive this object.
 class LimitBars {
  public:
   explicit LimitBars(const check::BoundedTable& table);
 
   // Each bar has its own title, so that the bars can wrap on a phone.
-  [[nodiscard]] Html of_tenant(const check::BoundedTenant& tenant) const;
+  [[nodiscard]] Html render_tenant(const check::BoundedTenant& tenant) const;
   [[nodiscard]] Html render_table(const std::vector<const check::BoundedTenant*>& tenants) const;
 
  private:

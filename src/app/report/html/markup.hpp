@@ -1,5 +1,5 @@
-// Builds HTML in which users' text stays text: a string becomes Html only by being escaped, and
-// names of elements and classes must be literals.
+// Builds HTML that is safe from injection: a string is escaped when it is converted to Html, and
+// element and class names must be literals.
 #pragma once
 
 #include <algorithm>
@@ -29,15 +29,16 @@ class Html {
       : markup_('<' + std::string(tag.start) + '>' + content.markup_ + "</" +
                 std::string(tag.start.substr(0, tag.start.find(' '))) + '>') {}
 
-  // An empty element that fills this share of its parent's width.
-  [[nodiscard]] static Html bar_fill(double share) {
+  // Returns an empty element that fills the given fraction of its parent's width.
+  [[nodiscard]] static Html bar_fill(double fraction) {
     Html bar;
-    const auto percent = std::lround(100 * std::clamp(share, 0.0, 1.0));
+    const auto percent = std::lround(100 * std::clamp(fraction, 0.0, 1.0));
     bar.markup_ = "<i style=\"width:" + std::to_string(percent) + "%\"></i>";
     return bar;
   }
 
-  // On a phone a table's rows become cards, and each cell shows the heading of its column.
+  // Returns a table cell that carries its column's heading. On a phone, rows are shown as cards,
+  // and each cell displays that heading.
   [[nodiscard]] static Html labelled_cell(const std::string& heading, const Html& content) {
     Html cell;
     cell.markup_ =
@@ -60,7 +61,8 @@ class Html {
   std::string markup_;
 };
 
-// The lines of a hint after the first are a command or YAML to paste.
+// Renders the first line of a hint as text, and any further lines as code, because they are a
+// command or YAML to paste.
 [[nodiscard]] inline Html hint_as_html(std::string_view hint) {
   if (hint.empty()) return {};
   const Html first("small", std::string(take_line(hint)));
@@ -69,7 +71,7 @@ class Html {
   return lines.empty() ? first : first + Html("pre", lines);
 }
 
-// A table that scrolls by itself on a narrow screen. `rows` are `tr` elements.
+// Returns a table that scrolls horizontally on a narrow screen. `rows` are `tr` elements.
 [[nodiscard]] Html html_table(Tag table, const auto& headings, const Html& rows) {
   Html head;
   for (const auto& heading : headings) head += Html("th scope=col", heading);

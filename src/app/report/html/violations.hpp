@@ -1,5 +1,5 @@
-// Sorts the tenants of a page into those that violate the policy and the others. Each is shown
-// once.
+// Renders the tenants in two sections: those that violate the policy, and the others. Each tenant
+// appears only once.
 #pragma once
 
 #include <vector>
@@ -11,12 +11,12 @@
 
 namespace tempo_admission::app {
 
-// Whether the page shows this finding with its tenant, and so not among the other findings.
-[[nodiscard]] bool is_violation_by_tenant(const Diagnostic& problem);
+// Returns whether the page shows this finding under its tenant instead of under "Other findings".
+[[nodiscard]] bool is_violation_by_tenant(const Diagnostic& diagnostic);
 
-// Both are grouped by Tempo, and may be empty. A long list is folded.
+// Both sections are grouped by installation, and may be empty. A long list is collapsed.
 struct TenantSections {
-  Html violators;  // each with its bars and its errors
+  Html violators;  // each tenant with its limit bars and its errors
   Html others;
 };
 
