@@ -14,14 +14,14 @@
 namespace tempo_admission::app {
 namespace {
 
-// Without a bundle, the API server trusts its system's CAs. Those can vouch for a URL, but issue
-// no certificate for the name of a Service.
+// Without a caBundle, the API server trusts its system CAs. That can work for a webhook with a URL,
+// but those CAs do not issue certificates for Service names.
 std::string describe_bundle_problem(kube::JsonValue client_config, std::chrono::sys_seconds now) {
   const std::string_view bundle = client_config["caBundle"].string_or_empty();
   if (bundle.empty()) return client_config["url"].string() ? "" : "is empty";
-  const auto end = server::end_of_bundle(decode_base64(bundle).value_or(""));
-  if (!end) return "has no readable certificate";
-  return *end > now ? "" : "expired at " + rfc3339_text(floor<std::chrono::seconds>(*end));
+  const auto expiry = server::end_of_bundle(decode_base64(bundle).value_or(""));
+  if (!expiry) return "has no readable certificate";
+  return *expiry > now ? "" : "expired at " + rfc3339_text(floor<std::chrono::seconds>(*expiry));
 }
 
 }  // namespace
@@ -29,11 +29,12 @@ std::string describe_bundle_problem(kube::JsonValue client_config, std::chrono::
 std::string find_ca_bundle_problem(const kube::Object& configuration,
                                    std::chrono::sys_seconds now) {
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
-    if (webhook["rules"].size_hint() == 0) continue;  // The chart has retired it.
-    if (const std::string fault = describe_bundle_problem(webhook["clientConfig"], now);
-        !fault.empty())
+    // The chart retires a webhook by removing its rules.
+    if (webhook["rules"].size_hint() == 0) continue;
+    if (const std::string problem = describe_bundle_problem(webhook["clientConfig"], now);
+        !problem.empty())
       return "the caBundle of the webhook " + in_quotes(webhook["name"].string_or_empty()) + ' ' +
-             fault;
+             problem;
   }
   return {};
 }

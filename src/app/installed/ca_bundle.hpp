@@ -1,4 +1,4 @@
-// Whether the API server can verify the webhook with the CAs that are registered for it.
+// Checks whether the API server can verify the webhook with the registered caBundle.
 #pragma once
 
 #include <chrono>
@@ -8,9 +8,9 @@
 
 namespace tempo_admission::app {
 
-// Returns, for example, "the caBundle of the webhook 'NAME' is empty", for the first such webhook
-// of a configuration. The result is empty if the bundles show no fault; one may still be another
-// CA's.
+// Describes the first unusable caBundle in a webhook configuration, for example "the caBundle of
+// the webhook 'NAME' is empty". Returns "" if there is none. A bundle from the wrong CA is not
+// detected.
 [[nodiscard]] std::string find_ca_bundle_problem(const kube::Object& configuration,
                                                  std::chrono::sys_seconds now);
 

@@ -40,15 +40,18 @@ bool is_our_registration(const kube::Object& configuration) {
   return false;
 }
 
-// What the selector of every webhook demands, apart from the labels by which the rules select.
+// Returns the requirements that the selector `field` has in every webhook of the configuration,
+// except those on app.kubernetes.io/name, which come from the policy's rules.
 kube::LabelSelector common_selector(const kube::Object& configuration, const char* field) {
   std::optional<kube::LabelSelector> common;
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
-    if (webhook["rules"].size_hint() == 0) continue;  // The chart has retired it.
-    const kube::LabelSelector own = kube::read_label_selector(webhook[field]);
-    if (!common) common = own;
-    std::erase_if(common->requirements, [&](const kube::SelectorRequirement& one) {
-      return one.key == "app.kubernetes.io/name" || std::ranges::count(own.requirements, one) == 0;
+    // The chart retires a webhook by removing its rules.
+    if (webhook["rules"].size_hint() == 0) continue;
+    const kube::LabelSelector selector = kube::read_label_selector(webhook[field]);
+    if (!common) common = selector;
+    std::erase_if(common->requirements, [&](const kube::SelectorRequirement& requirement) {
+      return requirement.key == "app.kubernetes.io/name" ||
+             std::ranges::count(selector.requirements, requirement) == 0;
     });
   }
   return common.value_or(kube::LabelSelector());
@@ -72,16 +75,17 @@ CalledWebhooks called_webhooks(const kube::Object& configuration) {
   return called;
 }
 
-// The policy leaves these out itself, so the scan need not list namespaces for them.
+// Removes the requirements that only exclude exempt namespaces. The policy skips those namespaces
+// anyway, so the scan does not have to list Namespaces to evaluate them.
 void drop_exempt_namespaces(const std::vector<std::string>& exempt, kube::LabelSelector& selector) {
-  std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& one) {
-    return policy::excludes_namespaces_by_name(one) &&
-           std::ranges::all_of(one.values,
+  std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& requirement) {
+    return policy::excludes_namespaces_by_name(requirement) &&
+           std::ranges::all_of(requirement.values,
                                [&](const std::string& name) { return is_one_of(name, exempt); });
   });
 }
 
-// The container of a Deployment that runs `serve`. Borrows the Deployment.
+// A view of the container that runs `serve` in a Deployment. The Deployment must outlive it.
 class ServingContainer {
  public:
   explicit ServingContainer(const kube::Object& deployment)
@@ -101,18 +105,19 @@ class ServingContainer {
     return std::string(colon == image.npos ? "" : image.substr(colon + 1));
   }
 
-  // The flag wins over its variable. Empty if neither is set.
-  [[nodiscard]] std::string setting(const std::string& flag, std::string_view variable) const {
+  // Returns the value of `flag`, or else of the environment variable, or "" if neither is set.
+  [[nodiscard]] std::string flag_or_env_value(const std::string& flag,
+                                              std::string_view variable) const {
     std::string_view value;
-    for (const auto& [i, one] : container_["env"]) {
-      if (one["name"].string() != variable) continue;
+    for (const auto& [i, env_entry] : container_["env"]) {
+      if (env_entry["name"].string() != variable) continue;
       const bool is_namespace =
-          one["valueFrom"]["fieldRef"]["fieldPath"].string() == "metadata.namespace";
-      value = is_namespace ? namespace_name_ : one["value"].string_or_empty();
+          env_entry["valueFrom"]["fieldRef"]["fieldPath"].string() == "metadata.namespace";
+      value = is_namespace ? namespace_name_ : env_entry["value"].string_or_empty();
     }
     std::string_view previous;
-    for (const auto& [i, one] : container_["args"]) {
-      const std::string_view argument = one.string_or_empty();
+    for (const auto& [i, argument_json] : container_["args"]) {
+      const std::string_view argument = argument_json.string_or_empty();
       if (std::exchange(previous, argument) == flag) value = argument;
       if (argument.starts_with(flag + '=')) value = argument.substr(flag.size() + 1);
     }
@@ -122,10 +127,11 @@ class ServingContainer {
   [[nodiscard]] bool has_switch(const std::string& flag, std::string_view variable) const {
     for (const auto& [i, argument] : container_["args"])
       if (argument.string() == flag) return true;
-    return is_one_of(setting(flag, variable), {"true", "1", "yes", "on"});
+    return is_one_of(flag_or_env_value(flag, variable), {"true", "1", "yes", "on"});
   }
 
-  // The ConfigMap and the key; empty unless a whole ConfigMap is mounted as the file's directory.
+  // Returns the ConfigMap name and key that provide the file at `path`. The name is empty unless a
+  // whole ConfigMap is mounted as the file's directory.
   [[nodiscard]] std::pair<std::string, std::string> find_config_map_source(
       const std::string& path) const {
     const auto slash = path.rfind('/');
@@ -136,7 +142,7 @@ class ServingContainer {
 
   [[nodiscard]] std::string path_of_values_secret() const {
     const kube::JsonValue volume =
-        volume_mounted_at(setting("--values-dir", "TEMPO_ADMISSION_VALUES_DIR"));
+        volume_mounted_at(flag_or_env_value("--values-dir", "TEMPO_ADMISSION_VALUES_DIR"));
     const std::string_view name = volume["secret"]["secretName"].string_or_empty();
     if (name.empty()) return {};
     return collection_path({"", "Secret", "secrets"}, std::string(namespace_name_)) + '/' +
@@ -159,12 +165,14 @@ class ServingContainer {
 };
 
 PolicyChoice read_webhook_policy_flags(const ServingContainer& container, PolicyChoice choice) {
-  const std::string source = container.setting("--policy", "TEMPO_ADMISSION_POLICY");
+  const std::string source = container.flag_or_env_value("--policy", "TEMPO_ADMISSION_POLICY");
   choice.source = source.empty() ? PolicyChoice().source : source;
-  choice.own_namespace = container.setting("--own-namespace", "TEMPO_ADMISSION_OWN_NAMESPACE");
+  choice.own_namespace =
+      container.flag_or_env_value("--own-namespace", "TEMPO_ADMISSION_OWN_NAMESPACE");
   if (choice.values_dir.empty()) choice.values = ValueFiles::left_out;
   if (choice.tempo_version) return choice;
-  choice.tempo_version_text = container.setting("--tempo-version", "TEMPO_ADMISSION_TEMPO_VERSION");
+  choice.tempo_version_text =
+      container.flag_or_env_value("--tempo-version", "TEMPO_ADMISSION_TEMPO_VERSION");
   if (const auto version = tempo::parse_version(choice.tempo_version_text))
     choice.tempo_version = *version;
   return choice;
@@ -173,11 +181,12 @@ PolicyChoice read_webhook_policy_flags(const ServingContainer& container, Policy
 policy::Mode read_webhook_mode(const ServingContainer& container, const ReadyPolicy& ready) {
   using enum policy::Mode;
   for (const policy::Mode mode : {off, audit, warn, enforce})
-    if (container.setting("--mode", "TEMPO_ADMISSION_MODE") == to_string(mode)) return mode;
+    if (container.flag_or_env_value("--mode", "TEMPO_ADMISSION_MODE") == to_string(mode))
+      return mode;
   return ready.chart ? ready.chart->mode.value_or(enforce) : enforce;
 }
 
-// A status without a generation is not a controller's, and says nothing of a rollout.
+// A status without observedGeneration was not written by the controller, so it is ignored.
 bool is_rollout_unfinished(const kube::Object& deployment) {
   const kube::JsonValue status = deployment.json()["status"];
   const auto observed = status["observedGeneration"].integer();
@@ -186,8 +195,8 @@ bool is_rollout_unfinished(const kube::Object& deployment) {
          status["updatedReplicas"].integer().value_or(0) < status["replicas"].integer().value_or(0);
 }
 
-// A Deployment that cannot create a pod later exceeds its progress deadline too. The failed
-// creation takes precedence, because its message names the cause.
+// A Deployment that cannot create a pod eventually exceeds its progress deadline too. The failed
+// creation takes precedence, because its message gives the cause.
 std::optional<RolloutFailure> rollout_failure_of(const kube::JsonValue& status) {
   constexpr std::size_t limit_bytes = 500;
   std::optional<RolloutFailure> failure;
@@ -204,7 +213,7 @@ std::optional<RolloutFailure> rollout_failure_of(const kube::JsonValue& status) 
   return failure;
 }
 
-// Only a cluster with the feature DeploymentReplicaSetTerminatingReplicas counts terminating pods.
+// `terminatingReplicas` needs the feature gate DeploymentReplicaSetTerminatingReplicas.
 Replicas replicas_of(const kube::Object& deployment) {
   const kube::JsonValue status = deployment.json()["status"];
   return {.ready = status["readyReplicas"].integer().value_or(0),
@@ -215,7 +224,8 @@ Replicas replicas_of(const kube::Object& deployment) {
           .failure = rollout_failure_of(status)};
 }
 
-// It only lists, as the rest of a scan does. The objects live as long as this does.
+// Looks up the webhook's objects. Like the rest of a scan, it needs only the `list` verb. The
+// returned objects are valid as long as the finder exists.
 class WebhookFinder {
  public:
   using Filter = std::function<bool(const kube::Object&)>;
@@ -223,36 +233,37 @@ class WebhookFinder {
   WebhookFinder(client::ApiServer& api, client::Deadline deadline)
       : api_(api), deadline_(deadline) {}
 
-  // An absent object if the filter takes none. Error: it takes several.
+  // Returns the only object that `is_wanted` accepts, an absent object if there is none, or an
+  // error if there are several.
   Result<kube::Object> find(const check::StoredKind& kind, const std::string& namespace_name,
                             const Filter& is_wanted) {
-    std::map<std::string, kube::Object> found;
+    std::map<std::string, kube::Object> matches;
     const auto visit = [&](std::string_view json) -> Result<void> {
       const kube::Object object(readers_.emplace_back().read({json}).value_or(kube::JsonValue()));
       if (is_wanted(object))
-        found.emplace(object.name(), object);
+        matches.emplace(object.name(), object);
       else
         readers_.pop_back();
       return {};
     };
-    const auto last = api_.list(collection_path(kind, namespace_name), visit, deadline_);
+    const auto last_response = api_.list(collection_path(kind, namespace_name), visit, deadline_);
     const std::string resource(kind.resource);
-    if (!last || !last->is_success()) {
-      const bool is_forbidden = last && last->status == 403;
+    if (!last_response || !last_response->is_success()) {
+      const bool is_forbidden = last_response && last_response->status == 403;
       return failure(
-          describe_list_failure(kind, last, deadline_) +
+          describe_list_failure(kind, last_response, deadline_) +
           (is_forbidden
                ? "; with rights in only some namespaces, scan them with -n and a policy file"
                : ""));
     }
-    if (found.size() > 1)
-      return failure("several " + resource + " are the webhook's, such as " + found.begin()->first +
-                     " and " + found.rbegin()->first);
-    return found.empty() ? kube::Object() : found.begin()->second;
+    if (matches.size() > 1)
+      return failure("several " + resource + " are the webhook's, such as " +
+                     matches.begin()->first + " and " + matches.rbegin()->first);
+    return matches.empty() ? kube::Object() : matches.begin()->second;
   }
 
   // Returns the validating configuration, or an absent object if the webhook is not registered.
-  Result<kube::Object> registration(std::string_view name) {
+  Result<kube::Object> find_registration(std::string_view name) {
     constexpr std::string_view group = "admissionregistration.k8s.io";
     const auto is_wanted = [&](const kube::Object& configuration) {
       return is_our_registration(configuration) && (name.empty() || configuration.name() == name);
@@ -266,42 +277,49 @@ class WebhookFinder {
                    "register it again");
   }
 
-  // A webhook that is called by URL has no Service, and Helm then says where it is.
+  // A webhook that is called by URL has no Service reference. Helm's release-namespace annotation
+  // then gives its namespace.
   Result<kube::Object> find_webhook_deployment(const kube::Object& configuration) {
     const auto& [first, webhook] = *configuration.json()["webhooks"].begin();
-    const kube::JsonValue called = webhook["clientConfig"]["service"];
-    const std::string_view name = called["name"].string().value_or(configuration.name());
-    const std::string space(called["namespace"].string().value_or(
+    const kube::JsonValue service_reference = webhook["clientConfig"]["service"];
+    const std::string_view name = service_reference["name"].string().value_or(configuration.name());
+    const std::string namespace_name(service_reference["namespace"].string().value_or(
         configuration.annotations().find("meta.helm.sh/release-namespace").value_or("")));
-    if (space.empty()) return failure("the webhook is called by URL, so its policy is not known");
-    auto service = find({"", "Service", "services"}, space,
-                        [&](const kube::Object& one) { return one.name() == name; });
+    if (namespace_name.empty())
+      return failure("the webhook is called by URL, so its policy is not known");
+    auto service = find({"", "Service", "services"}, namespace_name,
+                        [&](const kube::Object& candidate) { return candidate.name() == name; });
     if (!service) return service;
     const kube::JsonValue selector = service->json()["spec"]["selector"];
-    auto deployment =
-        find({"apps", "Deployment", "deployments"}, space, [&](const kube::Object& one) {
+    auto deployment = find(
+        {"apps", "Deployment", "deployments"}, namespace_name, [&](const kube::Object& candidate) {
           for (const auto& [key, value] : selector)
-            if (kube::Object(one.json()["spec"]["template"]).labels().find(key) != value.string())
+            if (kube::Object(candidate.json()["spec"]["template"]).labels().find(key) !=
+                value.string())
               return false;
-          return ServingContainer(one).exists() && (selector.size_hint() > 0 || one.name() == name);
+          return ServingContainer(candidate).exists() &&
+                 (selector.size_hint() > 0 || candidate.name() == name);
         });
     if (deployment && !deployment->present())
-      return failure("no Deployment serves " + space + '/' + std::string(name));
+      return failure("no Deployment serves " + namespace_name + '/' + std::string(name));
     return deployment;
   }
 
-  Result<PolicyText> policy_text(const kube::Object& deployment, const std::string& source) {
+  Result<PolicyText> fetch_policy_text(const kube::Object& deployment, const std::string& source) {
     if (source.starts_with(preset_prefix)) return read_policy_text(source);
-    const auto place = ServingContainer(deployment).find_config_map_source(source);
-    const std::string space(deployment.namespace_name());
-    const auto holder = find({"", "ConfigMap", "configmaps"}, space,
-                             [&](const kube::Object& one) { return one.name() == place.first; });
-    if (!holder) return tl::unexpected(holder.error());
-    const auto text = holder->data().find(place.second);
+    const auto mount_source = ServingContainer(deployment).find_config_map_source(source);
+    const std::string namespace_name(deployment.namespace_name());
+    const auto config_map =
+        find({"", "ConfigMap", "configmaps"}, namespace_name,
+             [&](const kube::Object& candidate) { return candidate.name() == mount_source.first; });
+    if (!config_map) return tl::unexpected(config_map.error());
+    const auto text = config_map->data().find(mount_source.second);
     if (!text)
       return failure("the webhook's policy " + in_quotes(source) +
                      " is in no ConfigMap that it mounts as a whole");
-    return PolicyText{space + "/configmap/" + place.first + '/' + place.second, std::string(*text)};
+    return PolicyText{
+        namespace_name + "/configmap/" + mount_source.first + '/' + mount_source.second,
+        std::string(*text)};
   }
 
  private:
@@ -314,14 +332,16 @@ Result<ReadyPolicy> compile_with_secret_values(client::ApiServer& api,
                                                const InstalledPolicy& installed,
                                                client::Deadline deadline) {
   if (installed.values_secret.empty()) return failure("the webhook takes them from no Secret");
-  const auto answer = api.send({.target = installed.values_secret}, deadline);
-  if (!answer || !answer->is_success())
-    return failure("cannot read the webhook's Secret: " +
-                   (answer ? client::describe_error_response(*answer) : answer.error().message));
+  const auto response = api.send({.target = installed.values_secret}, deadline);
+  if (!response || !response->is_success())
+    return failure(
+        "cannot read the webhook's Secret: " +
+        (response ? client::describe_error_response(*response) : response.error().message));
   PolicyChoice choice = installed.choice;
   choice.values = ValueFiles::read;
   kube::JsonReader reader;
-  for (const auto& [file, value] : reader.read({answer->body}).value_or(kube::JsonValue())["data"])
+  for (const auto& [file, value] :
+       reader.read({response->body}).value_or(kube::JsonValue())["data"])
     choice.fetched_values.emplace(file, decode_base64(value.string_or_empty()).value_or(""));
   auto ready = compile_policy(installed.text, choice);
   if (!ready) return failure("the policy does not load with the webhook's Secret");
@@ -332,18 +352,18 @@ Result<ReadyPolicy> compile_with_secret_values(client::ApiServer& api,
 
 Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& api,
                                                              std::string_view name,
-                                                             const PolicyChoice& given,
+                                                             const PolicyChoice& user_choice,
                                                              client::Deadline deadline) {
   WebhookFinder finder(api, deadline);
-  const auto registration = finder.registration(name);
+  const auto registration = finder.find_registration(name);
   if (!registration) return tl::unexpected(registration.error());
   if (!registration->present()) return std::nullopt;
   const auto deployment = finder.find_webhook_deployment(*registration);
   if (!deployment) return tl::unexpected(deployment.error());
 
   const ServingContainer container(*deployment);
-  PolicyChoice choice = read_webhook_policy_flags(container, given);
-  const auto text = finder.policy_text(*deployment, choice.source);
+  PolicyChoice choice = read_webhook_policy_flags(container, user_choice);
+  const auto text = finder.fetch_policy_text(*deployment, choice.source);
   if (!text) return tl::unexpected(text.error());
   auto ready = compile_policy(*text, choice);
   if (!ready) return failure("the webhook's policy does not load: " + ready.error().front());
@@ -370,7 +390,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
       std::string(deployment->labels().find(kube::version_label).value_or(""))};
 }
 
-// A file of such a name wins.
+// An existing file with such a name takes precedence.
 std::optional<std::string> parse_registration_name(const std::string& source) {
   constexpr std::string_view prefix = "installed:";
   std::error_code ignored;
@@ -380,16 +400,17 @@ std::optional<std::string> parse_registration_name(const std::string& source) {
 }
 
 Result<InstalledPolicy> require_installed_policy(client::ApiServer& api, std::string_view name,
-                                                 const PolicyChoice& given,
+                                                 const PolicyChoice& user_choice,
                                                  client::Deadline deadline) {
-  auto found = find_installed_policy(api, name, given, deadline);
-  if (found && *found) return **std::move(found);
-  if (found && name.empty())
+  auto installed = find_installed_policy(api, name, user_choice, deadline);
+  if (installed && *installed) return **std::move(installed);
+  if (installed && name.empty())
     return failure(
         "no such webhook is registered, so writes pass unchecked; upgrade its release to register "
         "it again, or name your policy file or your Helm values");
-  const std::string why = found ? "no such webhook is registered" : found.error().message;
-  return failure(why +
+  const std::string reason =
+      installed ? "no such webhook is registered" : installed.error().message;
+  return failure(reason +
                  "; --policy also takes your policy file, your Helm values, or installed:NAME of a "
                  "webhook configuration");
 }

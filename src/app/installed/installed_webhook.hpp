@@ -1,6 +1,6 @@
-// Finds how the webhook is installed: from its registration to its Service, its Deployment and its
-// policy. Only the cluster's administrators can register a webhook, so no look-alike in a namespace
-// counts.
+// Discovers the installed webhook by following its webhook configuration to its Service, Deployment
+// and policy. Only cluster administrators can register a webhook, so a look-alike Deployment in
+// some namespace is never mistaken for it.
 #pragma once
 
 #include <cstdint>
@@ -23,11 +23,12 @@ namespace tempo_admission::app {
 // The validating webhooks that the API server calls.
 struct CalledWebhooks {
   std::set<std::string> names;
-  // The names of those that fail closed, by their resources: "deployments, statefulsets".
+  // The names of the webhooks that fail closed, keyed by their resources, such as "deployments,
+  // statefulsets".
   std::map<std::string, std::vector<std::string>> failing_closed;
 };
 
-// Why a Deployment does not get its new pods, according to its own conditions.
+// The reason why a Deployment's rollout fails, taken from its status conditions.
 struct RolloutFailure {
   enum class Cause : std::uint8_t { pods_not_created, deadline_exceeded };
 
@@ -39,8 +40,8 @@ struct Replicas {
   std::int64_t ready = 0;
   std::int64_t desired = 0;
   bool is_reported = false;            // the Deployment has a status
-  bool is_rollout_unfinished = false;  // pods of an earlier template may still answer
-  bool has_terminating_pods = false;   // they answer until they have drained
+  bool is_rollout_unfinished = false;  // pods of an earlier revision may still serve requests
+  bool has_terminating_pods = false;   // such pods serve requests until they have drained
   std::optional<RolloutFailure> failure;
 };
 
@@ -48,11 +49,11 @@ struct InstalledPolicy {
   std::string deployment;    // "NAMESPACE/NAME"
   std::string registration;  // the name of its webhook configurations
   PolicyText text;
-  ReadyPolicy ready;  // without the webhook's --mode, as it will be enforced
+  ReadyPolicy ready;  // compiled, and not capped by the webhook's --mode
   PolicyChoice choice;
   check::InstalledWebhook webhook;
   CalledWebhooks called;
-  // The path in the API of the Secret with its --values-dir; it may be empty.
+  // The API path of the Secret mounted at the webhook's --values-dir, or empty.
   std::string values_secret;
   Replicas replicas;
   bool records_events = false;
@@ -60,24 +61,27 @@ struct InstalledPolicy {
   std::string version_label;  // of the Deployment; it may be empty
 };
 
-// `name` is that of the ValidatingWebhookConfiguration; it may be empty if there is one. `given`
-// has what the cluster does not say. nullopt if none is registered. Error: what could not be read
-// or followed.
+// Reads the installed webhook's policy from the cluster. `name` selects the
+// ValidatingWebhookConfiguration, and may be empty if there is only one. `user_choice` supplies the
+// settings that do not come from the cluster. Returns nullopt if no webhook is registered, and an
+// error if an object on the way cannot be read or found.
 [[nodiscard]] Result<std::optional<InstalledPolicy>> find_installed_policy(
-    client::ApiServer& api, std::string_view name, const PolicyChoice& given,
+    client::ApiServer& api, std::string_view name, const PolicyChoice& user_choice,
     client::Deadline deadline);
 
-// The NAME of "installed:NAME", and "" for "installed"; nullopt for any other value of --policy.
+// Parses a value of --policy. Returns NAME for "installed:NAME", "" for "installed", and nullopt
+// for any other value.
 [[nodiscard]] std::optional<std::string> parse_registration_name(const std::string& source);
 
-// As find_installed_policy(), but it is an error that none is registered.
+// Like find_installed_policy(), but returns an error if no webhook is registered.
 [[nodiscard]] Result<InstalledPolicy> require_installed_policy(client::ApiServer& api,
                                                                std::string_view name,
-                                                               const PolicyChoice& given,
+                                                               const PolicyChoice& user_choice,
                                                                client::Deadline deadline);
 
-// Gives the policy the values on which its rules insist, from the webhook's Secret. If there are no
-// such values, it reads nothing. If it cannot read them, it adds a warning to the policy.
+// Recompiles the policy with the values from the webhook's Secret, if a rule requires an annotation
+// to equal such a value exactly. Otherwise it sends no request. If the Secret cannot be read, it
+// adds a warning to the policy.
 void fetch_exact_values(client::ApiServer& api, InstalledPolicy& installed,
                         client::Deadline deadline);
 

@@ -27,55 +27,57 @@ namespace tempo_admission::app {
 namespace {
 
 void drop_requirements(const kube::LabelSelector& dropped, kube::LabelSelector& selector) {
-  std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& one) {
-    return std::ranges::count(dropped.requirements, one) > 0;
+  std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& requirement) {
+    return std::ranges::count(dropped.requirements, requirement) > 0;
   });
 }
 
 struct ListedConfiguration {
-  bool is_listed = false;  // otherwise nothing is known
+  bool is_listed = false;  // false if the list request failed, so that nothing is known
   bool exists = false;
   std::vector<policy::Webhook> webhooks;
-  std::set<std::string> names;  // of all its webhooks that have rules
+  std::set<std::string> names;  // of the webhooks that have rules
   std::string ca_bundle_problem;
 };
 
 ListedConfiguration fetch_webhook_configuration(std::string_view resource, client::ApiServer& api,
                                                 const InstalledPolicy& installed,
                                                 client::Deadline deadline) {
-  ListedConfiguration found;
+  ListedConfiguration configuration;
   kube::JsonReader reader;
   const auto visit = [&](std::string_view json) -> Result<void> {
-    const kube::Object one(reader.read({json}).value_or(kube::JsonValue()));
-    if (one.name() != installed.registration) return {};
-    found.exists = true;
-    found.webhooks = webhooks_of(one.json());
-    for (const auto& [index, webhook] : one.json()["webhooks"])
-      if (webhook["rules"].size_hint() > 0) found.names.emplace(webhook["name"].string_or_empty());
-    found.ca_bundle_problem = find_ca_bundle_problem(one, now_in_seconds());
+    const kube::Object candidate(reader.read({json}).value_or(kube::JsonValue()));
+    if (candidate.name() != installed.registration) return {};
+    configuration.exists = true;
+    configuration.webhooks = webhooks_of(candidate.json());
+    for (const auto& [index, webhook] : candidate.json()["webhooks"])
+      if (webhook["rules"].size_hint() > 0)
+        configuration.names.emplace(webhook["name"].string_or_empty());
+    configuration.ca_bundle_problem = find_ca_bundle_problem(candidate, now_in_seconds());
     return {};
   };
-  const auto last = api.list(collection_path({"admissionregistration.k8s.io", {}, resource}, {}),
-                             visit, deadline);
-  found.is_listed = last && last->is_success();
-  for (policy::Webhook& webhook : found.webhooks) {
+  const auto last_response = api.list(
+      collection_path({"admissionregistration.k8s.io", {}, resource}, {}), visit, deadline);
+  configuration.is_listed = last_response && last_response->is_success();
+  for (policy::Webhook& webhook : configuration.webhooks) {
     drop_requirements(installed.webhook.namespaces, webhook.namespaces);
     drop_requirements(installed.webhook.objects, webhook.objects);
   }
-  return found;
+  return configuration;
 }
 
-// Compares as if no namespaceSelector had the requirements that `is_excused` takes.
+// Returns one line for each rule whose objects are not sent to the webhook. The namespaceSelector
+// requirements for which `is_ignored` returns true are disregarded.
 std::vector<std::string> describe_unsent_rules(const policy::Policy& policy,
                                                policy::RegisteredWebhooks registered,
-                                               const auto& is_excused) {
+                                               const auto& is_ignored) {
   for (auto* webhooks : {&registered.mutating, &registered.validating})
     for (policy::Webhook& webhook : *webhooks)
-      std::erase_if(webhook.namespaces.requirements, is_excused);
+      std::erase_if(webhook.namespaces.requirements, is_ignored);
   std::vector<std::string> lines;
-  std::set<std::string> named;
+  std::set<std::string> described_rules;
   for (const policy::Unsent& unsent : unsent_requests(policy, registered))
-    if (named.insert(unsent.rule).second) lines.push_back(describe(unsent));
+    if (described_rules.insert(unsent.rule).second) lines.push_back(describe(unsent));
   return lines;
 }
 
@@ -106,7 +108,7 @@ UnsentRules find_unsent_rules(client::ApiServer& api, const InstalledPolicy& ins
         policy, {.webhooks = {}, .own_namespace = {}, .names = validating.names});
   }
   unsent.is_complete = mutating.is_listed && validating.is_listed;
-  unsent.lacks_mutating_configuration = mutating.is_listed && !mutating.exists;
+  unsent.lacks_mutating_config = mutating.is_listed && !mutating.exists;
   unsent.ca_bundle_problem = validating.ca_bundle_problem.empty() ? mutating.ca_bundle_problem
                                                                   : validating.ca_bundle_problem;
   unsent.lines =

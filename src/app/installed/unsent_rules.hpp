@@ -1,4 +1,5 @@
-// Compares the installed policy with the webhook configurations that the cluster has.
+// Finds the rules of the installed policy whose objects the API server does not send to the
+// webhook, by comparing the policy with the registered webhook configurations.
 #pragma once
 
 #include <set>
@@ -15,35 +16,38 @@
 namespace tempo_admission::app {
 
 struct UnsentRules {
-  // One for each rule whose objects the API server does not send, apart from those of the
-  // namespaces in `left_out`.
+  // A description of each rule whose objects the API server does not send. The namespaces in
+  // `left_out` are not considered.
   std::vector<std::string> lines;
-  // Some webhooks exclude these by name, and the policy does not exempt them. GKE Autopilot adds
-  // such names.
+  // The namespaces that a webhook's selector excludes by name, although the policy does not exempt
+  // them. GKE Autopilot adds such exclusions.
   std::set<std::string> left_out;
-  // A configuration that could not be listed is taken to be as the policy needs it.
+  // The registered webhooks. A configuration that could not be listed is assumed to match the
+  // policy.
   policy::RegisteredWebhooks registered;
-  bool is_complete = true;  // false: a configuration could not be listed
-  bool lacks_mutating_configuration =
-      false;                      // the cluster is known to have no mutating configuration
-  std::string ca_bundle_problem;  // of either configuration; see find_ca_bundle_problem()
-  std::vector<std::string> missing_for_rollouts;  // as of missing_rollout_webhooks()
+  bool is_complete = true;             // false if a configuration could not be listed
+  bool lacks_mutating_config = false;  // true only if it is known not to exist
+  std::string ca_bundle_problem;       // in either configuration; see find_ca_bundle_problem()
+  // The names of the webhooks for workloads and operator resources that the policy needs, but that
+  // are not registered.
+  std::vector<std::string> missing_for_rollouts;
 };
 
-// What the selectors of all webhooks leave out is left out on purpose, and does not count.
+// Objects that the selectors of all webhooks exclude are considered to be excluded on purpose, and
+// are not reported.
 [[nodiscard]] UnsentRules find_unsent_rules(client::ApiServer& api,
                                             const InstalledPolicy& installed,
                                             client::Deadline deadline);
 
-// A line for each rule whose objects in a namespace with these labels the API server does not send.
+// Describes each rule whose objects the API server does not send from a namespace with `labels`.
 [[nodiscard]] std::vector<std::string> unsent_rules_in_namespace(const policy::Policy& policy,
                                                                  const UnsentRules& unsent,
                                                                  const kube::StringMap& labels);
 
-// Returns whether that depends on other labels than the one with the namespace's name.
+// Returns whether any namespaceSelector tests a label other than kubernetes.io/metadata.name.
 [[nodiscard]] bool depends_on_namespace_labels(const policy::RegisteredWebhooks& registered);
 
-// The JSON of a Namespace that has only the label with its name.
+// Returns the JSON of a Namespace whose only label is kubernetes.io/metadata.name.
 [[nodiscard]] std::string minimal_namespace_json(const std::string& name);
 
 }  // namespace tempo_admission::app

@@ -38,23 +38,25 @@ constexpr const char* connectivity_advice =
     "API server and the pods.";
 
 ProbeResult not_tested(std::string reason, std::string next_step) {
-  return {ProbeResult::Is::not_tested, std::move(reason), std::move(next_step)};
+  return {ProbeResult::Status::not_tested, std::move(reason), std::move(next_step)};
 }
 
-// Returns nullopt if neither the image's tag nor the Deployment's label is a version.
+// Returns whether the webhook is at least version 0.4, which introduced the probe. Returns nullopt
+// if neither the image tag nor the Deployment's version label is a version.
 std::optional<bool> version_supports_probes(const InstalledPolicy& installed) {
   for (std::string version : {installed.image_tag, installed.version_label}) {
     if (version.starts_with('v')) version.erase(0, 1);
-    const auto is = [&](const std::string& range) {
+    const auto is_in_range = [&](const std::string& range) {
       return matches(kube::parse_chart_range("release " + range).value(), "release-" + version);
     };
-    if (is("<0.4")) return false;
-    if (is(">=0.4")) return true;
+    if (is_in_range("<0.4")) return false;
+    if (is_in_range(">=0.4")) return true;
   }
   return std::nullopt;
 }
 
-// `unsent` has the webhooks without what all their selectors demand.
+// Returns the registered webhooks with their complete selectors. In `unsent`, the requirements that
+// all selectors share have been removed.
 policy::RegisteredWebhooks restore_common_selectors(const InstalledPolicy& installed,
                                                     const UnsentRules& unsent) {
   const auto add = [](const kube::LabelSelector& common, kube::LabelSelector& selector) {
@@ -69,26 +71,30 @@ policy::RegisteredWebhooks restore_common_selectors(const InstalledPolicy& insta
   return registered;
 }
 
-// The JSON of each namespace that takes new objects, by name; empty if they cannot be listed.
+// Returns the JSON of each namespace that is not being deleted, by name. The map is empty if the
+// namespaces cannot be listed.
 std::map<std::string, std::string> active_namespaces(client::ApiServer& api,
                                                      client::Deadline deadline) {
   std::map<std::string, std::string> by_name;
   kube::JsonReader reader;
   const auto visit = [&](std::string_view json) -> Result<void> {
-    const kube::Object listed(reader.read({json}).value_or(kube::JsonValue()));
-    if (listed.deletion_timestamp().empty()) by_name.emplace(listed.name(), json);
+    const kube::Object namespace_object(reader.read({json}).value_or(kube::JsonValue()));
+    if (namespace_object.deletion_timestamp().empty())
+      by_name.emplace(namespace_object.name(), json);
     return {};
   };
   if (!api.list("/api/v1/namespaces", visit, deadline)) by_name.clear();
   return by_name;
 }
 
-// Namespaces are listed only if their names are not enough, because that takes another right.
+// Builds a probe for the first namespace from which the API server would send it to the webhook.
+// Namespaces are listed only if their names alone are not enough, because listing needs another
+// permission.
 std::optional<policy::Probe> find_probe(client::ApiServer& api, const policy::Policy& policy,
                                         const policy::RegisteredWebhooks& registered,
                                         ProbeNamespaces namespaces, client::Deadline deadline) {
   kube::JsonReader reader;
-  const auto probe_in = [&](const std::string& json) {
+  const auto try_namespace = [&](const std::string& json) {
     return build_probe(policy, registered,
                        kube::Object(reader.read({json}).value_or(kube::JsonValue())).labels());
   };
@@ -96,20 +102,22 @@ std::optional<policy::Probe> find_probe(client::ApiServer& api, const policy::Po
   if (namespaces.allows_others) names.emplace_back("default");
   if (!depends_on_namespace_labels(registered))
     for (const std::string& name : names)
-      if (auto probe = probe_in(minimal_namespace_json(name))) return probe;
+      if (auto probe = try_namespace(minimal_namespace_json(name))) return probe;
 
-  const auto listed = active_namespaces(api, deadline);
+  const auto json_by_namespace = active_namespaces(api, deadline);
   if (namespaces.allows_others)
-    for (const auto& [name, json] : listed) names.push_back(name);
+    for (const auto& [name, json] : json_by_namespace) names.push_back(name);
   for (const std::string& name : names)
-    if (auto probe = listed.contains(name) ? probe_in(listed.at(name)) : std::nullopt) return probe;
+    if (auto probe = json_by_namespace.contains(name) ? try_namespace(json_by_namespace.at(name))
+                                                      : std::nullopt)
+      return probe;
   return std::nullopt;
 }
 
 Result<client::Response, client::Failure> send_probe(client::ApiServer& api,
                                                      const policy::Probe& probe,
                                                      client::Deadline deadline) {
-  constexpr std::chrono::seconds silent_wait{1};
+  constexpr std::chrono::seconds delay_before_note{1};
   const std::string path = collection_path({"", {}, probe.resource}, probe.namespace_name);
   auto response = std::async(std::launch::async, [&] {
     return api.send({.method = "POST",
@@ -118,7 +126,7 @@ Result<client::Response, client::Failure> send_probe(client::ApiServer& api,
                      .body = probe.object},
                     deadline);
   });
-  if (response.wait_for(silent_wait) == std::future_status::timeout)
+  if (response.wait_for(delay_before_note) == std::future_status::timeout)
     print_notes({"waiting for the webhook to answer a dry run"});
   return response.get();
 }
@@ -138,18 +146,20 @@ ProbeResult interpret_error_response(const client::Response& response, const pol
   if (const auto start = error.find(failed_call); start != std::string::npos) {
     const auto end_of_name = error.find('"', start + failed_call.size());
     if (error.substr(0, end_of_name).ends_with(".tempo-admission.io"))
-      return {ProbeResult::Is::unanswered, "the API server " + error.substr(start),
+      return {ProbeResult::Status::unanswered, "the API server " + error.substr(start),
               connectivity_advice};
   }
-  const std::string place = " in the namespace " + in_quotes(probe.namespace_name);
+  const std::string in_namespace = " in the namespace " + in_quotes(probe.namespace_name);
   if (response.status == 403 && error.find("cannot create resource") != std::string::npos)
-    return not_tested("its test is a dry run, and you may not create " + probe.resource + place,
-                      "Run this command as a user with that permission.");
-  return not_tested("the dry run" + place + " failed with " + error,
+    return not_tested(
+        "its test is a dry run, and you may not create " + probe.resource + in_namespace,
+        "Run this command as a user with that permission.");
+  return not_tested("the dry run" + in_namespace + " failed with " + error,
                     "Remove that cause, or scan another namespace with -n.");
 }
 
-// Silence proves a failed call only if every pod knows the probe, and the phase is registered.
+// A missing answer proves that the call failed only if every pod supports the probe and the phase
+// is registered.
 ProbeResult interpret_missing_answers(const std::vector<std::string>& phases,
                                       const InstalledPolicy& installed, const UnsentRules& unsent) {
   const std::string silence = "a dry run passed without an answer to " + joined(phases, " or ");
@@ -162,38 +172,42 @@ ProbeResult interpret_missing_answers(const std::vector<std::string>& phases,
   if (!unsent.is_complete && !is_one_of("/validate", phases))
     return not_tested(silence + ", and you may not see whether that is registered",
                       "Ask for the right to list mutatingwebhookconfigurations.");
-  return {ProbeResult::Is::unanswered, silence, connectivity_advice};
+  return {ProbeResult::Status::unanswered, silence, connectivity_advice};
 }
 
-ProbeResult result_of(const client::Response& response, const policy::Probe& probe,
-                      const InstalledPolicy& installed, const UnsentRules& unsent) {
-  // A rule may ask for a name that is taken. The API server finds that out after both phases.
+ProbeResult interpret_probe_response(const client::Response& response, const policy::Probe& probe,
+                                     const InstalledPolicy& installed, const UnsentRules& unsent) {
+  // A rule may force the probe to use the name of an existing object. The API server detects that
+  // conflict only after both admission phases.
   constexpr unsigned already_exists = 409;
   const bool is_refused = !response.is_success() && response.status != already_exists;
-  const policy::Policy as_served =
+  const policy::Policy served_policy =
       capped_at(installed.webhook.mode.value_or(policy::Mode::enforce), installed.ready.policy);
   const std::vector<policy::ProbeAnswer> answers = parse_probe_answers(response);
   if (is_refused) {
-    ProbeResult of_error = interpret_error_response(response, probe);
-    if (answers.empty() || of_error.is == ProbeResult::Is::unanswered) return of_error;
+    ProbeResult error_result = interpret_error_response(response, probe);
+    if (answers.empty() || error_result.status == ProbeResult::Status::unanswered)
+      return error_result;
   }
-  ProbeResult result{ProbeResult::Is::answered};
-  std::vector<std::string> silent;
+  ProbeResult result{ProbeResult::Status::answered};
+  std::vector<std::string> silent_phases;
   for (const kube::Phase phase : probe.phases) {
-    const policy::ProbeAnswer expected = answer_to_probe(as_served, phase);
+    const policy::ProbeAnswer expected = answer_to_probe(served_policy, phase);
     if (std::ranges::count(answers, expected) > 0) continue;
-    const auto given = std::ranges::find(answers, expected.phase, &policy::ProbeAnswer::phase);
-    if (given == answers.end()) {
-      silent.push_back('/' + expected.phase);
+    const auto actual = std::ranges::find(answers, expected.phase, &policy::ProbeAnswer::phase);
+    if (actual == answers.end()) {
+      silent_phases.push_back('/' + expected.phase);
       continue;
     }
-    if (given->mode != expected.mode) result.other_mode = given->mode;
-    result.has_other_policy |= given->digest != expected.digest;
+    if (actual->mode != expected.mode) result.other_mode = actual->mode;
+    result.has_other_policy |= actual->digest != expected.digest;
   }
-  if (silent.empty()) return result;
-  if (!is_refused) return interpret_missing_answers(silent, installed, unsent);
-  // The refusal may have come before the other phase, so its silence proves nothing.
-  result.reason = "another policy refused the dry run, so " + joined(silent) + " was not tested";
+  if (silent_phases.empty()) return result;
+  if (!is_refused) return interpret_missing_answers(silent_phases, installed, unsent);
+  // The request may have been refused before it reached the silent phase, which then proves
+  // nothing.
+  result.reason =
+      "another policy refused the dry run, so " + joined(silent_phases) + " was not tested";
   return result;
 }
 
@@ -214,7 +228,7 @@ ProbeResult probe_webhook(client::ApiServer& api, const InstalledPolicy& install
         "it in the webhook's log.");
   const auto response = send_probe(api, *probe, deadline);
   if (!response) return not_tested(response.error().message, "Run this command again.");
-  return result_of(*response, *probe, installed, unsent);
+  return interpret_probe_response(*response, *probe, installed, unsent);
 }
 
 }  // namespace tempo_admission::app

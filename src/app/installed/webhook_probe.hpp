@@ -13,23 +13,24 @@
 namespace tempo_admission::app {
 
 struct ProbeResult {
-  enum class Is : std::uint8_t { answered, unanswered, not_tested };
+  enum class Status : std::uint8_t { answered, unanswered, not_tested };
 
-  Is is = Is::not_tested;
-  std::string reason = {};     // a clause; empty if the webhook has answered in each phase
-  std::string next_step = {};  // a sentence; empty if it has answered at all
-  // If a pod has answered with another mode than the installed one, this is that mode.
+  Status status = Status::not_tested;
+  std::string reason = {};  // a clause for the report; empty if the webhook answered in every phase
+  std::string next_step = {};  // a sentence of advice; empty if the status is `answered`
+  // The mode with which a pod answered, if it differs from the installed mode.
   std::string other_mode = {};
   bool has_other_policy = false;
 };
 
-// Where the probe may be sent.
+// The namespaces in which the probe may be sent.
 struct ProbeNamespaces {
   std::vector<std::string> preferred = {};
   bool allows_others = true;
 };
 
-// If the answer takes long, this says on standard error that it is waiting.
+// Sends the dry run and interprets the response. If that takes more than a second, prints a note to
+// standard error.
 [[nodiscard]] ProbeResult probe_webhook(client::ApiServer& api, const InstalledPolicy& installed,
                                         const UnsentRules& unsent, ProbeNamespaces namespaces,
                                         client::Deadline deadline);

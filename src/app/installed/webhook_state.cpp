@@ -17,21 +17,21 @@
 namespace tempo_admission::app {
 namespace {
 
-Lines selectors_of(const check::InstalledWebhook& webhook) {
+Lines active_selector_names(const check::InstalledWebhook& webhook) {
   Lines names;
   if (!webhook.namespaces.requirements.empty()) names.emplace_back("namespaceSelector");
   if (!webhook.objects.requirements.empty()) names.emplace_back("objectSelector");
   return names;
 }
 
-Lines audited_rules_of(const policy::Policy& policy) {
+Lines audited_rule_names(const policy::Policy& policy) {
   Lines names;
   for (const policy::Policy::RuleName& rule : policy.rules())
     if (rule.mode == policy::Mode::audit) names.push_back(rule.name);
   return names;
 }
 
-// "audit mode"
+// Returns, for example, "audit mode".
 std::string format_mode(const WebhookState& webhook) {
   return std::string(to_string(webhook.mode)) + " mode";
 }
@@ -44,12 +44,13 @@ std::string describe_rollout_failure(const RolloutFailure& failure) {
   return "The Deployment reports " + quoted + ". See why the new pods are not ready.";
 }
 
-// Whether pods are missing or old to a degree that makes the verdict No.
+// Returns whether no pod is ready or the rollout is unfinished. Either makes the scan's verdict
+// "No".
 bool lacks_current_pods(const Replicas& replicas) {
   return replicas.ready == 0 || replicas.is_rollout_unfinished;
 }
 
-// The Deployment's own reason takes the place of general advice.
+// If the Deployment reports a rollout failure, its message replaces the generic advice.
 Lines describe_pod_problems(const Replicas& replicas) {
   Lines problems;
   const auto add = [&](const std::string& problem, const char* advice) {
@@ -72,26 +73,26 @@ bool may_have_enforcing_pods(const WebhookState& webhook) {
 
 }  // namespace
 
-WebhookState state_of(const InstalledPolicy& installed, client::ApiServer& api,
-                      client::Deadline deadline) {
+WebhookState read_webhook_state(const InstalledPolicy& installed, client::ApiServer& api,
+                                client::Deadline deadline) {
   return {.deployment = installed.deployment,
           .mode = under_ceiling(effective_mode(installed.ready.policy),
                                 installed.webhook.mode.value_or(policy::Mode::enforce)),
-          .selectors = selectors_of(installed.webhook),
+          .selectors = active_selector_names(installed.webhook),
           .called = installed.called,
           .unsent = find_unsent_rules(api, installed, deadline),
           .replicas = installed.replicas,
           .records_events = installed.records_events,
-          .audited_rules = audited_rules_of(installed.ready.policy)};
+          .audited_rules = audited_rule_names(installed.ready.policy)};
 }
 
 std::string probe_line(const WebhookState& webhook) {
   const ProbeResult& probe = webhook.probe;
-  if (probe.is == ProbeResult::Is::answered)
+  if (probe.status == ProbeResult::Status::answered)
     return "The webhook answers the API server" +
            (probe.reason.empty() ? "" : ", but " + probe.reason) + '.';
   const std::string result =
-      probe.is == ProbeResult::Is::unanswered ? "does not answer" : "was not tested";
+      probe.status == ProbeResult::Status::unanswered ? "does not answer" : "was not tested";
   return "The webhook " + result + ": " + probe.reason + ". " + probe.next_step;
 }
 
@@ -101,7 +102,7 @@ Lines problems_of(const WebhookState& webhook) {
     problems.push_back(
         "The API server cannot verify the certificate: " + webhook.unsent.ca_bundle_problem +
         ". Upgrade the release, or repair what injects the CA.");
-  if (webhook.unsent.lacks_mutating_configuration)
+  if (webhook.unsent.lacks_mutating_config)
     problems.emplace_back(
         "The MutatingWebhookConfiguration is NOT REGISTERED. Upgrade the release to register it.");
   if (!webhook.probe.other_mode.empty())
@@ -121,19 +122,20 @@ Lines problems_of(const WebhookState& webhook) {
 }
 
 Lines status_lines(const WebhookState& webhook) {
-  constexpr std::size_t max_named = 6;
+  constexpr std::size_t max_listed_rules = 6;
   std::string setting = "The webhook " + webhook.deployment + " is set to " + format_mode(webhook);
   if (webhook.mode != policy::Mode::enforce)
     setting += may_have_enforcing_pods(webhook) ? ", but some pods may still enforce"
                                                 : ", so nothing is patched or refused";
   else if (!webhook.audited_rules.empty())
-    setting += ", but these rules only audit: " + first_few(webhook.audited_rules, max_named);
+    setting +=
+        ", but these rules only audit: " + first_few(webhook.audited_rules, max_listed_rules);
   const Replicas& replicas = webhook.replicas;
   Lines lines{setting + '.', std::to_string(replicas.ready) + " of " +
                                  std::to_string(replicas.desired) +
                                  " replicas are ready, and its failure policy is " +
                                  std::string(webhook.failure_policy()) + '.'};
-  // If pods are missing or old, problems_of() reports the failure instead.
+  // If pods are missing or outdated, problems_of() reports the failure instead.
   if (replicas.failure && !lacks_current_pods(replicas))
     lines.push_back(describe_rollout_failure(*replicas.failure));
   return lines;

@@ -1,4 +1,5 @@
-// What is known of the installed webhook, in the words that `scan` and `policy validate` share.
+// The state of the installed webhook, and the sentences with which `scan` and `policy validate`
+// describe it.
 #pragma once
 
 #include <string>
@@ -16,20 +17,22 @@ namespace tempo_admission::app {
 
 struct WebhookState {
   std::string deployment;
-  policy::Mode mode = policy::Mode::enforce;  // the strictest that its flag and its policy leave
-  Lines selectors;                            // as in policy::ChartSettings
+  policy::Mode mode = policy::Mode::enforce;  // the policy's strictest mode, capped by --mode
+  Lines selectors;  // which of "namespaceSelector" and "objectSelector" are set
   CalledWebhooks called;
   UnsentRules unsent;
   Replicas replicas;
   bool records_events = false;
-  Lines audited_rules;  // those that only audit, whatever the webhook's mode is
+  Lines audited_rules;  // the rules in audit mode, regardless of the webhook's mode
   ProbeResult probe = {.reason = "only --policy installed tests it",
                        .next_step = "Scan with that once the policy is installed."};
 
-  // The probe shows this, or else the pods' status does. A faulty caBundle is no proof, because the
-  // API server may trust the CA otherwise, or still have an open connection.
+  // Uses the probe's result or, if there is none, the number of ready pods. A bad caBundle is not
+  // proof, because the API server may trust the CA in another way, or still have an open
+  // connection.
   [[nodiscard]] bool is_known_not_to_answer() const {
-    if (probe.is != ProbeResult::Is::not_tested) return probe.is == ProbeResult::Is::unanswered;
+    if (probe.status != ProbeResult::Status::not_tested)
+      return probe.status == ProbeResult::Status::unanswered;
     return replicas.is_reported && replicas.ready == 0;
   }
   [[nodiscard]] bool fails_closed() const { return !called.failing_closed.empty(); }
@@ -38,17 +41,17 @@ struct WebhookState {
   }
 };
 
-// Reads objects, and sends no probe.
-[[nodiscard]] WebhookState state_of(const InstalledPolicy& installed, client::ApiServer& api,
-                                    client::Deadline deadline);
+// Reads the webhook configurations from the cluster. Does not send a probe.
+[[nodiscard]] WebhookState read_webhook_state(const InstalledPolicy& installed,
+                                              client::ApiServer& api, client::Deadline deadline);
 
-// The result of the probe, with its reason and the next step.
+// Describes the probe's result, with its reason and the next step.
 [[nodiscard]] std::string probe_line(const WebhookState& webhook);
 
-// What else is wrong with the installation, each with the next step.
+// Describes the installation's problems other than a failed probe, each with the next step.
 [[nodiscard]] Lines problems_of(const WebhookState& webhook);
 
-// Sentences about the mode that is set, the ready replicas and the failure policy.
+// Describes the webhook's mode, its ready replicas and its failure policy.
 [[nodiscard]] Lines status_lines(const WebhookState& webhook);
 
 }  // namespace tempo_admission::app

@@ -23,15 +23,16 @@
 namespace tempo_admission::app {
 namespace {
 
-// Without its definition, a custom resource has no objects. The API server authorizes before it
-// routes, so after a 403 only discovery, which all users may read, says whether there is one.
+// A custom resource whose CRD is not installed has no objects, so a 404 counts as a complete list.
+// The API server authorizes a request before it routes it, so after a 403 only API discovery, which
+// every user may read, shows whether the CRD exists.
 bool is_list_complete(const check::StoredKind& kind, unsigned status, client::ApiServer& api,
                       client::Deadline deadline) {
   if (status == 200 || kind.group.find('.') == std::string_view::npos) return status == 200;
-  return status == 404 || (status == 403 && serves(api, kind, deadline) == false);
+  return status == 404 || (status == 403 && is_resource_served(api, kind, deadline) == false);
 }
 
-// The API lists the whole cluster under this namespace.
+// The namespace name that lists objects in all namespaces.
 constexpr const char* whole_cluster = "";
 
 bool is_needed(const check::StoredKind& kind, const ScanCommand& command,
@@ -50,36 +51,36 @@ std::set<std::string> namespaces_to_list(const check::StoredKind& kind, const Sc
   return scanned_namespaces(command);
 }
 
-// Returns why objects could not be listed. The roles of earlier releases lack some kinds, which is
-// no failure.
+// Lists all needed objects into `objects`, and returns the error messages. A 403 for an optional
+// kind is not an error, because the RBAC roles of earlier releases do not include those kinds.
 Lines list_all_objects(client::ApiServer& api, const ScanCommand& command,
                        check::StoredObjects& objects, Progress& progress) {
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
-  std::set<std::string> without_objects = scanned_namespaces(command);
-  without_objects.erase(whole_cluster);
+  std::set<std::string> empty_namespaces = scanned_namespaces(command);
+  empty_namespaces.erase(whole_cluster);
   Lines failures;
   for (const check::StoredKind& kind : check::stored_kinds) {
     for (const std::string& name : namespaces_to_list(kind, command, objects)) {
       const auto visit = [&](std::string_view json) {
-        without_objects.erase(name);
+        empty_namespaces.erase(name);
         progress.add(1);
         return objects.add(kind, json);
       };
-      const auto last = api.list(collection_path(kind, name), visit, deadline);
-      const unsigned status = last ? last->status : 0;
+      const auto last_response = api.list(collection_path(kind, name), visit, deadline);
+      const unsigned status = last_response ? last_response->status : 0;
       if (is_list_complete(kind, status, api, deadline)) continue;
       if (status == 403 && kind.is_optional())
         objects.skip(kind);
       else
-        failures.push_back(describe_list_failure(kind, last, deadline));
-      if (status != 403) return failures;  // the other lists would fail alike
+        failures.push_back(describe_list_failure(kind, last_response, deadline));
+      if (status != 403) return failures;  // the other lists would fail in the same way
     }
   }
   if (!failures.empty() && command.namespaces.empty())
     failures.back() += "; with rights in only some namespaces, name each with -n";
   if (!failures.empty()) return failures;
   // The API server answers with empty lists for a namespace that does not exist.
-  for (const std::string& name : without_objects)
+  for (const std::string& name : empty_namespaces)
     failures.push_back("no objects in the namespace " + in_quotes(name) + "; check its name");
   return failures;
 }
@@ -92,8 +93,8 @@ std::set<std::string> scanned_namespaces(const ScanCommand& command) {
   return namespaces;
 }
 
-std::optional<bool> serves(client::ApiServer& api, const check::StoredKind& kind,
-                           client::Deadline deadline) {
+std::optional<bool> is_resource_served(client::ApiServer& api, const check::StoredKind& kind,
+                                       client::Deadline deadline) {
   const auto group = api.send({.target = "/apis/" + kind.api_version()}, deadline);
   if (group && group->status == 404) return false;
   if (!group || group->status != 200 || group->body.find("APIResourceList") == std::string::npos)

@@ -1,4 +1,5 @@
-// One pass over a cluster: lists each kind and judges what arrives. Knows nothing of output.
+// One pass over a cluster: lists the objects of each kind and checks them. Formatting is done
+// elsewhere.
 #pragma once
 
 #include <optional>
@@ -13,18 +14,20 @@
 
 namespace tempo_admission::app {
 
-// The empty name stands for all namespaces.
+// Returns the namespaces to scan. The empty name means all namespaces.
 [[nodiscard]] std::set<std::string> scanned_namespaces(const ScanCommand& command);
 
-// Whether the cluster has this custom resource; nullopt if its discovery does not answer.
-[[nodiscard]] std::optional<bool> serves(client::ApiServer& api, const check::StoredKind& kind,
-                                         client::Deadline deadline);
+// Returns whether the cluster serves this custom resource, or nullopt if API discovery fails.
+[[nodiscard]] std::optional<bool> is_resource_served(client::ApiServer& api,
+                                                     const check::StoredKind& kind,
+                                                     client::Deadline deadline);
 
-// The command's options, with what the policy and the clock say.
+// Returns the command's check options, completed with the policy's settings and the current time.
 [[nodiscard]] check::CheckOptions build_check_options(const ScanCommand& command,
                                                       const ReadyPolicy& policy);
 
-// The failures of the report also say what could not be listed. With any, it is incomplete.
+// Lists and checks the objects. Failed list requests are added to the report's `failures`; a report
+// with any failure is incomplete.
 [[nodiscard]] check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
                                                const ReadyPolicy& policy);
 

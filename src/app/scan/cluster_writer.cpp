@@ -20,16 +20,16 @@ std::optional<std::string> ClusterWriter::write(WriteTarget kind, const std::str
     return std::nullopt;
   }
   const bool needs_object = request.method != "POST";
-  ApiResponse answer = api_.send(std::move(request), deadline_);
-  const bool is_deleted_since = needs_object && answer && answer->status == 404;
-  if (is_deleted_since || is_namespace_terminating(answer)) return std::nullopt;
-  const WriteResult result = classify_write_response(answer);
+  ApiResponse response = api_.send(std::move(request), deadline_);
+  const bool was_deleted = needs_object && response && response->status == 404;
+  if (was_deleted || is_namespace_terminating(response)) return std::nullopt;
+  const WriteResult result = classify_write_response(response);
   if (result == WriteResult::written) {
     counters_.count(kind, result);
-    return std::move(answer->body);
+    return std::move(response->body);
   }
-  has_given_up_ = !answer || result == WriteResult::throttled;
-  record_failure(kind, result, "cannot " + action + ": " + describe_api_failure(answer));
+  has_given_up_ = !response || result == WriteResult::throttled;
+  record_failure(kind, result, "cannot " + action + ": " + describe_api_failure(response));
   return std::nullopt;
 }
 
@@ -43,10 +43,11 @@ void ClusterWriter::record_failure(WriteTarget kind, WriteResult result, std::st
 }
 
 std::vector<std::string> ClusterWriter::failures() const {
-  std::vector<std::string> all = failures_;
+  std::vector<std::string> messages = failures_;
   if (unlisted_failures_ > 0)
-    all.push_back("the next scan tries " + counted(unlisted_failures_, "more write") + " again");
-  return all;
+    messages.push_back("the next scan tries " + counted(unlisted_failures_, "more write") +
+                       " again");
+  return messages;
 }
 
 }  // namespace tempo_admission::app

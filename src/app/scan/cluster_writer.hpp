@@ -1,4 +1,4 @@
-// Sends the writes of one scan, one at a time, and keeps what went wrong.
+// Sends the write requests of one scan, one at a time, and collects their errors.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +12,7 @@
 
 namespace tempo_admission::app {
 
-// Borrows its arguments.
+// `api` and `counters` must outlive this object.
 class ClusterWriter {
  public:
   ClusterWriter(client::ApiServer& api, WriteCounters& counters, client::Deadline deadline)
@@ -21,13 +21,14 @@ class ClusterWriter {
   [[nodiscard]] client::ApiServer& api() const { return api_; }
   [[nodiscard]] client::Deadline deadline() const { return deadline_; }
 
-  // Returns the stored object, or nullopt after a failure. `action` continues "cannot ". Once the
-  // API server throttles or does not answer, the remaining writes are dropped.
+  // Returns the JSON of the stored object, or nullopt if the write failed. `action` completes the
+  // error message "cannot ...". Once the API server throttles or does not respond, all later writes
+  // are dropped.
   std::optional<std::string> write(WriteTarget kind, const std::string& action,
                                    client::Request request);
   void record_failure(WriteTarget kind, WriteResult result, std::string message);
 
-  // The first ten, and the number of the others.
+  // Returns the first ten error messages, and a line that counts the rest.
   [[nodiscard]] std::vector<std::string> failures() const;
 
  private:

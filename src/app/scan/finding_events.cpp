@@ -26,46 +26,49 @@
 namespace tempo_admission::app {
 namespace {
 
-// Empty without findings. Positions are left out: a finding that moves to another line is not news.
+// Returns "" if there are no findings. Positions are not hashed, so that a finding that only moves
+// to another line does not cause a new Event.
 std::string findings_digest(const check::CheckResult& result) {
   if (result.findings.empty()) return {};
-  std::string all;
-  for (const check::ReportedFinding& found : result.findings) {
-    const Diagnostic& what = found.finding.what;
-    all += what.code + found.finding.key + what.path + what.message +
-           (what.severity == Severity::error ? "!\n" : "\n");
+  std::string hashed_text;
+  for (const check::ReportedFinding& reported : result.findings) {
+    const Diagnostic& diagnostic = reported.finding.what;
+    hashed_text += diagnostic.code + reported.finding.key + diagnostic.path + diagnostic.message +
+                   (diagnostic.severity == Severity::error ? "!\n" : "\n");
   }
-  return std::to_string(std::hash<std::string>()(all));
+  return std::to_string(std::hash<std::string>()(hashed_text));
 }
 
-// The counts, and the first of the most severe findings.
+// Returns the number of errors and warnings, followed by the first of the most severe findings.
 std::string event_message(const check::CheckResult& result) {
   if (result.findings.empty()) return "no findings are left";
   Summary summary;
   summary += result;
-  const auto is_error = [](const check::ReportedFinding& found) {
-    return found.finding.what.severity == Severity::error;
+  const auto is_error = [](const check::ReportedFinding& reported) {
+    return reported.finding.what.severity == Severity::error;
   };
   const policy::Finding& first = std::ranges::max_element(result.findings, {}, is_error)->finding;
-  const Diagnostic& what = first.what;
+  const Diagnostic& diagnostic = first.what;
   std::string text = at_least_if(summary.is_cut) + counted(summary.errors, "error") + ", " +
                      counted(summary.warnings, "warning") + ": ";
-  if (what.position.known()) text += first.key + ':' + std::to_string(what.position.line) + ": ";
-  const std::string hint = hint_with_reasons(what);
-  text += policy::message_with_tenant(what) + " [" + what.code + ']' +
+  if (diagnostic.position.known())
+    text += first.key + ':' + std::to_string(diagnostic.position.line) + ": ";
+  const std::string hint = hint_with_reasons(diagnostic);
+  text += policy::message_with_tenant(diagnostic) + " [" + diagnostic.code + ']' +
           (hint.empty() ? "" : "; " + hint);
   tempo::redact(text);
   std::ranges::replace(text, '\n', ' ');
   return kube::clean_text(text, event_message_limit_bytes);
 }
 
-// A Service lacks its annotations until the webhook enforces, so that alone is not a Warning.
+// Every Service lacks its annotations until the webhook enforces, so that alone does not justify a
+// Warning.
 bool deserves_warning(const check::CheckResult& result) {
-  return std::ranges::any_of(result.findings, [](const check::ReportedFinding& found) {
-    const Diagnostic& what = found.finding.what;
-    return what.severity == Severity::error ||
-           (what.code != code::service_missing_annotation.code &&
-            what.code != code::service_would_patch.code);
+  return std::ranges::any_of(result.findings, [](const check::ReportedFinding& reported) {
+    const Diagnostic& diagnostic = reported.finding.what;
+    return diagnostic.severity == Severity::error ||
+           (diagnostic.code != code::service_missing_annotation.code &&
+            diagnostic.code != code::service_would_patch.code);
   });
 }
 
@@ -84,11 +87,11 @@ client::Request finding_event_request(const check::CheckResult& result,
 
 enum class EventTrigger : bool { change, renewal };
 
-// Logs why if the API server has not taken the Event.
+// Sends the Event, and logs the reason if the API server does not accept it.
 WriteResult send_event(const check::CheckResult& result, const check::ObjectReference& object,
-                       EventTrigger occasion, client::ApiServer& api, client::Deadline deadline,
+                       EventTrigger trigger, client::ApiServer& api, client::Deadline deadline,
                        Log& log) {
-  const bool is_change = occasion == EventTrigger::change;
+  const bool is_change = trigger == EventTrigger::change;
   if (is_change)
     log.say(LogLevel::info, "findings changed", result.file + ": " + event_message(result));
   const char* reason = is_change ? "FindingsChanged" : "FindingsRemain";
@@ -103,30 +106,32 @@ WriteResult send_event(const check::CheckResult& result, const check::ObjectRefe
 
 }  // namespace
 
-void FindingEvents::write(const check::StoredReport& complete, client::ApiServer& api,
+void FindingEvents::write(const check::StoredReport& scan, client::ApiServer& api,
                           client::Deadline deadline, Log& log) {
   const client::Deadline now = client::Deadline::clock::now();
-  auto before = std::exchange(written_, {});  // objects that are gone are forgotten
-  // By the time of the last Event, with news before all renewals.
+  // Rebuilding the map forgets the objects that no longer exist.
+  auto previous_events = std::exchange(last_events_, {});
+  // Ordered by the time of the last Event. Changed findings get the earliest time, so they come
+  // before all renewals.
   std::multimap<client::Deadline, const check::CheckResult*> due;
-  for (const check::CheckResult& result : complete.report.results) {
-    const std::string& uid = complete.references.at(result.file).uid;
-    const auto& [digest, time] = written_[uid] = before[uid];
-    const bool is_news = findings_digest(result) != digest;
-    if (is_news || (deserves_warning(result) && now - time >= renewal_))
-      due.emplace(is_news ? client::Deadline::min() : time, &result);
+  for (const check::CheckResult& result : scan.report.results) {
+    const std::string& uid = scan.references.at(result.file).uid;
+    const auto& [digest, time] = last_events_[uid] = previous_events[uid];
+    const bool has_changed = findings_digest(result) != digest;
+    if (has_changed || (deserves_warning(result) && now - time >= renewal_interval_))
+      due.emplace(has_changed ? client::Deadline::min() : time, &result);
   }
   for (const auto& [time, result] : due) {
-    const client::Deadline turn = pace_.reserve_send_time();
-    if (std::max(turn, client::Deadline::clock::now()) >= deadline)
+    const client::Deadline send_time = pace_.reserve_send_time();
+    if (std::max(send_time, client::Deadline::clock::now()) >= deadline)
       return log.say(LogLevel::warn, "cannot write an Event", "the rest wait for the next scan");
-    std::this_thread::sleep_until(turn);
-    const check::ObjectReference& object = complete.references.at(result->file);
-    const EventTrigger occasion =
+    std::this_thread::sleep_until(send_time);
+    const check::ObjectReference& object = scan.references.at(result->file);
+    const EventTrigger trigger =
         time == client::Deadline::min() ? EventTrigger::change : EventTrigger::renewal;
-    const WriteResult outcome = send_event(*result, object, occasion, api, deadline, log);
+    const WriteResult outcome = send_event(*result, object, trigger, api, deadline, log);
     counters_.count(WriteTarget::event, outcome);
-    if (outcome == WriteResult::written) written_[object.uid] = {findings_digest(*result), now};
+    if (outcome == WriteResult::written) last_events_[object.uid] = {findings_digest(*result), now};
   }
 }
 

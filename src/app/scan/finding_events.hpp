@@ -15,23 +15,23 @@
 
 namespace tempo_admission::app {
 
-// Remembers what it has written only while the process runs.
+// The record of written Events is kept only in memory, so a restart writes them again.
 class FindingEvents {
  public:
-  FindingEvents(std::chrono::milliseconds renewal, WriteCounters& counters)
-      : renewal_(renewal), counters_(counters) {}
+  FindingEvents(std::chrono::milliseconds renewal_interval, WriteCounters& counters)
+      : renewal_interval_(renewal_interval), counters_(counters) {}
 
-  // Writes an Event for each object whose findings differ from those of its last one, and then
-  // renews the Warnings, oldest first. What cannot be
-  // written before the deadline is tried again with the next report. `complete` has all objects.
-  void write(const check::StoredReport& complete, client::ApiServer& api, client::Deadline deadline,
+  // Writes an Event for each object whose findings have changed since its last Event, and then
+  // renews the Warning Events that are due, oldest first. Events that cannot be written before the
+  // deadline are retried after the next scan. `scan` must be a complete scan.
+  void write(const check::StoredReport& scan, client::ApiServer& api, client::Deadline deadline,
              Log& log);
 
  private:
-  std::chrono::milliseconds renewal_;
+  std::chrono::milliseconds renewal_interval_;
   WriteCounters& counters_;
   // A digest of the findings and the time of the last Event, by the object's uid.
-  std::map<std::string, std::pair<std::string, client::Deadline>> written_;
+  std::map<std::string, std::pair<std::string, client::Deadline>> last_events_;
   EventPace pace_;
 };
 

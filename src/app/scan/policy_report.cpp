@@ -19,7 +19,8 @@
 namespace tempo_admission::app {
 namespace {
 
-// etcd takes 1.5 MiB. These bounds hold a report below that even if Go escapes every byte as six.
+// etcd accepts objects of up to 1.5 MiB. These limits keep a report below that, even if Go's JSON
+// encoder escapes every byte as six bytes.
 constexpr std::size_t max_report_results = 100;
 constexpr std::size_t max_report_message_bytes = 1024;
 constexpr std::size_t max_report_property_bytes = 256;
@@ -39,18 +40,19 @@ class ReportResults {
   void add(policy::Finding finding, const char* outcome) {
     if (results_.size() == max_report_results) return;
     finding.rule_to_add.clear();
-    const Diagnostic& what = finding.what;
-    nlohmann::json& one =
+    const Diagnostic& diagnostic = finding.what;
+    nlohmann::json& result_json =
         results_.emplace_back(build_report_result(outcome, finding.rule, with_hint(finding)));
-    one["rule"] = what.code;
-    one["severity"] = what.severity == Severity::error ? "high" : "low";
-    nlohmann::json& properties = one["properties"];
-    properties["resultID"] = id_of(outcome + what.code + finding.key + what.path);
+    result_json["rule"] = diagnostic.code;
+    result_json["severity"] = diagnostic.severity == Severity::error ? "high" : "low";
+    nlohmann::json& properties = result_json["properties"];
+    properties["resultID"] =
+        make_result_id(outcome + diagnostic.code + finding.key + diagnostic.path);
     if (!finding.key.empty())
       properties["key"] = kube::clean_text(finding.key, max_report_property_bytes);
-    if (!what.path.empty())
-      properties["path"] = kube::clean_text(what.path, max_report_property_bytes);
-    if (what.position.known()) properties["line"] = std::to_string(what.position.line);
+    if (!diagnostic.path.empty())
+      properties["path"] = kube::clean_text(diagnostic.path, max_report_property_bytes);
+    if (diagnostic.position.known()) properties["line"] = std::to_string(diagnostic.position.line);
   }
 
   [[nodiscard]] nlohmann::json take() { return std::move(results_); }
@@ -58,9 +60,9 @@ class ReportResults {
  private:
   // Policy Reporter announces each new ID, so it must not change when a finding moves to another
   // line.
-  std::string id_of(const std::string& finding) {
+  std::string make_result_id(const std::string& finding_key) {
     constexpr std::size_t digits = 20;
-    return crypto::sha256_hex(uid_ + finding + '#' + std::to_string(repeats_[finding]++))
+    return crypto::sha256_hex(uid_ + finding_key + '#' + std::to_string(repeats_[finding_key]++))
         .substr(0, digits);
   }
 
@@ -69,12 +71,13 @@ class ReportResults {
   nlohmann::json results_ = nlohmann::json::array();
 };
 
-// In these APIs `error` means that an object could not be judged, so our error is `fail`.
+// In the report APIs, `error` means that an object could not be checked, so our errors map to
+// `fail`.
 nlohmann::json build_report_results(const CheckResult& result, const std::string& uid) {
   ReportResults results(uid);
-  // The summary has only numbers, so the first result says if they are minimums.
-  const auto is_cut = [](const ReportedFinding& found) {
-    return found.finding.omitted && found.finding.omitted->is_cut;
+  // The summary can hold only numbers, so if those are lower bounds, the first result states that.
+  const auto is_cut = [](const ReportedFinding& reported) {
+    return reported.finding.omitted && reported.finding.omitted->is_cut;
   };
   if (const auto cut = std::ranges::find_if(result.findings, is_cut);
       cut != result.findings.end()) {
@@ -83,16 +86,18 @@ nlohmann::json build_report_results(const CheckResult& result, const std::string
     results.add(notice, "warn");
   }
   for (const Severity severity : {Severity::error, Severity::warning})
-    for (const ReportedFinding& found : result.findings)
-      if (found.finding.what.severity == severity && !is_cut(found))
-        results.add(found.finding, severity == Severity::error ? "fail" : "warn");
-  for (const SuppressedReport& one : result.suppressed) results.add(one.reported.finding, "skip");
+    for (const ReportedFinding& reported : result.findings)
+      if (reported.finding.what.severity == severity && !is_cut(reported))
+        results.add(reported.finding, severity == Severity::error ? "fail" : "warn");
+  for (const SuppressedReport& suppressed : result.suppressed)
+    results.add(suppressed.reported.finding, "skip");
   return results.take();
 }
 
 }  // namespace
 
-// Kyverno names its report by the bare UID. The owner lets the garbage collector remove ours.
+// The name has a prefix, because Kyverno names its reports by the bare UID. The owner reference
+// lets the garbage collector delete the report with its object.
 nlohmann::json build_policy_report(const CheckResult& result,
                                    const check::ObjectReference& object) {
   const nlohmann::json owner{{"apiVersion", object.api_version},

@@ -1,4 +1,5 @@
-// The policy report of one judged object. One body fits both APIs for such reports.
+// Builds the policy report of one checked object. The same body is valid for both report APIs,
+// wgpolicyk8s.io and openreports.io.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -9,18 +10,18 @@
 
 namespace tempo_admission::app {
 
-// Kyverno leaves alone a report that is not labelled as its own, and so do we.
+// This label marks our reports. Like Kyverno, we never touch a report that lacks our label.
 inline constexpr const char* report_label = "app.kubernetes.io/managed-by";
 inline constexpr const char* report_source = "tempo-admission";
 
-// Has no apiVersion, kind or timestamps, so equal findings give equal reports. It lists at most 100
-// results, errors first, and its summary counts all.
+// The report has no apiVersion, kind or timestamps, so equal findings give equal reports. It lists
+// at most 100 results, errors first, but its summary counts all of them.
 [[nodiscard]] nlohmann::json build_policy_report(const check::CheckResult& result,
                                                  const check::ObjectReference& object);
 
 [[nodiscard]] std::string serialize_policy_report(const nlohmann::json& report);
 
-// Equal for a new and a stored report if nothing has to be written.
+// Hashes a report without its timestamps. A stored report with the same digest needs no update.
 [[nodiscard]] std::string policy_report_digest(nlohmann::json report);
 
 }  // namespace tempo_admission::app

@@ -31,7 +31,8 @@ bool is_refusal_event(const kube::Object& event) {
                    {refusal_event::refused, refusal_event::would_refuse});
 }
 
-// Others can write such an Event, so it adds no more than one of the webhook's can.
+// Anyone can forge such an Event, so the names and the number of violations are limited to what the
+// webhook itself would write.
 std::set<RecentWrites::Group> parse_event_groups(const kube::Object& event) {
   const kube::JsonValue object = event.json()["involvedObject"];
   RecentWrites::Group group;
@@ -77,16 +78,17 @@ RecentWrites list_recent_writes(client::ApiServer& api, const ScanCommand& comma
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
   RecentWrites writes;
   kube::JsonReader reader;
-  std::set<std::string> uids;  // A list that starts again repeats Events.
+  std::set<std::string> seen_uids;  // A paginated list that restarts returns some Events twice.
   const auto visit = [&](std::string_view json) -> Result<void> {
     const kube::Object event(reader.read({json}).value_or(kube::JsonValue()));
-    if (uids.emplace(event.metadata()["uid"].string_or_empty()).second) count_event(event, writes);
+    if (seen_uids.emplace(event.metadata()["uid"].string_or_empty()).second)
+      count_event(event, writes);
     return {};
   };
   for (const std::string& name : scanned_namespaces(command)) {
-    const auto last = api.list(collection_path(events, name) + query, visit, deadline);
-    if (!last || !last->is_success())
-      writes.why_unknown = describe_list_failure(events, last, deadline);
+    const auto last_response = api.list(collection_path(events, name) + query, visit, deadline);
+    if (!last_response || !last_response->is_success())
+      writes.why_unknown = describe_list_failure(events, last_response, deadline);
   }
   if (writes.groups.empty() && writes.why_unknown.empty() && !webhook.records_events)
     writes.why_unknown = "the webhook records no Events; set the chart's events.enabled";

@@ -8,7 +8,7 @@
 
 namespace tempo_admission::app {
 
-// A failure is no error of the scan; the result says why the writes are not known.
+// A failure to list Events does not fail the scan. The result's `why_unknown` then has the reason.
 [[nodiscard]] RecentWrites list_recent_writes(client::ApiServer& api, const ScanCommand& command,
                                               const WebhookState& webhook);
 

@@ -25,51 +25,53 @@
 namespace tempo_admission::app {
 namespace {
 
-// The first is what Kyverno writes by default, and what `kubectl get policyreports` shows.
+// The first API is preferred: Kyverno writes it by default, and `kubectl get policyreports` shows
+// it.
 constexpr check::StoredKind wg_policy_api{"wgpolicyk8s.io", "PolicyReport", "policyreports",
                                           "v1alpha2"};
 constexpr check::StoredKind open_reports_api{"openreports.io", "Report", "reports", "v1alpha1"};
 
-// Our reports in one API. Borrows its arguments.
+// Manages our reports in one of the two report APIs. The constructor's arguments must outlive it.
 class ClusterReports {
  public:
   ClusterReports(const check::StoredKind& api, ClusterWriter& writer)
       : api_(api), writer_(writer) {}
 
-  // Returns the answer that ended the last list.
+  // Lists our stored reports. Returns the first failed response, or else the last response.
   ApiResponse list(const std::set<std::string>& namespaces) {
     const std::string query =
         "?labelSelector=" +
         client::percent_encoded(std::string(report_label) + '=' + report_source);
-    ApiResponse last;
+    ApiResponse last_response;
     for (const std::string& name : namespaces) {
-      last = writer_.api().list(
+      last_response = writer_.api().list(
           collection_path(api_, name) + query,
-          [this](std::string_view json) { return remember(json); }, writer_.deadline());
-      if (!last || !last->is_success()) break;
+          [this](std::string_view json) { return record_stored_report(json); }, writer_.deadline());
+      if (!last_response || !last_response->is_success()) break;
     }
-    return last;
+    return last_response;
   }
 
-  void put(const check::CheckResult& result, nlohmann::json report) {
+  void create_or_update(const check::CheckResult& result, nlohmann::json report) {
     const std::string path =
-        path_of(result.namespace_name, report["metadata"]["name"].get<std::string>());
-    const auto old = unmatched_reports_.extract(path);
-    if (old && old.mapped().digest == policy_report_digest(report)) return;
+        report_path(result.namespace_name, report["metadata"]["name"].get<std::string>());
+    const auto stored = unmatched_reports_.extract(path);
+    if (stored && stored.mapped().digest == policy_report_digest(report)) return;
     report["apiVersion"] = api_.api_version();
     report["kind"] = api_.kind;
-    if (old) report["metadata"]["resourceVersion"] = old.mapped().version;
+    if (stored) report["metadata"]["resourceVersion"] = stored.mapped().version;
     const auto now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
-    for (nlohmann::json& one : report["results"])
-      one["timestamp"] = {{"seconds", now}, {"nanos", 0}};
+    for (nlohmann::json& result_json : report["results"])
+      result_json["timestamp"] = {{"seconds", now}, {"nanos", 0}};
     writer_.write(WriteTarget::report, "write the report of " + result.file,
-                  {.method = old ? "PUT" : "POST",
-                   .target = old ? path : collection_path(api_, result.namespace_name),
+                  {.method = stored ? "PUT" : "POST",
+                   .target = stored ? path : collection_path(api_, result.namespace_name),
                    .headers = {{"Content-Type", "application/json"}},
                    .body = serialize_policy_report(report)});
   }
 
-  // Removes those that were listed and not put, unless they are about one of these kinds.
+  // Deletes the reports that list() found and put() did not match, except those about objects of
+  // `unknown_kinds`, which the scan could not list.
   void delete_stale_reports(const std::set<std::string>& unknown_kinds) {
     for (const auto& [path, report] : unmatched_reports_)
       if (!unknown_kinds.contains(report.object_kind))
@@ -81,16 +83,17 @@ class ClusterReports {
     std::string version, object_kind, digest;
   };
 
-  [[nodiscard]] std::string path_of(std::string_view namespace_name, std::string_view name) const {
+  [[nodiscard]] std::string report_path(std::string_view namespace_name,
+                                        std::string_view name) const {
     return collection_path(api_, std::string(namespace_name)) + '/' + client::percent_encoded(name);
   }
 
-  Result<void> remember(std::string_view json) {
+  Result<void> record_stored_report(std::string_view json) {
     const auto value = reader_.read({json});
     if (!value) return tl::unexpected(value.error());
     const kube::Object report(*value);
     if (report.labels().find(report_label) != report_source) return {};
-    unmatched_reports_[path_of(report.namespace_name(), report.name())] = {
+    unmatched_reports_[report_path(report.namespace_name(), report.name())] = {
         .version = std::string(report.metadata()["resourceVersion"].string_or_empty()),
         .object_kind = std::string((*value)["scope"]["kind"].string_or_empty()),
         .digest = policy_report_digest(nlohmann::json::parse(json, nullptr, false))};
@@ -105,7 +108,7 @@ class ClusterReports {
 
 Result<const check::StoredKind*> find_report_api(const ClusterWriter& writer) {
   for (const check::StoredKind* api : {&wg_policy_api, &open_reports_api}) {
-    const auto is_served = serves(writer.api(), *api, writer.deadline());
+    const auto is_served = is_resource_served(writer.api(), *api, writer.deadline());
     if (!is_served)
       return failure("the API server does not say whether it has " + api->api_version());
     if (*is_served) return api;
@@ -117,24 +120,27 @@ Result<const check::StoredKind*> find_report_api(const ClusterWriter& writer) {
 
 }  // namespace
 
-void sync_policy_reports(const check::StoredReport& complete,
+void sync_policy_reports(const check::StoredReport& complete_scan,
                          const std::set<std::string>& namespaces, ClusterWriter& writer) {
   const auto api = find_report_api(writer);
   if (!api)
     return writer.record_failure(WriteTarget::report, WriteResult::failed,
                                  "cannot write reports: " + api.error().message);
   ClusterReports reports(**api, writer);
-  if (const ApiResponse last = reports.list(namespaces); !last || !last->is_success())
-    return writer.record_failure(WriteTarget::report, classify_write_response(last),
-                                 "cannot list reports: " + describe_api_failure(last));
-  for (const check::CheckResult& result : complete.report.results)
-    reports.put(result, build_policy_report(result, complete.references.at(result.file)));
-  reports.delete_stale_reports(complete.unlisted_kinds);
+  if (const ApiResponse last_response = reports.list(namespaces);
+      !last_response || !last_response->is_success())
+    return writer.record_failure(WriteTarget::report, classify_write_response(last_response),
+                                 "cannot list reports: " + describe_api_failure(last_response));
+  for (const check::CheckResult& result : complete_scan.report.results)
+    reports.create_or_update(result,
+                             build_policy_report(result, complete_scan.references.at(result.file)));
+  reports.delete_stale_reports(complete_scan.unlisted_kinds);
   if (*api == &open_reports_api) return;
-  // The cluster may have had only the other API before. Where that cannot be listed, we have no
-  // reports.
-  ClusterReports earlier(open_reports_api, writer);
-  if (earlier.list(namespaces)) earlier.delete_stale_reports(complete.unlisted_kinds);
+  // Delete reports that we wrote while the cluster had only openreports.io. If that API cannot be
+  // listed, we have no reports in it.
+  ClusterReports fallback_reports(open_reports_api, writer);
+  if (fallback_reports.list(namespaces))
+    fallback_reports.delete_stale_reports(complete_scan.unlisted_kinds);
 }
 
 }  // namespace tempo_admission::app

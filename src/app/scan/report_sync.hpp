@@ -1,4 +1,4 @@
-// Makes the policy reports in a cluster equal to the results of a scan.
+// Synchronizes the policy reports in a cluster with the results of a scan.
 #pragma once
 
 #include <set>
@@ -9,9 +9,10 @@
 
 namespace tempo_admission::app {
 
-// Writes only what differs, and only in these namespaces; the empty name stands for all. Of the two
-// APIs it uses the first that the cluster has, because Policy Reporter would show both.
-void sync_policy_reports(const check::StoredReport& complete,
+// Writes only the reports that differ, and only in `namespaces`, where the empty name means all.
+// Uses wgpolicyk8s.io if the cluster has it, and otherwise openreports.io, but never both, because
+// Policy Reporter would show duplicates.
+void sync_policy_reports(const check::StoredReport& complete_scan,
                          const std::set<std::string>& namespaces, ClusterWriter& writer);
 
 }  // namespace tempo_admission::app

@@ -50,10 +50,11 @@ struct ScanPass {
   check::StoredReport scan;
   Lines notes = {};
   Lines write_failures = {};
-  std::size_t annotated = 0;  // Services
+  std::size_t annotated = 0;  // the number of Services that were annotated
 };
 
-// An incomplete scan writes nothing: it may have missed a finding, or the monitor of a Service.
+// An incomplete scan writes nothing to the cluster, because it may have missed a finding or a
+// Service's ServiceMonitor.
 ScanPass scan_and_write(ScanSetup& setup, ServiceAnnotator& annotator, WriteCounters& counters) {
   const ScanCommand& command = setup.command;
   ScanPass pass{scan_cluster(setup.api, command, setup.policy)};
@@ -78,7 +79,8 @@ std::string cluster_display_name(const client::ClusterAccess& access) {
   return access.url.empty() ? "of the scanning pod" : access.url;
 }
 
-// Adds what only the reader of a report needs. The scanner in a cluster asks for none of it.
+// Adds the details that only a printed report needs. The periodic scan (--every) does not call
+// this.
 ClusterReport build_cluster_report(check::StoredReport scan, ScanSetup& setup) {
   const ScanCommand& command = setup.command;
   ClusterReport report{std::move(scan), cluster_display_name(command.cluster), now_in_seconds()};
@@ -94,18 +96,19 @@ ClusterReport build_cluster_report(check::StoredReport scan, ScanSetup& setup) {
   return report;
 }
 
-// `given` is the command as the user wrote it.
-int scan_once(ScanSetup& setup, const ScanCommand& given) {
+// `original_command` is the command as the user typed it, before the installed webhook's settings
+// were merged in.
+int scan_once(ScanSetup& setup, const ScanCommand& original_command) {
   const ScanCommand& command = setup.command;
   ServiceAnnotator annotator;
-  WriteCounters unexposed;
-  auto [scan, notes, write_failures, annotated] = scan_and_write(setup, annotator, unexposed);
+  WriteCounters unused_counters;
+  auto [scan, notes, write_failures, annotated] = scan_and_write(setup, annotator, unused_counters);
   if (command.webhook.annotates && annotated == 0)
     notes.push_back("annotated 0 Services, because " +
                     explain_why_none_annotated(scan, command.webhook));
   ClusterReport report = build_cluster_report(std::move(scan), setup);
-  report.has_explicit_policy = given.names_policy;
-  report.annotate_command = annotate_command(given, command.cluster.context);
+  report.has_explicit_policy = original_command.names_policy;
+  report.annotate_command = build_annotate_command(original_command, command.cluster.context);
   if (!shows_readiness(command.format)) {
     notes.push_back(describe_used_policy(report.scan.policy));
     const Verdict verdict = verdict_of(report);
@@ -115,7 +118,7 @@ int scan_once(ScanSetup& setup, const ScanCommand& given) {
   const Summary summary = summarize(report.scan.report);
   if (Lines& failures = report.scan.failures; !failures.empty()) {
     failures.emplace_back("the scan is incomplete");
-    // Counts of "0 errors" on a terminal would read as success.
+    // Without errors, skip the text report: its "0 errors" would look like success.
     const bool has_report = summary.errors > 0 || command.format != ReportFormat::text;
     if (has_report) print_document(format_scan_report(report, command));
     return report_failure(failures);
@@ -127,7 +130,8 @@ int scan_once(ScanSetup& setup, const ScanCommand& given) {
   return exit_code(summary, command.fail_on);
 }
 
-// A configuration is left out unless the API server says whether it exists.
+// Checks whether the two webhook configurations exist. A configuration is omitted from the result
+// if its request fails with anything but 404.
 Registrations read_registrations(const ScanCommand& command, client::ApiServer& api, Log& log) {
   Registrations registrations;
   if (command.registration.empty()) return registrations;
@@ -135,14 +139,15 @@ Registrations read_registrations(const ScanCommand& command, client::ApiServer& 
     const std::string path =
         collection_path({"admissionregistration.k8s.io", {}, kind + "webhookconfigurations"}, {}) +
         '/' + client::percent_encoded(command.registration);
-    const auto answer =
+    const auto response =
         api.send({.target = path}, client::Deadline::clock::now() + command.timeout);
-    if (answer && (answer->is_success() || answer->status == 404))
-      registrations[kind] = answer->is_success();
+    if (response && (response->is_success() || response->status == 404))
+      registrations[kind] = response->is_success();
     else
-      log.say(LogLevel::info, "note",
-              "cannot get the " + kind + " webhook configuration: " +
-                  (answer ? client::describe_error_response(*answer) : answer.error().message));
+      log.say(
+          LogLevel::info, "note",
+          "cannot get the " + kind + " webhook configuration: " +
+              (response ? client::describe_error_response(*response) : response.error().message));
   }
   return registrations;
 }
@@ -155,9 +160,10 @@ Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gau
   const auto [scan, notes, write_failures, annotated] =
       scan_and_write(*setup, annotator, gauges.writes());
   for (const std::string& note : notes) log.say(LogLevel::info, "note", note);
-  for (const std::string& why : write_failures) log.say(LogLevel::warn, "write failed", why);
+  for (const std::string& message : write_failures)
+    log.say(LogLevel::warn, "write failed", message);
   if (!scan.failures.empty()) return tl::unexpected(scan.failures);
-  gauges.show(scan.report);
+  gauges.record_complete_scan(scan.report);
   events.write(scan, setup->api, client::Deadline::clock::now() + command.timeout, log);
   const Summary summary = summarize(scan.report);
   TextBuffer text;
@@ -170,8 +176,9 @@ Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gau
   return {};
 }
 
-// False if the process is to end; SIGHUP only ends the pause. During a scan, SIGTERM and SIGINT end
-// the process at once, because there is nothing to drain.
+// Sleeps until the next scan. Returns false if the process should exit; SIGHUP only ends the sleep
+// early. During a scan, SIGTERM and SIGINT end the process at once, because there is nothing to
+// drain.
 bool pause_between_scans(Signals& signals, std::chrono::milliseconds time) {
   signals.drain_on_first();
   pollfd pending{.fd = signals.descriptor(), .events = POLLIN, .revents = 0};
@@ -203,15 +210,16 @@ int scan_repeatedly(const ScanCommand& command) {
     pause = published ? command.every : std::min(command.every, longest_pause_after_failure);
     if (published) continue;
     gauges.record_failed_scan();
-    for (const std::string& why : published.error()) log.say(LogLevel::error, "scan failed", why);
+    for (const std::string& message : published.error())
+      log.say(LogLevel::error, "scan failed", message);
   } while (pause_between_scans(signals, pause));
   return exit_ok;
 }
 
 }  // namespace
 
-int run(const ScanCommand& given) {
-  ScanCommand command = given;
+int run(const ScanCommand& original_command) {
+  ScanCommand command = original_command;
   const auto kubectl =
       prepare_cluster_access(command.cluster, CurrentContext::used, command.timeout);
   if (!kubectl) return report_failed_run(command, {kubectl.error().message});
@@ -219,7 +227,8 @@ int run(const ScanCommand& given) {
   if (!setup) return report_failed_run(command, setup.error());
   print_warnings(command.adjusted_flags);
   print_warnings(setup->policy.warnings);
-  return command.every.count() == 0 ? scan_once(*setup, given) : scan_repeatedly(command);
+  return command.every.count() == 0 ? scan_once(*setup, original_command)
+                                    : scan_repeatedly(command);
 }
 
 }  // namespace tempo_admission::app

@@ -16,42 +16,44 @@
 namespace tempo_admission::app {
 namespace {
 
-// By severity and code; the empty code has the sum.
+// Finding counts, keyed by severity and code. The empty code holds the total of a severity.
 using FindingCounts = std::map<std::pair<std::string, std::string>, std::size_t>;
 
-FindingCounts counts_of(const check::CheckResult& result) {
+FindingCounts count_findings(const check::CheckResult& result) {
   FindingCounts counts;
   const auto count = [&counts](Severity level, const std::string& code, std::size_t number) {
     const char* severity = level == Severity::error ? "error" : "warning";
     counts[{severity, code}] += number;
     counts[{severity, ""}] += number;
   };
-  for (const check::ReportedFinding& found : result.findings) {
-    const Diagnostic& what = found.finding.what;
-    if (const auto& omitted = found.finding.omitted) {  // it stands for those beyond the cap
+  for (const check::ReportedFinding& reported : result.findings) {
+    const Diagnostic& diagnostic = reported.finding.what;
+    // A finding with `omitted` is a placeholder for the findings beyond the cap.
+    if (const auto& omitted = reported.finding.omitted) {
       std::map<Severity, std::size_t> without_code{{Severity::error, omitted->errors},
                                                    {Severity::warning, omitted->warnings}};
       for (const auto& [kind, number] : omitted->by_code) {
         count(kind.second, kind.first, number);
         without_code[kind.second] -= number;
       }
-      // A series with this finding's own code says that the other counts are minimums.
+      // A series with the placeholder's own code signals that the other counts are lower bounds.
       if (omitted->is_cut) ++without_code[Severity::warning];
-      for (const auto& [severity, number] : without_code) count(severity, what.code, number);
+      for (const auto& [severity, number] : without_code) count(severity, diagnostic.code, number);
     } else {
-      count(what.severity, what.code, 1);
+      count(diagnostic.severity, diagnostic.code, 1);
     }
   }
   return counts;
 }
 
-// Prometheus gives each target a label `namespace`, so that of the object has another name.
+// The label is `object_namespace`, because Prometheus already gives each target a `namespace`
+// label.
 void add_finding_gauges(MetricsPage& page, const check::CheckReport& report) {
   auto& sums = page.gauge("tempo_admission_scan_findings", "Findings in stored objects");
   auto& codes = page.gauge("tempo_admission_scan_finding_codes", "Findings of each code");
   for (const check::CheckResult& result : report.results) {
-    for (const auto& [what, count] : counts_of(result)) {
-      const auto& [severity, code] = what;
+    for (const auto& [severity_and_code, count] : count_findings(result)) {
+      const auto& [severity, code] = severity_and_code;
       if (count == 0) continue;
       Labels labels{{"object_namespace", result.namespace_name},
                     {"kind", result.kind},
@@ -68,8 +70,8 @@ void add_restart_gauge(MetricsPage& page, const check::CheckReport& report) {
                            "1 if an error with this code keeps Tempo from starting");
   for (const check::CheckResult& result : report.results) {
     std::set<std::string> codes;
-    for (const check::ReportedFinding& found : result.findings)
-      if (check::prevents_restart(found)) codes.insert(found.finding.what.code);
+    for (const check::ReportedFinding& reported : result.findings)
+      if (check::prevents_restart(reported)) codes.insert(reported.finding.what.code);
     for (const std::string& code : codes)
       add(gauge,
           {{"object_namespace", result.namespace_name},
@@ -82,15 +84,15 @@ void add_restart_gauge(MetricsPage& page, const check::CheckReport& report) {
 
 }  // namespace
 
-void ScanGauges::show(const check::CheckReport& complete) {
+void ScanGauges::record_complete_scan(const check::CheckReport& report) {
   MetricsPage page;
-  add_finding_gauges(page, complete);
-  add_restart_gauge(page, complete);
+  add_finding_gauges(page, report);
+  add_restart_gauge(page, report);
   add(page.gauge("tempo_admission_scan_judged_objects", "Objects that a rule selects"), {},
-      complete.results.size());
+      report.results.size());
   add(page.gauge("tempo_admission_scan_not_judged",
                  "Files and Services that look like Tempo's and were not judged"),
-      {}, complete.not_judged.size());
+      {}, report.not_judged.size());
   add(page.gauge("tempo_admission_scan_last_complete_timestamp_seconds",
                  "When the last complete scan ended"),
       {}, now_in_seconds().time_since_epoch().count());

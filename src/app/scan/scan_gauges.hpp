@@ -1,4 +1,4 @@
-// What the health port of `scan --every` answers.
+// The metrics and readiness that `scan --every` serves on its health port.
 #pragma once
 
 #include <map>
@@ -12,19 +12,21 @@
 
 namespace tempo_admission::app {
 
-// Whether the "mutating" and the "validating" webhook configuration exist, as far as that is known.
+// Maps "mutating" and "validating" to whether that webhook configuration exists. A key is missing
+// if that is not known.
 using Registrations = std::map<std::string, bool>;
 
-// Any thread may call the members.
+// Thread-safe.
 class ScanGauges final : public server::Probes {
  public:
-  void show(const check::CheckReport& complete);
-  // The findings of the last complete scan stay, so that a failure does not resolve an alert.
+  void record_complete_scan(const check::CheckReport& report);
+  // Keeps the findings of the last complete scan, so that a failed scan does not resolve an alert.
   void record_failed_scan();
   void record_registrations(Registrations registrations);
   [[nodiscard]] WriteCounters& writes() { return writes_; }
 
-  // Ready after the first scan, even one that failed: the gauge that says so must be scraped.
+  // The process is ready after its first scan, even a failed one, so that Prometheus can scrape the
+  // gauge that reports the failure.
   [[nodiscard]] std::string why_not_ready() const override;
   [[nodiscard]] std::string metrics() override;
 

@@ -29,10 +29,10 @@ namespace {
 
 Result<ScanSetup, Lines> set_up_with_installed_policy(ScanCommand command, const std::string& name,
                                                       client::ApiServer api) {
-  auto found = require_installed_policy(api, name, command.policy,
-                                        client::Deadline::clock::now() + command.timeout);
-  if (!found) return tl::unexpected(Lines{found.error().message});
-  InstalledPolicy& installed = *found;
+  auto lookup = require_installed_policy(api, name, command.policy,
+                                         client::Deadline::clock::now() + command.timeout);
+  if (!lookup) return tl::unexpected(Lines{lookup.error().message});
+  InstalledPolicy& installed = *lookup;
   fetch_exact_values(api, installed, client::Deadline::clock::now() + command.timeout);
   command.webhook.namespaces = installed.webhook.namespaces;
   command.webhook.objects = installed.webhook.objects;
@@ -44,39 +44,41 @@ Result<ScanSetup, Lines> set_up_with_installed_policy(ScanCommand command, const
 }
 
 bool matches_installed_policy(const ScanSetup& setup, const InstalledPolicy& installed) {
-  const check::InstalledWebhook& given = setup.command.webhook;
+  const check::InstalledWebhook& assumed_webhook = setup.command.webhook;
   return policy::judge_alike(setup.policy.merged, installed.ready.merged) &&
          setup.command.policy.tempo_version == installed.choice.tempo_version &&
-         std::ranges::is_permutation(given.namespaces.requirements,
+         std::ranges::is_permutation(assumed_webhook.namespaces.requirements,
                                      installed.webhook.namespaces.requirements) &&
-         std::ranges::is_permutation(given.objects.requirements,
+         std::ranges::is_permutation(assumed_webhook.objects.requirements,
                                      installed.webhook.objects.requirements);
 }
 
-// Without the namespace's labels, a selector on them is taken to leave the namespace out.
-Lines fetch_unsent_rules_in_namespace(const std::string& name, const policy::Policy& installed,
+// If the namespace's labels cannot be read, a selector on labels is assumed to exclude the
+// namespace.
+Lines fetch_unsent_rules_in_namespace(const std::string& name,
+                                      const policy::Policy& installed_policy,
                                       const UnsentRules& unsent, ScanSetup& setup) {
   std::string json = minimal_namespace_json(name);
   if (depends_on_namespace_labels(unsent.registered)) {
-    const auto answer =
+    const auto response =
         setup.api.send({.target = "/api/v1/namespaces/" + client::percent_encoded(name)},
                        client::Deadline::clock::now() + setup.command.timeout);
-    if (!answer || !answer->is_success()) return unsent.lines;
-    json = answer->body;
+    if (!response || !response->is_success()) return unsent.lines;
+    json = response->body;
   }
   kube::JsonReader reader;
   const kube::Object stored(reader.read({json}).value_or(kube::JsonValue()));
-  return unsent_rules_in_namespace(installed, unsent, stored.labels());
+  return unsent_rules_in_namespace(installed_policy, unsent, stored.labels());
 }
 
-// A selector that leaves out some namespaces concerns only their rows.
-void mark_unsent_rules(const policy::Policy& installed, const UnsentRules& unsent, ScanSetup& setup,
-                       check::StoredReport& scan) {
+// Marks the namespaces from which the API server does not send some rule's objects to the webhook.
+void mark_unsent_rules(const policy::Policy& installed_policy, const UnsentRules& unsent,
+                       ScanSetup& setup, check::StoredReport& scan) {
   if (unsent.lines.empty() && unsent.left_out.empty()) return;
   if (scan.namespaces.empty()) scan.policy.unsent = unsent.lines;
   for (auto& [name, row] : scan.namespaces)
     for (const std::string& line :
-         fetch_unsent_rules_in_namespace(name, installed, unsent, setup)) {
+         fetch_unsent_rules_in_namespace(name, installed_policy, unsent, setup)) {
       row.has_unsent_rule = true;
       if (!is_one_of(line, scan.policy.unsent)) scan.policy.unsent.push_back(line);
     }
@@ -85,30 +87,30 @@ void mark_unsent_rules(const policy::Policy& installed, const UnsentRules& unsen
 void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
   check::StoredReport& scan = report.scan;
   using enum check::UsedPolicy::Installed;
-  const auto found = find_installed_policy(setup.api, {}, {},
-                                           client::Deadline::clock::now() + setup.command.timeout);
-  if (!found) {
-    // This scan has worked, so it needs the cause without the advice that follows it.
-    const std::string& error = found.error().message;
+  const auto installed = find_installed_policy(
+      setup.api, {}, {}, client::Deadline::clock::now() + setup.command.timeout);
+  if (!installed) {
+    // The scan itself succeeded, so keep the cause of the error and drop the advice after it.
+    const std::string& error = installed.error().message;
     scan.policy.why_unknown = error.substr(0, error.find("; "));
     return;
   }
   scan.policy.installed = none;
-  if (!*found) return;
-  scan.policy.installed = matches_installed_policy(setup, **found) ? same : differs;
-  report.webhook =
-      state_of(**found, setup.api, client::Deadline::clock::now() + setup.command.timeout);
+  if (!*installed) return;
+  scan.policy.installed = matches_installed_policy(setup, **installed) ? same : differs;
+  report.webhook = read_webhook_state(**installed, setup.api,
+                                      client::Deadline::clock::now() + setup.command.timeout);
   if (scan.policy.installed == same) report.webhook->probe.next_step = "Scan with that flag.";
-  mark_unsent_rules((*found)->ready.policy, report.webhook->unsent, setup, scan);
+  mark_unsent_rules((*installed)->ready.policy, report.webhook->unsent, setup, scan);
   for (auto& [name, row] : scan.namespaces) {
     if (!setup.command.webhook.mode) row.mode = under_ceiling(row.mode, report.webhook->mode);
     row.has_other_policy = scan.policy.installed == differs;
-    row.runs_webhook =
-        name == (*found)->choice.own_namespace && !is_one_of(name, setup.policy.exempt_namespaces);
+    row.runs_webhook = name == (*installed)->choice.own_namespace &&
+                       !is_one_of(name, setup.policy.exempt_namespaces);
   }
 }
 
-// Whoever scans is most likely to have rights where Tempo runs.
+// Prefers the namespaces in which Tempo runs, because the user most likely has permissions there.
 ProbeNamespaces namespaces_to_probe(const ScanCommand& command, const check::StoredReport& scan) {
   if (!scans_whole_cluster(command))
     return {.preferred = command.namespaces, .allows_others = false};
@@ -120,7 +122,8 @@ ProbeNamespaces namespaces_to_probe(const ScanCommand& command, const check::Sto
 void probe_installed_webhook(const InstalledPolicy& installed, ScanSetup& setup,
                              ClusterReport& report) {
   const client::Deadline deadline = client::Deadline::clock::now() + setup.command.timeout;
-  WebhookState& webhook = report.webhook.emplace(state_of(installed, setup.api, deadline));
+  WebhookState& webhook =
+      report.webhook.emplace(read_webhook_state(installed, setup.api, deadline));
   webhook.probe = probe_webhook(setup.api, installed, webhook.unsent,
                                 namespaces_to_probe(setup.command, report.scan), deadline);
   report.scan.policy.installed = check::UsedPolicy::Installed::same;

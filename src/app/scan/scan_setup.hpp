@@ -1,5 +1,5 @@
-// What a scan reads before the objects. Each scan reads it again, so that a new policy or CA needs
-// no restart.
+// Loads the policy and connects to the API server before a scan. Every scan repeats this, so that a
+// new policy or CA takes effect without a restart.
 #pragma once
 
 #include <optional>
@@ -14,17 +14,17 @@
 namespace tempo_admission::app {
 
 struct ScanSetup {
-  ScanCommand command;  // with `--policy installed`, completed by the webhook's settings
+  ScanCommand command;  // with `--policy installed`, this includes the webhook's settings
   ReadyPolicy policy;
   client::ApiServer api;
-  std::optional<InstalledPolicy> installed = {};  // with `--policy installed`
+  std::optional<InstalledPolicy> installed = {};  // set only with `--policy installed`
 };
 
 [[nodiscard]] Result<ScanSetup, Lines> set_up_scan(ScanCommand command);
 
-// Says in the report which policy it is of, and how the webhook runs. With `--policy installed`,
-// this sends a probe. No namespace stays ready if the webhook judges it otherwise, or does not
-// answer.
+// Records in `report` which policy was used and the state of the installed webhook. With `--policy
+// installed`, this also sends a probe. Namespaces are marked as not ready if the webhook has a
+// different policy or does not answer.
 void examine_webhook(ScanSetup& setup, ClusterReport& report);
 
 }  // namespace tempo_admission::app

@@ -44,13 +44,13 @@ bool send_empty_patch(const check::UnannotatedService& service, ClusterWriter& w
   if (!stored) return false;
   kube::JsonReader reader;
   const kube::Object object(reader.read({*stored}).value_or(kube::JsonValue()));
-  const auto is_there = [&](const auto& one) {
-    const auto value = object.annotations().find(one.first);
-    // A value from a file that the scan has not read is empty.
-    return one.first == policy::added_annotation || value == one.second ||
-           (value && one.second.empty());
+  const auto is_present = [&](const auto& annotation) {
+    const auto value = object.annotations().find(annotation.first);
+    // The expected value is empty if it comes from a file that the scan has not read.
+    return annotation.first == policy::added_annotation || value == annotation.second ||
+           (value && annotation.second.empty());
   };
-  if (std::ranges::all_of(service.annotations, is_there)) return true;
+  if (std::ranges::all_of(service.annotations, is_present)) return true;
   writer.record_failure(WriteTarget::service, WriteResult::unpatched,
                         title +
                             " still lacks annotations: the webhook is down, does not enforce here, "
@@ -63,10 +63,11 @@ bool send_empty_patch(const check::UnannotatedService& service, ClusterWriter& w
 std::size_t ServiceAnnotator::annotate(const std::vector<check::UnannotatedService>& services,
                                        ClusterWriter& writer) {
   const client::Deadline now = client::Deadline::clock::now();
-  auto earlier = std::exchange(attempts_, {});  // a Service that lacks nothing is forgotten
+  // Rebuilding the map forgets the Services that no longer lack annotations.
+  auto previous_backoffs = std::exchange(backoffs_, {});
   std::size_t annotated = 0;
   for (const check::UnannotatedService& service : services) {
-    Backoff& backoff = attempts_[service.uid] = earlier[service.uid];
+    Backoff& backoff = backoffs_[service.uid] = previous_backoffs[service.uid];
     if (now < backoff.until) continue;
     backoff.pause = std::clamp(2 * backoff.pause, first_pause, longest_pause);
     backoff.until = now + backoff.pause;
@@ -82,8 +83,8 @@ std::string explain_why_none_annotated(const check::StoredReport& scan,
   if (webhook.mode && webhook.mode != policy::Mode::enforce)
     return "the webhook is in " + std::string(to_string(*webhook.mode)) + " mode";
   const auto lacks_annotations = [](const check::CheckResult& result) {
-    return std::ranges::any_of(result.findings, [](const check::ReportedFinding& found) {
-      return !annotation_text(found.finding).empty();
+    return std::ranges::any_of(result.findings, [](const check::ReportedFinding& reported) {
+      return !annotation_text(reported.finding).empty();
     });
   };
   return std::ranges::any_of(scan.report.results, lacks_annotations)
@@ -91,14 +92,16 @@ std::string explain_why_none_annotated(const check::StoredReport& scan,
              : "none lacks annotations";
 }
 
-std::string annotate_command(const ScanCommand& given, const std::string& context) {
-  const bool names_webhook = parse_registration_name(given.policy.source).has_value();
+std::string build_annotate_command(const ScanCommand& scan_command, const std::string& context) {
+  const bool uses_installed_policy =
+      parse_registration_name(scan_command.policy.source).has_value();
   ShellCommand command{"tempo-admission", "scan", "--policy",
-                       names_webhook ? given.policy.source : "installed", "--annotate"};
+                       uses_installed_policy ? scan_command.policy.source : "installed",
+                       "--annotate"};
   const auto add_flag = [&command](std::string_view flag, const std::string& value) {
     if (!value.empty()) command.add_assignment(flag, value);
   };
-  const client::ClusterAccess& access = given.cluster;
+  const client::ClusterAccess& access = scan_command.cluster;
   std::string url = access.url;
   tempo::redact_urls(url);
   add_flag("--kubeconfig", access.kubeconfig);
@@ -107,8 +110,8 @@ std::string annotate_command(const ScanCommand& given, const std::string& contex
   add_flag("--kube-token-file", access.token_file);
   add_flag("--kube-ca-file", access.ca_file);
   if (access.plain_http == client::PlainHttp::allowed) command.add({"--allow-plain-http"});
-  if (scans_whole_cluster(given)) return command.text();
-  for (const std::string& name : given.namespaces) command.add({"-n", name});
+  if (scans_whole_cluster(scan_command)) return command.text();
+  for (const std::string& name : scan_command.namespaces) command.add({"-n", name});
   return command.text();
 }
 

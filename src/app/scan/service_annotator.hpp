@@ -1,5 +1,5 @@
-// Has the webhook annotate stored Services. The patch is empty, so the webhook stays the only
-// author.
+// Gets stored Services annotated by sending them through the webhook with an empty patch, so that
+// only the webhook ever writes the annotations.
 #pragma once
 
 #include <chrono>
@@ -15,11 +15,11 @@
 
 namespace tempo_admission::app {
 
-// Remembers its attempts only while the process runs.
+// The backoff state is kept only in memory.
 class ServiceAnnotator {
  public:
-  // Returns how many got their annotations. A Service that lacks them again in the next list waits
-  // 30 seconds, and twice as long after each further attempt, up to six hours.
+  // Returns the number of Services that got their annotations. If a Service still lacks them in a
+  // later scan, it is retried with exponential backoff, from 30 seconds up to six hours.
   std::size_t annotate(const std::vector<check::UnannotatedService>& services,
                        ClusterWriter& writer);
 
@@ -28,15 +28,16 @@ class ServiceAnnotator {
     std::chrono::seconds pause{0};
     client::Deadline until;
   };
-  std::map<std::string, Backoff> attempts_;  // by uid
+  std::map<std::string, Backoff> backoffs_;  // by uid
 };
 
 // Explains why a scan with --annotate has annotated no Service.
 [[nodiscard]] std::string explain_why_none_annotated(const check::StoredReport& scan,
                                                      const check::InstalledWebhook& webhook);
 
-// Returns the command that annotates the Services which `given` scans: it has the same cluster,
-// namespaces and installation. `context` is kubectl's context of that scan, or empty.
-[[nodiscard]] std::string annotate_command(const ScanCommand& given, const std::string& context);
+// Returns the `scan --annotate` command line for the same cluster, namespaces and webhook as
+// `scan_command`. `context` is the kubectl context of that scan, or empty.
+[[nodiscard]] std::string build_annotate_command(const ScanCommand& scan_command,
+                                                 const std::string& context);
 
 }  // namespace tempo_admission::app
