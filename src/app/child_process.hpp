@@ -11,7 +11,7 @@
 
 namespace tempo_admission::app {
 
-// All that a child gets which has no terminal and asks nobody.
+// The inputs of a detached child process, which has no terminal and cannot prompt the user.
 struct DetachedOptions {
   std::string program;  // an absolute path
   std::string directory;
@@ -19,23 +19,24 @@ struct DetachedOptions {
   std::string input;
 };
 
-// Unless it is detached, the child shares our environment, standard input and standard error, so it
-// can ask the user and report its own errors. It is killed when this object or its thread ends,
-// however that happens.
+// A running child process. Unless it is detached, it inherits our environment, standard input and
+// standard error, so it can prompt the user and print its own errors. It is killed when this object
+// is destroyed, or when the thread that started it ends for any reason.
 class ChildProcess {
  public:
-  // The first word is looked up in PATH.
-  explicit ChildProcess(std::vector<std::string> words,
+  // Starts the program. `args[0]` is looked up in PATH, unless `detached` specifies the program.
+  explicit ChildProcess(std::vector<std::string> args,
                         std::optional<DetachedOptions> detached = {});
   ChildProcess(const ChildProcess&) = delete;
   ChildProcess& operator=(const ChildProcess&) = delete;
   ~ChildProcess();
 
-  // Returns the standard output once the child has exited with 0, or has printed `until`.
-  [[nodiscard]] Result<std::string> read(std::chrono::milliseconds limit, char until = '\0');
-  // Whether read() has seen the child run and exit with another code than 0.
+  // Returns the child's standard output once it has exited with code 0, or has printed the
+  // character `until`.
+  [[nodiscard]] Result<std::string> read(std::chrono::milliseconds timeout, char until = '\0');
+  // Returns whether read() saw the child start and then exit with a non-zero code.
   [[nodiscard]] bool has_failed() const { return has_failed_; }
-  // The start of what a detached child has written to standard error.
+  // Returns the first 16 KiB that a detached child has written to standard error.
   [[nodiscard]] std::string errors() const;
 
  private:
@@ -44,9 +45,9 @@ class ChildProcess {
                                                      std::size_t output_bytes) const;
 
   std::string name_;
-  int id_ = -1;
-  int output_ = -1;
-  int errors_ = -1;  // a file in memory
+  int pid_ = -1;
+  int stdout_fd_ = -1;
+  int stderr_fd_ = -1;  // an in-memory file that receives a detached child's standard error
   bool has_failed_ = false;
 };
 

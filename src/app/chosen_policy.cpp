@@ -36,8 +36,8 @@ Result<ChosenPolicy> read_installed_policy(const std::string& registration,
   auto installed = require_installed_policy(
       *api, registration, choice, client::Deadline::clock::now() + installed_policy_timeout);
   if (!installed) return tl::unexpected(installed.error());
-  WebhookState state =
-      state_of(*installed, *api, client::Deadline::clock::now() + installed_policy_timeout);
+  WebhookState state = read_webhook_state(
+      *installed, *api, client::Deadline::clock::now() + installed_policy_timeout);
   if (probing == Probing::on)
     state.probe = probe_webhook(*api, *installed, state.unsent, {},
                                 client::Deadline::clock::now() + installed_policy_timeout);
@@ -57,28 +57,32 @@ Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice, client::Clus
 
 Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
                                               client::ClusterAccess cluster) {
-  const auto chosen = read_chosen_policy(choice, std::move(cluster));
-  if (!chosen) return tl::unexpected(Lines{chosen.error().message});
-  // The webhook's mode is no ceiling here, because an audit must not weaken `check` or `provision`.
-  if (const auto& webhook = chosen->installed; webhook && webhook->mode != policy::Mode::enforce)
+  const auto chosen_policy = read_chosen_policy(choice, std::move(cluster));
+  if (!chosen_policy) return tl::unexpected(Lines{chosen_policy.error().message});
+  // The webhook's mode does not cap the policy here, because a webhook in audit mode must not
+  // weaken `check` or `provision`.
+  if (const auto& webhook = chosen_policy->installed;
+      webhook && webhook->mode != policy::Mode::enforce)
     print_notes({"the webhook " + webhook->deployment + " is in " +
                  std::string(to_string(webhook->mode)) +
                  " mode, so it patches and refuses nothing yet"});
-  return compile_policy(chosen->text, chosen->choice);
+  return compile_policy(chosen_policy->text, chosen_policy->choice);
 }
 
-std::optional<policy::Mode> webhook_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
-  if (chosen.installed) return chosen.installed->mode;
+std::optional<policy::Mode> webhook_mode(const ChosenPolicy& chosen_policy,
+                                         const ReadyPolicy& ready) {
+  if (chosen_policy.installed) return chosen_policy.installed->mode;
   return ready.chart ? ready.chart->mode : std::nullopt;
 }
 
-policy::Policy as_in_webhook(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
-  return capped_at(webhook_mode(chosen, ready).value_or(policy::Mode::enforce), ready.policy);
+policy::Policy as_in_webhook(const ChosenPolicy& chosen_policy, const ReadyPolicy& ready) {
+  return capped_at(webhook_mode(chosen_policy, ready).value_or(policy::Mode::enforce),
+                   ready.policy);
 }
 
-void print_narrowing_selectors(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
-  const Lines selectors = chosen.installed
-                              ? chosen.installed->selectors
+void print_narrowing_selectors(const ChosenPolicy& chosen_policy, const ReadyPolicy& ready) {
+  const Lines selectors = chosen_policy.installed
+                              ? chosen_policy.installed->selectors
                               : ready.chart.value_or(policy::ChartSettings()).selectors;
   if (selectors.empty()) return;
   print_line("The webhook is sent only what matches its " + joined(selectors, " and ") +

@@ -1,4 +1,4 @@
-// Finds the policy that a command's --policy names: a file, a preset, or the installed webhook's.
+// Loads the policy that --policy selects: a file, a preset, or the installed webhook's policy.
 #pragma once
 
 #include <optional>
@@ -13,14 +13,15 @@ namespace tempo_admission::app {
 
 struct ChosenPolicy {
   PolicyText text;
-  PolicyChoice choice;  // with what the installed webhook's flags say, if the policy is its own
+  PolicyChoice choice;  // for the installed policy, this includes the webhook's flags
   std::optional<WebhookState> installed = {};
 };
 
 // Whether an installed webhook is tested with a dry run.
 enum class Probing : bool { off, on };
 
-// Only "installed" asks the cluster. Without flags for one, that is kubectl's current context.
+// Reads the policy's source without compiling it. Only "--policy installed" contacts the cluster,
+// which is kubectl's current context unless flags select another one.
 [[nodiscard]] Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice,
                                                       client::ClusterAccess cluster = {},
                                                       Probing probing = Probing::off);
@@ -28,15 +29,17 @@ enum class Probing : bool { off, on };
 [[nodiscard]] Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
                                                             client::ClusterAccess cluster = {});
 
-// The mode that caps the policy in the webhook: that of the installed one, or of the chart's
-// values. nullopt if neither says it.
-[[nodiscard]] std::optional<policy::Mode> webhook_mode(const ChosenPolicy& chosen,
+// Returns the webhook's mode, which caps the mode of every rule. It comes from the installed
+// webhook or from the chart's values. Returns nullopt if neither sets it.
+[[nodiscard]] std::optional<policy::Mode> webhook_mode(const ChosenPolicy& chosen_policy,
                                                        const ReadyPolicy& ready);
 
-// The policy under that mode. `ready` is the same without it.
-[[nodiscard]] policy::Policy as_in_webhook(const ChosenPolicy& chosen, const ReadyPolicy& ready);
+// Returns `ready.policy` with every rule's mode capped at the webhook's mode.
+[[nodiscard]] policy::Policy as_in_webhook(const ChosenPolicy& chosen_policy,
+                                           const ReadyPolicy& ready);
 
-// Prints a line if a selector outside the policy keeps objects from the webhook.
-void print_narrowing_selectors(const ChosenPolicy& chosen, const ReadyPolicy& ready);
+// Prints a notice if the webhook has a namespaceSelector or objectSelector outside the policy,
+// which can keep objects from being checked.
+void print_narrowing_selectors(const ChosenPolicy& chosen_policy, const ReadyPolicy& ready);
 
 }  // namespace tempo_admission::app

@@ -30,16 +30,17 @@ namespace {
 
 using Kubectl = std::unique_ptr<ChildProcess>;
 
-Kubectl start_kubectl(const client::ClusterAccess& access, std::vector<std::string> words) {
-  words.insert(words.begin(), "kubectl");
-  words.insert(words.end(), {"--kubeconfig=" + access.kubeconfig, "--context=" + access.context});
-  return std::make_unique<ChildProcess>(std::move(words));
+Kubectl start_kubectl(const client::ClusterAccess& access, std::vector<std::string> args) {
+  args.insert(args.begin(), "kubectl");
+  args.insert(args.end(), {"--kubeconfig=" + access.kubeconfig, "--context=" + access.context});
+  return std::make_unique<ChildProcess>(std::move(args));
 }
 
-// `kubectl proxy` acts as the user for whoever connects. So it listens in a private directory that
-// is removed at once: only our descriptor then reaches the socket, and no file is left.
-Result<Kubectl> start_proxy(client::ClusterAccess& access, std::chrono::milliseconds limit) {
-  const DeferredEnd deferred_end;  // until the directory is removed
+// `kubectl proxy` gives the user's rights to anyone who connects. It therefore listens on a socket
+// in a private directory that is removed at once: afterwards, only our file descriptor reaches the
+// socket, and no file is left behind.
+Result<Kubectl> start_proxy(client::ClusterAccess& access, std::chrono::milliseconds timeout) {
+  const DeferredEnd deferred_end;  // defers termination signals until the directory is removed
   std::error_code error;
   std::string folder = std::filesystem::temp_directory_path(error) / "tempo-admission-XXXXXX";
   if (error || ::mkdtemp(folder.data()) == nullptr)
@@ -47,27 +48,28 @@ Result<Kubectl> start_proxy(client::ClusterAccess& access, std::chrono::millisec
   const std::string file = folder + "/socket";
   Kubectl proxy = start_kubectl(
       access, {"proxy", "--append-server-path", "--accept-hosts=^kubectl$", "-u=" + file});
-  const auto listening = proxy->read(limit, '\n');
+  const auto listening = proxy->read(timeout, '\n');
   access.socket_file = "/proc/self/fd/" + std::to_string(::open(file.c_str(), O_PATH | O_CLOEXEC));
   std::filesystem::remove_all(folder, error);
   access.url = "http://kubectl";  // the name is for messages, and is never looked up
   return listening ? Result<Kubectl>(std::move(proxy)) : tl::unexpected(listening.error());
 }
 
-// The name of the context that kubectl would use. This asks no server. A context without a server
-// is an error, because the proxy would use localhost:8080.
+// Returns the name of the context that kubectl would use, without contacting a server. A context
+// without a server is an error, because the proxy would fall back to localhost:8080.
 Result<std::string> find_context(const client::ClusterAccess& access,
-                                 std::chrono::milliseconds limit) {
+                                 std::chrono::milliseconds timeout) {
   const char* const output = R"(-o=jsonpath={.current-context}{"\n"}{.clusters[*].cluster.server})";
-  const auto found = start_kubectl(access, {"config", "view", "--minify", output})->read(limit);
-  if (!found) return failure("found no context (" + found.error().message + ')');
-  std::string name = found->substr(0, found->rfind('\n'));
-  const bool has_server = found->size() > name.size() + 1;
+  const auto printed_config =
+      start_kubectl(access, {"config", "view", "--minify", output})->read(timeout);
+  if (!printed_config) return failure("found no context (" + printed_config.error().message + ')');
+  std::string name = printed_config->substr(0, printed_config->rfind('\n'));
+  const bool has_server = printed_config->size() > name.size() + 1;
   if (name.empty() || !has_server) return failure("found no context");
   return name;
 }
 
-// kubectl and Helm prefer that variable to the pod's own cluster.
+// kubectl and Helm prefer KUBECONFIG to the in-cluster configuration, so users may expect that too.
 void warn_if_kubeconfig_ignored() {
   if (const char* files = std::getenv("KUBECONFIG"); files != nullptr && *files != '\0')
     print_notes(
@@ -96,14 +98,16 @@ std::string collection_path(const check::StoredKind& kind, const std::string& na
 }
 
 std::string describe_list_failure(const check::StoredKind& kind,
-                                  const Result<client::Response, client::Failure>& last,
+                                  const Result<client::Response, client::Failure>& last_response,
                                   client::Deadline deadline) {
   std::string text = "cannot list " + std::string(kind.resource) + ": " +
-                     (last ? client::describe_error_response(*last) : last.error().message);
-  if (!last) return text + (client::Deadline::clock::now() < deadline ? "" : "; raise --timeout");
-  if (last->status == 401)
+                     (last_response ? client::describe_error_response(*last_response)
+                                    : last_response.error().message);
+  if (!last_response)
+    return text + (client::Deadline::clock::now() < deadline ? "" : "; raise --timeout");
+  if (last_response->status == 401)
     return text + "; log in again: the token is missing, expired or of another cluster";
-  if (last->status != 403) return text;
+  if (last_response->status != 403) return text;
   if (text.find("system:anonymous") != std::string::npos)
     return text + "; no credentials were sent, so give --kube-token-file or a --context";
   return text + "; grant the verb 'list' on them in the API group " + in_quotes(kind.group, '"') +
@@ -117,26 +121,27 @@ ShellCommand kubectl_command_for(const client::ClusterAccess& access) {
   return command;
 }
 
-Result<Kubectl> prepare_cluster_access(client::ClusterAccess& access, CurrentContext current,
-                                       std::chrono::milliseconds limit) {
-  const bool is_named = !(access.kubeconfig + access.context).empty();
-  const bool is_direct = !(access.url + access.token_file + access.ca_file).empty();
+Result<Kubectl> prepare_cluster_access(client::ClusterAccess& access,
+                                       CurrentContext current_context,
+                                       std::chrono::milliseconds timeout) {
+  const bool has_context_flags = !(access.kubeconfig + access.context).empty();
+  const bool has_direct_flags = !(access.url + access.token_file + access.ca_file).empty();
   const bool is_in_pod = std::getenv("KUBERNETES_SERVICE_HOST") != nullptr;
-  if (!is_named && (is_direct || is_in_pod)) {
-    if (!is_direct) warn_if_kubeconfig_ignored();
+  if (!has_context_flags && (has_direct_flags || is_in_pod)) {
+    if (!has_direct_flags) warn_if_kubeconfig_ignored();
     return keep_piped_token(access.token_file).map([] { return Kubectl(); });
   }
-  if (is_direct)
+  if (has_direct_flags)
     return failure("--context and --kubeconfig cannot be combined with the flags --kube-*");
-  if (current == CurrentContext::refused && access.context.empty())
+  if (current_context == CurrentContext::refused && access.context.empty())
     return failure("--apply does not write to the current context; give --context or --kube-url");
-  const auto context = find_context(access, limit);
+  const auto context = find_context(access, timeout);
   if (!context)
-    return failure((is_named ? "" : "not running in a pod, and ") + context.error().message +
-                   "; give --kube-url, or a --context that has a server");
+    return failure((has_context_flags ? "" : "not running in a pod, and ") +
+                   context.error().message + "; give --kube-url, or a --context that has a server");
   access.context = *context;
   print_notes({"using the context '" + access.context + '\''});
-  return start_proxy(access, limit);
+  return start_proxy(access, timeout);
 }
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,5 @@
-// Turns the flags into a way to the API server: a URL, the pod's account, or a context of kubectl.
+// Sets up access to the API server from the flags: a URL, the pod's service account, or a kubectl
+// context.
 #pragma once
 
 #include <chrono>
@@ -14,27 +15,32 @@
 
 namespace tempo_admission::app {
 
+// Whether a command may fall back to kubectl's current context.
 enum class CurrentContext : bool { used, refused };
 
-// Changes `access` so that ApiServer can open it any number of times.
-// For a context, it prints the name and returns the kubectl that must outlive the requests.
+// Updates `access` so that ApiServer can open it any number of times. If it refers to a kubectl
+// context, this prints the context's name and returns a running `kubectl proxy`, which must outlive
+// all requests. Otherwise the returned pointer is null.
 [[nodiscard]] Result<std::unique_ptr<ChildProcess>> prepare_cluster_access(
-    client::ClusterAccess& access, CurrentContext current, std::chrono::milliseconds limit);
+    client::ClusterAccess& access, CurrentContext current_context,
+    std::chrono::milliseconds timeout);
 
-// A pipe can be read only once, so this moves its token to a file in memory, and changes `file`.
+// If `file` is a pipe, which can be read only once, copies its token to an in-memory file and
+// points `file` at the copy.
 [[nodiscard]] Result<void> keep_piped_token(std::string& file);
 
-// The path that lists a kind. The empty name stands for all namespaces.
+// Returns the API path that lists objects of `kind`. An empty `namespace_name` means all
+// namespaces.
 [[nodiscard]] std::string collection_path(const check::StoredKind& kind,
                                           const std::string& namespace_name);
 
-// Says why a list has failed, and what to do about it.
+// Returns a message that explains why a list request failed and how to fix it.
 [[nodiscard]] std::string describe_list_failure(
-    const check::StoredKind& kind, const Result<client::Response, client::Failure>& last,
+    const check::StoredKind& kind, const Result<client::Response, client::Failure>& last_response,
     client::Deadline deadline);
 
-// How a user calls kubectl for the cluster of a prepared access: "kubectl --context=staging". It is
-// plain "kubectl" if the cluster was not reached through a context.
+// Returns the kubectl command for a prepared `access`, such as "kubectl --context=staging". Returns
+// plain "kubectl" if the cluster is not reached through a context.
 [[nodiscard]] ShellCommand kubectl_command_for(const client::ClusterAccess& access);
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-// The rate at which a process writes Events: 25 at once, and then five a second.
+// Limits the rate at which a process writes Events: a burst of 25, and then five per second.
 #pragma once
 
 #include <algorithm>
@@ -10,11 +10,12 @@ namespace tempo_admission::app {
 
 class EventPace {
  public:
-  // When the next Event may be sent; the time may have passed.
+  // Returns the time at which the next Event may be sent, which may be in the past.
   [[nodiscard]] client::Deadline reserve_send_time() {
-    constexpr std::chrono::milliseconds gap{200};
+    constexpr std::chrono::milliseconds interval{200};
     constexpr int burst = 25;
-    last_send_time_ = std::max(last_send_time_, client::Deadline::clock::now() - burst * gap) + gap;
+    last_send_time_ =
+        std::max(last_send_time_, client::Deadline::clock::now() - burst * interval) + interval;
     return last_send_time_;
   }
 

@@ -1,4 +1,5 @@
-// What makes `check` and `scan` exit with 1. Also the words for it, in flags and in settings.
+// The conditions that make `check` and `scan` exit with code 1, and their names in flags and
+// settings files.
 #pragma once
 
 #include <array>
@@ -10,10 +11,11 @@
 
 namespace tempo_admission::app {
 
-// not_judged: something looks like Tempo's and is not judged. loss: a change loses traces, or may.
+// `not_judged`: an input seems to belong to Tempo but was not checked. `loss`: a change loses
+// traces, or may lose them.
 enum class FailCause : std::uint8_t { error, warning, not_judged, loss };
 
-// A set of causes. Nothing fails under the empty one.
+// A set of failure causes. With the empty set, the command never fails on findings.
 class FailOn {
  public:
   constexpr FailOn() = default;

@@ -9,22 +9,23 @@
 namespace tempo_admission::app {
 namespace {
 
-void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
+void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen_command) {
   CLI::App& sub =
       *policy.add_subcommand("webhooks", "Print the webhook configurations for a policy");
-  auto& webhooks = command_of<PolicyWebhooksCommand>(sub, chosen);
+  auto& webhooks = command_of<PolicyWebhooksCommand>(sub, chosen_command);
   add_optional(sub, "--policy", "FILE", webhooks.policy.source, "A file, or preset:NAME");
   add_optional(sub, "--namespace", "NAME", webhooks.namespace_name,
                "Namespace in which the webhook runs; its objects are exempt");
   add_optional(sub, "--service", "NAME", webhooks.service, "Service that the API server calls");
   add_text(sub, "--ca-bundle", webhooks.ca_bundle, "CA certificates of the webhook, PEM")
       ->type_name("FILE");
-  const auto open = add_setter(sub, "--fail-open", webhooks.no_answer, NoAnswer::fail_open,
-                               "Allow objects if the webhook does not answer (the default)");
-  const auto closed =
+  const auto fail_open_flag =
+      add_setter(sub, "--fail-open", webhooks.no_answer, NoAnswer::fail_open,
+                 "Allow objects if the webhook does not answer (the default)");
+  const auto fail_closed_flag =
       add_setter(sub, "--fail-closed", webhooks.no_answer, NoAnswer::fail_closed,
                  "Refuse tenant ConfigMaps if the webhook does not answer; Services always pass");
-  open->excludes(closed);
+  fail_open_flag->excludes(fail_closed_flag);
   add_switch(
       sub, "--events", [&webhooks] { webhooks.records_events = true; },
       "Declare the side effect of serve --events");
@@ -37,10 +38,10 @@ void add_values_dir_flag(CLI::App& sub, PolicyChoice& policy) {
       ->type_name("DIR");
 }
 
-void add_policy_test(CLI::App& policy, std::optional<Command>& chosen) {
+void add_policy_test(CLI::App& policy, std::optional<Command>& chosen_command) {
   CLI::App& sub = *policy.add_subcommand(
       "test", "Test a policy with example objects and their expected results");
-  auto& test = command_of<PolicyTestCommand>(sub, chosen);
+  auto& test = command_of<PolicyTestCommand>(sub, chosen_command);
   sub.add_option("TESTS", test.files, "Files of tests; 'schema tests' describes them")
       ->required()
       ->type_name("");
@@ -56,37 +57,41 @@ void add_policy_test(CLI::App& policy, std::optional<Command>& chosen) {
 
 }  // namespace
 
-void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
+void add_policy(CLI::App& sub, std::optional<Command>& chosen_command) {
   sub.require_subcommand(1);
   const auto add = [&](auto name, auto help) -> auto& { return *sub.add_subcommand(name, help); };
-  CLI::App& checking = add("validate", "Report what is wrong with a policy, and what it enforces");
-  auto& validate = command_of<PolicyValidateCommand>(checking, chosen);
-  checking
+  CLI::App& validate_app =
+      add("validate", "Report what is wrong with a policy, and what it enforces");
+  auto& validate = command_of<PolicyValidateCommand>(validate_app, chosen_command);
+  validate_app
       .add_option("FILE", validate.policy.source,
                   "A policy file, chart values, preset:NAME, or installed for the webhook's")
       ->required()
       ->type_name("");
-  checking
+  validate_app
       .add_option("VALUES", validate.later_values,
                   "Further files of chart values, merged as Helm merges them")
       ->type_name("");
-  add_values_dir_flag(checking, validate.policy);
-  add_text(checking, "--webhooks", validate.webhooks,
+  add_values_dir_flag(validate_app, validate.policy);
+  add_text(validate_app, "--webhooks", validate.webhooks,
            "Your webhook configurations; also report what the policy covers and they miss")
       ->type_name("FILE");
-  checking.add_flag("--print", validate.prints, "Print the policy, merged with what it extends")
+  validate_app
+      .add_flag("--print", validate.prints, "Print the policy, merged with what it extends")
       ->envname(environment_twin("--print"))
       ->excludes("--webhooks");
 
-  add_policy_test(sub, chosen);
-  add_policy_webhooks(sub, chosen);
-  command_of<PolicyPrintCommand>(add("default", "Print the built-in default policy"), chosen);
-  CLI::App& printing = add("preset", "Print a built-in policy");
-  auto& preset = command_of<PolicyPrintCommand>(printing, chosen).preset;
-  printing.add_option("NAME", preset, "Its name: default, recommended, scrape-gossip-ring")
+  add_policy_test(sub, chosen_command);
+  add_policy_webhooks(sub, chosen_command);
+  command_of<PolicyPrintCommand>(add("default", "Print the built-in default policy"),
+                                 chosen_command);
+  CLI::App& preset_app = add("preset", "Print a built-in policy");
+  auto& preset = command_of<PolicyPrintCommand>(preset_app, chosen_command).preset;
+  preset_app.add_option("NAME", preset, "Its name: default, recommended, scrape-gossip-ring")
       ->required()
       ->type_name("");
-  command_of<PolicySchemaCommand>(add("schema", "Print the JSON Schema of policy files"), chosen);
+  command_of<PolicySchemaCommand>(add("schema", "Print the JSON Schema of policy files"),
+                                  chosen_command);
 }
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-// The commands below `policy`, and their flags.
+// The subcommands of `policy`, and their flags.
 #pragma once
 
 #include <CLI/App.hpp>
@@ -8,6 +8,6 @@
 
 namespace tempo_admission::app {
 
-void add_policy(CLI::App& sub, std::optional<Command>& chosen);
+void add_policy(CLI::App& sub, std::optional<Command>& chosen_command);
 
 }  // namespace tempo_admission::app

@@ -18,11 +18,11 @@ constexpr std::uint64_t kib = 1U << 10;
 constexpr std::uint64_t mib = 1U << 20;
 constexpr std::uint64_t gib = 1U << 30;
 
-// The longest wait that poll() takes is 2^31 milliseconds, a little more than this.
+// poll() accepts a timeout of at most 2^31 milliseconds, which is a little more than 24 days.
 constexpr std::chrono::hours longest_wait{24 * 24};
-// Below it the server would time out before it could do the work.
+// With less than 10 ms, the server would time out before it could do any work.
 constexpr DurationRange timeout_range{10ms, longest_wait};
-// Zero: no waiting.
+// Zero disables the wait.
 constexpr DurationRange wait_range{0ms, longest_wait};
 
 void add_tls_flags(CLI::App& sub, ServeCommand& serve) {

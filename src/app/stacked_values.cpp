@@ -13,20 +13,20 @@
 namespace tempo_admission::app {
 
 void StackedValues::add(const std::string& name, const std::string& bytes) {
-  constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";
-  // An error can be at the end of a text, which is one line below its last one.
-  const std::uint32_t lines_before = texts_.empty() ? 0 : LineIndex(texts_.back()).line_count() + 1;
+  constexpr std::string_view utf8_bom = "\xEF\xBB\xBF";
+  // Leave one extra line, because an error at the end of a file is reported below its last line.
+  const std::uint32_t line_offset = texts_.empty() ? 0 : LineIndex(texts_.back()).line_count() + 1;
   std::string text = as_utf8(bytes).value_or(bytes);
   texts_.push_back(
-      text.insert(text.starts_with(utf8_mark) ? utf8_mark.size() : 0, lines_before, '\n'));
-  names_by_lines_before_[lines_before] = name;
+      text.insert(text.starts_with(utf8_bom) ? utf8_bom.size() : 0, line_offset, '\n'));
+  file_names_by_line_offset_[line_offset] = name;
 }
 
-std::string StackedValues::describe(Diagnostic problem) const {
-  const auto& [lines_before, name] =
-      *std::prev(names_by_lines_before_.lower_bound(std::max(problem.position.line, 1U)));
-  problem.position.line -= lines_before;
-  return tempo_admission::describe(name, problem);
+std::string StackedValues::describe(Diagnostic diagnostic) const {
+  const auto& [line_offset, name] =
+      *std::prev(file_names_by_line_offset_.lower_bound(std::max(diagnostic.position.line, 1U)));
+  diagnostic.position.line -= line_offset;
+  return tempo_admission::describe(name, diagnostic);
 }
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,5 @@
-// Gives several files of values one range of line numbers, so that a line tells its file.
+// Numbers the lines of several Helm values files consecutively, so that a line number also
+// identifies its file.
 #pragma once
 
 #include <cstdint>
@@ -14,14 +15,15 @@ class StackedValues {
  public:
   void add(const std::string& name, const std::string& bytes);
 
-  // Each starts with as many empty lines as the files before it have lines.
+  // Returns the files' contents, each padded at the top with empty lines so that its line numbers
+  // follow those of the previous file.
   [[nodiscard]] const std::vector<std::string>& texts() const { return texts_; }
-  // Returns the line for a diagnostic of those texts, with the name and the position of its file.
-  [[nodiscard]] std::string describe(Diagnostic problem) const;
+  // Formats a diagnostic about texts() with the name of its file and its real line in that file.
+  [[nodiscard]] std::string describe(Diagnostic diagnostic) const;
 
  private:
   std::vector<std::string> texts_;
-  std::map<std::uint32_t, std::string> names_by_lines_before_;
+  std::map<std::uint32_t, std::string> file_names_by_line_offset_;
 };
 
 }  // namespace tempo_admission::app

@@ -16,34 +16,36 @@
 namespace tempo_admission::app {
 namespace {
 
-CommandLineEnd usage_error(std::string what) {
+CommandLineEnd usage_error(std::string message) {
   return {.exit_code = exit_cannot_run,
-          .text = std::move(what),
+          .text = std::move(message),
           .next_step = "run with --help for more information"};
 }
 
-CommandLineEnd unknown_command(const CLI::App& parent, const std::string& word) {
+CommandLineEnd unknown_command_error(const CLI::App& parent, const std::string& word) {
   std::vector<std::string_view> commands;
   for (const CLI::App* sub : parent.get_subcommands(nullptr))
     commands.emplace_back(sub->get_name());
-  const auto near = nearest_name(word, commands);
-  return usage_error("unknown command '" + word + "'" +
-                     (near ? "; did you mean '" + std::string(*near) + "'?" : std::string()));
+  const auto suggestion = nearest_name(word, commands);
+  return usage_error(
+      "unknown command '" + word + "'" +
+      (suggestion ? "; did you mean '" + std::string(*suggestion) + "'?" : std::string()));
 }
 
-// The first flag that the command does not have, with the one that was probably meant.
-std::optional<CommandLineEnd> unknown_flag(const CLI::App& command) {
+// Returns a usage error for the first unknown flag, with a suggestion, or nullopt if there is none.
+std::optional<CommandLineEnd> unknown_flag_error(const CLI::App& command) {
   const auto words = command.remaining();
   const auto word =
-      std::ranges::find_if(words, [](const auto& one) { return one.starts_with('-'); });
+      std::ranges::find_if(words, [](const auto& argument) { return argument.starts_with('-'); });
   if (word == words.end()) return std::nullopt;
-  const std::string flag = word->substr(0, word->find('='));  // a value may be secret
+  const std::string flag = word->substr(0, word->find('='));  // drop the value, which may be secret
   std::vector<std::string_view> names;
   for (const CLI::Option* option : command.get_options())
     names.insert(names.end(), option->get_lnames().begin(), option->get_lnames().end());
-  const auto near = nearest_name(flag.substr(flag.starts_with("--") ? 2 : 1), names);
-  return usage_error("unknown flag '" + flag + "'" +
-                     (near ? "; did you mean '--" + std::string(*near) + "'?" : std::string()));
+  const auto suggestion = nearest_name(flag.substr(flag.starts_with("--") ? 2 : 1), names);
+  return usage_error(
+      "unknown flag '" + flag + "'" +
+      (suggestion ? "; did you mean '--" + std::string(*suggestion) + "'?" : std::string()));
 }
 
 }  // namespace
@@ -55,11 +57,11 @@ CommandLineEnd help_of(CLI::App& app) {
   const CLI::App* command = &app;
   std::string parents;
   for (const std::string& word : words) {
-    const auto named =
+    const auto matches =
         command->get_subcommands([&word](const CLI::App* sub) { return sub->get_name() == word; });
-    if (named.empty()) return unknown_command(*command, word);
+    if (matches.empty()) return unknown_command_error(*command, word);
     parents += (parents.empty() ? "" : " ") + command->get_name();
-    command = named.front();
+    command = matches.front();
   }
   return {.exit_code = exit_ok, .text = command->help(parents)};
 }
@@ -72,12 +74,14 @@ CommandLineEnd end_of(const CLI::App& app, const CLI::ParseError& error) {
   std::ostringstream out;
   std::ostringstream err;
   if (app.exit(error, out, err) == 0) return {.exit_code = exit_ok, .text = out.str()};
-  const CLI::App* last = &app;
-  while (!last->get_subcommands().empty()) last = last->get_subcommands().front();
-  if (last->get_subcommands(nullptr).empty())
-    return unknown_flag(*last).value_or(usage_error(error.what()));
+  const CLI::App* deepest_command = &app;
+  while (!deepest_command->get_subcommands().empty())
+    deepest_command = deepest_command->get_subcommands().front();
+  if (deepest_command->get_subcommands(nullptr).empty())
+    return unknown_flag_error(*deepest_command).value_or(usage_error(error.what()));
   const auto words = app.remaining(true);
-  return words.empty() ? missing_command(app) : unknown_command(*last, words.front());
+  return words.empty() ? missing_command(app)
+                       : unknown_command_error(*deepest_command, words.front());
 }
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-// What the program answers to a command line that runs no command: help, or a usage error.
+// Builds the help text or usage error for a command line that does not run a command.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -7,12 +7,14 @@
 
 namespace tempo_admission::app {
 
-// `help policy validate` prints what `policy validate --help` does.
+// Implements the `help` command: `help policy validate` prints the same as `policy validate
+// --help`.
 CommandLineEnd help_of(CLI::App& app);
 
 CommandLineEnd missing_command(const CLI::App& app);
 
-// Names the command or flag that was probably meant. CLI11 reports --help as an error too.
+// Converts a CLI11 parse error into a usage error that suggests the intended command or flag. CLI11
+// also reports --help as a parse error; the result is then the help text.
 CommandLineEnd end_of(const CLI::App& app, const CLI::ParseError& error);
 
 }  // namespace tempo_admission::app

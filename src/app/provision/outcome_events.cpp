@@ -50,31 +50,32 @@ constexpr ExpiryWording after_expiry{
     .verb = " expired at ",
     .hint = "extend each and restart its clients, or set its status to inactive"};
 
-// The Event is named after its tokens. So the API server refuses a repetition for as long as it
-// keeps the Event, and the runs need no memory.
+// The Event's name is a hash of its tokens. The API server therefore rejects a duplicate for as
+// long as it keeps the Event, and no state has to be kept between runs.
 client::Request expiry_event(const std::vector<provision::ExpiringToken>& tokens,
-                             const ExpiryWording& words, const provision::Settings& settings) {
-  constexpr std::size_t max_list_bytes = event_message_limit_bytes - 128;  // the hint follows
+                             const ExpiryWording& wording, const provision::Settings& settings) {
+  // The limit leaves space for the hint that follows the list.
+  constexpr std::size_t max_list_bytes = event_message_limit_bytes - 128;
   constexpr std::size_t name_digits = 16;
   std::string list;
   std::string message;
-  std::size_t unnamed = 0;
+  std::size_t omitted_count = 0;
   for (const auto& [name, tenants, expiration] : tokens) {
-    list.append(tempo::describe_token(name)).append(words.verb).append(expiration);
+    list.append(tempo::describe_token(name)).append(wording.verb).append(expiration);
     list.append(tempo::format_tenants_suffix(tenants)).append("; ");
     if (list.size() <= max_list_bytes)
       message = list;
     else
-      ++unnamed;
+      ++omitted_count;
   }
-  if (unnamed > 0) message += "and " + std::to_string(unnamed) + " more; ";
-  return warning_event(words.reason, message + words.hint, settings,
+  if (omitted_count > 0) message += "and " + std::to_string(omitted_count) + " more; ";
+  return warning_event(wording.reason, message + wording.hint, settings,
                        crypto::sha256_hex(settings.config_map + ' ' + list).substr(0, name_digits));
 }
 
 client::Request replaced_passwords_event(const std::vector<std::string>& tokens,
                                          const provision::Settings& settings) {
-  constexpr std::size_t max_named_tokens = 12;  // so many of the longest names fit into an Event
+  constexpr std::size_t max_named_tokens = 12;  // 12 names of maximum length fit in an Event
   return warning_event(
       "PasswordsReplaced",
       std::string(replaced_passwords_hint) + ": " + first_few(tokens, max_named_tokens), settings);
@@ -104,10 +105,10 @@ void write_outcome_events(const provision::Outcome& outcome, const provision::Se
   // The run's own deadline may have passed.
   const client::Deadline deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
   for (client::Request& event : build_outcome_events(outcome, settings)) {
-    const auto answer = api.send(std::move(event), deadline);
-    if (!answer) return log_event_write_failure(answer.error().message);
-    if (!answer->is_success() && answer->status != already_exists)
-      return log_event_write_failure(client::status_text(answer->status));
+    const auto response = api.send(std::move(event), deadline);
+    if (!response) return log_event_write_failure(response.error().message);
+    if (!response->is_success() && response->status != already_exists)
+      return log_event_write_failure(client::status_text(response->status));
   }
 }
 

@@ -1,4 +1,4 @@
-// Kubernetes Events about problems and about tokens, for those who never see a run's log.
+// Reports problems and expiring tokens as Kubernetes Events, for users who do not read a run's log.
 #pragma once
 
 #include "tempo_admission/client/api_server.hpp"
@@ -7,10 +7,10 @@
 
 namespace tempo_admission::app {
 
-// Writes Warnings about the declaration's ConfigMap: one for the passwords that were replaced, one
-// for the tokens that expire soon, one for those that have expired, and one for each of the last
-// twenty problems, which are the causes. The first Event that cannot be written is reported, and
-// ends the writing.
+// Writes Warning Events on the ConfigMap that declares the tenants: one each for replaced
+// passwords, tokens that expire soon and expired tokens, and one for each of the last 20 problems,
+// because the root causes are listed last. Stops at the first Event that cannot be written, and
+// logs the error.
 void write_outcome_events(const provision::Outcome& outcome, const provision::Settings& settings,
                           client::ApiServer& api);
 

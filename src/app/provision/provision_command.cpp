@@ -34,13 +34,14 @@
 namespace tempo_admission::app {
 namespace {
 
-// One request that hangs must leave time for the others.
+// Limits each request to 20 seconds, so that one that hangs leaves time for the others.
 client::Deadline request_deadline(client::Deadline end_of_run) {
   constexpr std::chrono::seconds longest_request{20};
   return std::min(end_of_run, std::chrono::steady_clock::now() + longest_request);
 }
 
-// The random part keeps two runs from getting in each other's way again and again.
+// Sleeps for `length` plus up to 50% jitter, which keeps two concurrent runs from colliding
+// repeatedly. Returns false without sleeping if the sleep would pass the deadline.
 bool sleep_with_jitter(client::Deadline deadline, std::chrono::milliseconds length) {
   std::random_device random;
   length += length * std::uniform_int_distribution(0, 50)(random) / 100;
@@ -59,17 +60,17 @@ Result<provision::Send> open_admin_api(const ProvisionCommand& command, client::
                                         .ca_file = command.admin_ca_file,
                                         .plain_http = command.cluster.plain_http});
   if (!http) return tl::unexpected(http.error());
-  TextBuffer login;
-  login.append("Basic ");
-  append_base64(login, ':' + *token);
-  return [server = std::make_shared<client::HttpClient>(*std::move(http)), header = login.take(),
-          deadline](client::Request request) {
+  TextBuffer authorization;
+  authorization.append("Basic ");
+  append_base64(authorization, ':' + *token);
+  return [server = std::make_shared<client::HttpClient>(*std::move(http)),
+          header = authorization.take(), deadline](client::Request request) {
     request.headers.push_back({"Authorization", header});
     return server->send(request, request_deadline(deadline));
   };
 }
 
-std::map<std::string, std::string> strings_at(const yaml::Value& object, std::string_view path) {
+std::map<std::string, std::string> string_map_at(const yaml::Value& object, std::string_view path) {
   std::map<std::string, std::string> strings;
   if (const yaml::Value* mapping = helm::find_path(object, path))
     for (const auto& member : mapping->members)
@@ -77,31 +78,33 @@ std::map<std::string, std::string> strings_at(const yaml::Value& object, std::st
   return strings;
 }
 
-// A text without Kubernetes objects is the declaration itself, and gets the chart's label and key.
+// Reads the file of --declaration. If it does not contain Kubernetes objects, it is the declaration
+// itself, and is given the label and ConfigMap key that the chart would use.
 Result<provision::Proposal> read_proposal(const std::string& file,
                                           const provision::Settings& settings) {
   const auto text = read_input(file);
   if (!text) return tl::unexpected(text.error());
-  const std::string shown = "--declaration " + file;
+  const std::string source_name = "--declaration " + file;
   helm::Texts texts;
   const auto documents = texts.read(*text, {});
-  if (!documents) return failure(describe(shown, documents.error()));
-  if (helm::is_null(documents->front())) return failure(shown + " is empty");
+  if (!documents) return failure(describe(source_name, documents.error()));
+  if (helm::is_null(documents->front())) return failure(source_name + " is empty");
   if (!helm::is_object(documents->front()))
     return provision::Proposal{
         {{"tempo-admission.io/tenants", "true"}}, {}, {{"tenants.yaml", *text}}};
-  std::vector<provision::Proposal> found;
+  std::vector<provision::Proposal> proposals;
   for (const yaml::Value& document : *documents)
     for (const yaml::Value* object : helm::objects_in(document))
-      if (auto metadata = strings_at(*object, "metadata");
+      if (auto metadata = string_map_at(*object, "metadata");
           helm::text_at(*object, "kind") == "ConfigMap" &&
           metadata["name"] == settings.config_map &&
           (metadata["namespace"].empty() || metadata["namespace"] == settings.namespace_name))
-        found.push_back({strings_at(*object, "metadata.labels"),
-                         strings_at(*object, "metadata.annotations"), strings_at(*object, "data")});
-  if (found.size() == 1) return found.front();
-  return failure(shown + " must have one ConfigMap " + settings.namespace_name + '/' +
-                 settings.config_map + ", but has " + std::to_string(found.size()) +
+        proposals.push_back({string_map_at(*object, "metadata.labels"),
+                             string_map_at(*object, "metadata.annotations"),
+                             string_map_at(*object, "data")});
+  if (proposals.size() == 1) return proposals.front();
+  return failure(source_name + " must have one ConfigMap " + settings.namespace_name + '/' +
+                 settings.config_map + ", but has " + std::to_string(proposals.size()) +
                  "; render one release, with its name and --namespace");
 }
 
@@ -159,26 +162,26 @@ int run_with_policy(const ProvisionCommand& command, const policy::Policy& polic
 
 }  // namespace
 
-int run(const ProvisionCommand& given) {
-  ProvisionCommand command = given;
+int run(const ProvisionCommand& parsed_command) {
+  ProvisionCommand command = parsed_command;
   if (command.declaration && command.applies)
     return report_failure(
         Error{"--declaration cannot be used with --apply: that would bypass the webhook"});
   if (command.settings.backend == provision::Backend::gateway)
-    if (const auto offered = crypto::check_password_hash_support(); !offered)
-      return report_failure(offered.error());
+    if (const auto supported = crypto::check_password_hash_support(); !supported)
+      return report_failure(supported.error());
   const auto proposal = command.declaration ? read_proposal(*command.declaration, command.settings)
                                             : provision::Proposal();
   if (!proposal) return report_failure(proposal.error());
   print_warnings(command.adjusted_flags);
-  if (const auto kept = keep_piped_token(command.cluster.token_file); !kept)
-    return report_failure(kept.error());
+  if (const auto token_saved = keep_piped_token(command.cluster.token_file); !token_saved)
+    return report_failure(token_saved.error());
   const auto loaded = load_chosen_policy(command.policy, command.cluster);
   if (loaded) {
     print_warnings(loaded->warnings);
     return run_with_policy(command, loaded->policy, command.declaration ? &*proposal : nullptr);
   }
-  // Taking access away needs no policy, so a broken one does not stop it.
+  // Revoking access does not need the policy, so it goes ahead even if the policy does not load.
   if (const auto built_in = load_chosen_policy({}); built_in && command.applies) {
     ProvisionCommand revoking = command;
     revoking.settings.is_revoke_only = true;

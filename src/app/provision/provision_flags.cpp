@@ -34,10 +34,10 @@ void add_backend_flags(CLI::App& sub, ProvisionCommand& command) {
 
 }  // namespace
 
-void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
+void add_provision(CLI::App& sub, std::optional<Command>& chosen_command) {
   const auto command = std::make_shared<ProvisionCommand>();
   command->policy.values = ValueFiles::left_out;
-  when_parsed(sub, [command, &chosen] { chosen = *command; });
+  when_parsed(sub, [command, &chosen_command] { chosen_command = *command; });
   begin_group(sub, "What to read");
   sub.add_option("-n,--namespace", command->settings.namespace_name, "Namespace of the ConfigMap")
       ->envname(environment_twin("--namespace"))

@@ -8,7 +8,7 @@
 
 namespace tempo_admission::app {
 
-// Sets `chosen` once `sub` has been parsed.
-void add_provision(CLI::App& sub, std::optional<Command>& chosen);
+// Sets `chosen_command` once `sub` has been parsed.
+void add_provision(CLI::App& sub, std::optional<Command>& chosen_command);
 
 }  // namespace tempo_admission::app

@@ -22,11 +22,12 @@ using provision::Resource;
 
 constexpr std::size_t explanation_limit_bytes = 1024;
 
-// The declaration is usually generated, so a token is found by its name and not by its line.
+// A finding that identifies its token by name omits the line number, because the declaration is
+// usually generated.
 std::string finding_text(const policy::Finding& finding) {
-  const Diagnostic& problem = finding.what;
-  if (!tempo::names_its_token(problem)) return describe(finding.key, problem);
-  return problem.message + (problem.hint.empty() ? "" : "; " + problem.hint);
+  const Diagnostic& diagnostic = finding.what;
+  if (!tempo::names_its_token(diagnostic)) return describe(finding.key, diagnostic);
+  return diagnostic.message + (diagnostic.hint.empty() ? "" : "; " + diagnostic.hint);
 }
 
 struct SummaryLine {
@@ -81,11 +82,11 @@ void write_plan_list(JsonWriter& json, const JsonName& name, const Items& items)
 
 template <class WriteMore>
 void log_line(LogLevel level, std::string_view message, const std::string& hash,
-              WriteMore&& write_more) {
+              WriteMore&& write_extra_members) {
   TextBuffer out;
   JsonWriter json = begin_line(out, level, message);
   if (!hash.empty()) json.text("declaration", hash);
-  write_more(json);
+  write_extra_members(json);
   json.end_line();
   print_document(out.text());
 }
@@ -120,11 +121,12 @@ void print_plan_text(const provision::Outcome& outcome, const std::string& next_
     print_line(action.verb + ' ' + action.subject.text() +
                (action.detail.empty() ? "" : " (" + action.detail + ')'));
   for (const Problem& problem : outcome.problems) print_line("error: " + problem_text(problem));
-  const SummaryLine last = summarize_outcome(outcome);
+  const SummaryLine summary = summarize_outcome(outcome);
   if (!outcome.actions.empty())
     print_line("nothing was written; " + next_step + " to carry this out");
   else if (outcome.problems.empty())
-    print_line(std::string(last.message).append(last.hint.empty() ? "" : "; ").append(last.hint));
+    print_line(
+        std::string(summary.message).append(summary.hint.empty() ? "" : "; ").append(summary.hint));
 }
 
 void print_plan_json(const provision::Outcome& outcome) {
@@ -155,9 +157,9 @@ void log_waiting(const Problem& problem) {
   log_item(LogLevel::warn, "waiting", {}, problem);
 }
 
-void log_event_write_failure(const std::string& why) {
+void log_event_write_failure(const std::string& reason) {
   log_line(LogLevel::warn, "cannot write an Event", {},
-           [&](JsonWriter& json) { json.text("error", why, explanation_limit_bytes); });
+           [&](JsonWriter& json) { json.text("error", reason, explanation_limit_bytes); });
 }
 
 void log_outcome(const provision::Outcome& outcome) {
@@ -169,10 +171,10 @@ void log_outcome(const provision::Outcome& outcome) {
   if (!outcome.replaced_passwords.empty()) log_replaced_passwords(outcome);
   for (const Problem& problem : outcome.problems)
     log_item(LogLevel::error, "problem", outcome.hash, problem);
-  const SummaryLine last = summarize_outcome(outcome);
-  log_line(last.level, last.message, outcome.hash, [&](JsonWriter& json) {
+  const SummaryLine summary = summarize_outcome(outcome);
+  log_line(summary.level, summary.message, outcome.hash, [&](JsonWriter& json) {
     json.number("problems", outcome.problems.size());
-    if (!last.hint.empty()) json.text("hint", last.hint, explanation_limit_bytes);
+    if (!summary.hint.empty()) json.text("hint", summary.hint, explanation_limit_bytes);
   });
 }
 

@@ -8,21 +8,21 @@
 
 namespace tempo_admission::app {
 
-WriteResult classify_write_response(const ApiResponse& answer) {
-  if (!answer) return WriteResult::failed;
-  if (answer->is_success()) return WriteResult::written;
-  if (answer->status == 401 || answer->status == 403) return WriteResult::forbidden;
-  return answer->status == 429 ? WriteResult::throttled : WriteResult::failed;
+WriteResult classify_write_response(const ApiResponse& response) {
+  if (!response) return WriteResult::failed;
+  if (response->is_success()) return WriteResult::written;
+  if (response->status == 401 || response->status == 403) return WriteResult::forbidden;
+  return response->status == 429 ? WriteResult::throttled : WriteResult::failed;
 }
 
 // Source: plugin/pkg/admission/namespace/lifecycle of Kubernetes.
-bool is_namespace_terminating(const ApiResponse& answer) {
-  return answer && answer->status == 403 &&
-         answer->body.find("\"NamespaceTerminating\"") != std::string::npos;
+bool is_namespace_terminating(const ApiResponse& response) {
+  return response && response->status == 403 &&
+         response->body.find("\"NamespaceTerminating\"") != std::string::npos;
 }
 
-std::string describe_api_failure(const ApiResponse& answer) {
-  return answer ? client::describe_error_response(*answer) : answer.error().message;
+std::string describe_api_failure(const ApiResponse& response) {
+  return response ? client::describe_error_response(*response) : response.error().message;
 }
 
 void WriteCounters::add_to(MetricsPage& page) const {

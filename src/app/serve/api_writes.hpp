@@ -1,4 +1,4 @@
-// Counts how the writes to the API server ended, for GET /metrics. Any thread may use it.
+// Counts the writes to the API server by result, for GET /metrics. Thread-safe.
 #pragma once
 
 #include <array>
@@ -19,16 +19,18 @@ enum class WriteTarget : std::uint8_t { event, report, service };
 inline constexpr auto write_target_names =
     std::to_array<std::string_view>({"Event", "report", "Service"});
 
-// dropped: it was not sent. unpatched: it passed, but the webhook added nothing.
+// `dropped`: the request was not sent. `unpatched`: the write succeeded, but the webhook added no
+// annotations.
 enum class WriteResult : std::uint8_t { written, forbidden, throttled, failed, dropped, unpatched };
 inline constexpr auto write_result_names = std::to_array<std::string_view>(
     {"written", "forbidden", "throttled", "failed", "dropped", "unpatched"});
 
 using ApiResponse = Result<client::Response, client::Failure>;
-[[nodiscard]] WriteResult classify_write_response(const ApiResponse& answer);
-// Nothing can be created in a namespace that is being deleted, and nothing needs to be.
-[[nodiscard]] bool is_namespace_terminating(const ApiResponse& answer);
-[[nodiscard]] std::string describe_api_failure(const ApiResponse& answer);
+[[nodiscard]] WriteResult classify_write_response(const ApiResponse& response);
+// Returns whether a write failed because its namespace is being deleted. Callers ignore such
+// failures.
+[[nodiscard]] bool is_namespace_terminating(const ApiResponse& response);
+[[nodiscard]] std::string describe_api_failure(const ApiResponse& response);
 
 class WriteCounters {
  public:

@@ -15,8 +15,9 @@
 namespace tempo_admission::app {
 namespace {
 
-// A proxy's 404 says nothing about the ConfigMap. A Status without a reason counts by its code, as
-// in IsNotFound() of k8s.io/apimachinery.
+// Only a 404 with a Kubernetes Status counts, because a 404 from a proxy proves nothing about the
+// ConfigMap. A Status without a reason is judged by its code, as in IsNotFound() of
+// k8s.io/apimachinery.
 bool is_not_found_status(const client::Response& response) {
   if (response.status != 404) return false;
   kube::JsonReader reader;
@@ -35,7 +36,8 @@ ConfigMapRead interpret_get_response(const client::Response& response, std::stri
 
 }  // namespace
 
-// The HTTP client waits a second before it repeats a request, which is too long for a review.
+// Retries at once if the connection was dropped. The HTTP client's own retry waits a second, which
+// is too long for an admission review.
 ConfigMapRead ConfigMapClient::get(std::string_view namespace_name, std::string_view name,
                                    std::size_t limit_bytes, client::Deadline deadline) {
   ConfigMapRead read = get_once(namespace_name, name, limit_bytes, deadline);
@@ -54,10 +56,10 @@ ConfigMapRead ConfigMapClient::get_once(std::string_view namespace_name, std::st
   }
   std::string json;
   bool is_too_large = false;
-  const auto receive = [&](std::string_view piece) -> Result<void> {
-    is_too_large = json.size() + piece.size() > limit_bytes;
+  const auto receive = [&](std::string_view chunk) -> Result<void> {
+    is_too_large = json.size() + chunk.size() > limit_bytes;
     if (is_too_large) return failure("too large");
-    json += piece;
+    json += chunk;
     return {};
   };
   // Without a resourceVersion, the API server answers with the newest state instead of a cached one

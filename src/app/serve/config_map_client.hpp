@@ -1,4 +1,4 @@
-// One GET of one ConfigMap. Knows nothing of threads.
+// A synchronous client that gets one ConfigMap from the API server.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +16,7 @@ namespace tempo_admission::app {
 struct ConfigMapRead {
   ReadResult result = ReadResult::failed;
   std::string json = {};
-  std::string detail = {};  // what went wrong, for the log only: it may name addresses and accounts
+  std::string detail = {};  // the error, for the log only: it may reveal addresses and accounts
 };
 
 // Keeps its connection between requests. Not thread-safe.
@@ -24,7 +24,7 @@ class ConfigMapClient {
  public:
   explicit ConfigMapClient(client::ClusterAccess access) : access_(std::move(access)) {}
 
-  // A name that no object can have is absent, and causes no request.
+  // An invalid name is reported as absent, without a request.
   [[nodiscard]] ConfigMapRead get(std::string_view namespace_name, std::string_view name,
                                   std::size_t limit_bytes, client::Deadline deadline);
 

@@ -28,7 +28,8 @@ namespace {
 
 using ReadClock = client::Deadline::clock;
 
-// By ReadResult. Any pod can get these in an answer, so they are constants.
+// Indexed by ReadResult. Any pod can send a review and see these messages, so they contain no
+// details.
 constexpr std::array<std::string_view, read_result_names.size()> read_failures{
     "",
     "it does not exist",
@@ -40,17 +41,18 @@ constexpr std::array<std::string_view, read_result_names.size()> read_failures{
 
 }  // namespace
 
-// A reading thread fills it while a worker waits. Either may let go of it first.
+// A reader thread fills the order while a server worker waits for it. Either one may drop its
+// reference first.
 class ConfigMapReader::Order {
  public:
   Order(Wanted wanted, std::function<void()> on_done, ConfigMapReader& reader)
       : wanted_(std::move(wanted)), on_done_(std::move(on_done)), reader_(reader) {}
-  ~Order() { reader_.give_back(held_bytes_); }
+  ~Order() { reader_.release_bytes(held_bytes_); }
   Order(const Order&) = delete;
   Order& operator=(const Order&) = delete;
 
-  // The caller has set max_bytes_per_order aside for it. Returns what the log should say, if
-  // anything.
+  // Fetches the ConfigMaps. The caller must have reserved max_bytes_per_order. Returns the first
+  // error message for the log, or "".
   std::string fill(ConfigMapClient& client) {
     std::size_t bytes_left = held_bytes_ = max_bytes_per_order;
     const auto deadline = std::min(wanted_.deadline, ReadClock::now() + reader_.timeout_);
@@ -65,14 +67,14 @@ class ConfigMapReader::Order {
       reads_.push_back(std::move(read));
     }
     held_bytes_ -= bytes_left;
-    reader_.give_back(bytes_left);
+    reader_.release_bytes(bytes_left);
     on_done_();
     return detail;
   }
 
   [[nodiscard]] bool has_begun() const { return has_begun_; }
 
-  // The reads that have ended, in the order of the names.
+  // Returns the finished reads, in the order of the requested names.
   std::vector<ConfigMapRead> take() {
     const std::lock_guard lock(mutex_);
     return std::exchange(reads_, {});
@@ -92,7 +94,7 @@ ConfigMapReader::ConfigMapReader(client::ClusterAccess access, std::chrono::mill
                                  ReadCounters& counters, Log& log)
     : access_(std::move(access)), timeout_(timeout), counters_(counters), log_(log) {
   for (std::size_t index = 0; index < thread_count; ++index)
-    threads_.emplace_back([this](const std::stop_token& stop) { work(stop); });
+    threads_.emplace_back([this](const std::stop_token& stop) { run_worker(stop); });
 }
 
 client::Deadline ConfigMapReader::deadline_within(client::Deadline review_deadline) const {
@@ -133,10 +135,10 @@ policy::Fetched ConfigMapReader::collect(const Wanted& wanted, Order* order) {
   return fetched;
 }
 
-void ConfigMapReader::work(const std::stop_token& stop) {
+void ConfigMapReader::run_worker(const std::stop_token& stop) {
   leave_signals_to_main_thread();
   ConfigMapClient client(access_);
-  while (const auto order = next_order(stop)) {
+  while (const auto order = wait_for_order(stop)) {
     try {
       log_failure(order->fill(client));
     } catch (const std::exception& error) {  // the review is answered at its deadline
@@ -145,8 +147,9 @@ void ConfigMapReader::work(const std::stop_token& stop) {
   }
 }
 
-// Null once the reader is being destroyed.
-auto ConfigMapReader::next_order(const std::stop_token& stop) -> std::shared_ptr<Order> {
+// Waits until an order is queued and its memory can be reserved. Returns null once the reader is
+// being destroyed.
+auto ConfigMapReader::wait_for_order(const std::stop_token& stop) -> std::shared_ptr<Order> {
   std::unique_lock lock(mutex_);
   const auto can_begin = [this] {
     return !waiting_.empty() && held_bytes_ + max_bytes_per_order <= max_held_bytes;
@@ -154,25 +157,25 @@ auto ConfigMapReader::next_order(const std::stop_token& stop) -> std::shared_ptr
   while (order_can_start_.wait(lock, stop, can_begin) && !stop.stop_requested()) {
     auto order = waiting_.front().lock();
     waiting_.pop_front();
-    if (!order) continue;  // its review has been answered
+    if (!order) continue;  // its review has already been answered
     held_bytes_ += max_bytes_per_order;
     return order;
   }
   return nullptr;
 }
 
-void ConfigMapReader::give_back(std::size_t bytes) {
+void ConfigMapReader::release_bytes(std::size_t bytes) {
   const std::lock_guard lock(mutex_);
   held_bytes_ -= bytes;
   if (!waiting_.empty()) order_can_start_.notify_all();
 }
 
-// At most one line a second, because any pod can cause reads.
+// Logs at most one line per second, because any pod can trigger reads.
 void ConfigMapReader::log_failure(const std::string& detail) {
   if (detail.empty()) return;
   const std::lock_guard lock(mutex_);
-  if (ReadClock::now() < quiet_until_) return;
-  quiet_until_ = ReadClock::now() + std::chrono::seconds(1);
+  if (ReadClock::now() < next_log_time_) return;
+  next_log_time_ = ReadClock::now() + std::chrono::seconds(1);
   log_.say(LogLevel::warn, "ConfigMap not read", detail);
 }
 

@@ -1,6 +1,5 @@
-// Reads the ConfigMaps that a review wants from the API server, on threads of its own. Knows
-// nothing of why they are wanted. It has no cache: a rollout changes a ConfigMap a moment before
-// its workloads.
+// Fetches the ConfigMaps that an admission review needs, on background threads. There is no cache,
+// because a rollout changes a ConfigMap only a moment before its workloads.
 #pragma once
 
 #include <chrono>
@@ -23,17 +22,17 @@
 
 namespace tempo_admission::app {
 
-// Any thread may call its members. `counters` and `log` must outlive it, and it must outlive every
-// Order.
+// Thread-safe. An `Order` is the pending fetch for one review. `counters` and `log` must outlive
+// the reader, and the reader must outlive every `Order`.
 class ConfigMapReader {
  public:
   // docs/limits.md lists these.
   static constexpr std::size_t thread_count = 4;
-  static constexpr std::size_t max_orders = 1024;  // that wait for a thread
+  static constexpr std::size_t max_orders = 1024;  // waiting for a free thread
   static constexpr std::size_t max_bytes_per_order = std::size_t{8} << 20;
-  static constexpr std::size_t max_held_bytes = std::size_t{64} << 20;  // by all orders
+  static constexpr std::size_t max_held_bytes = std::size_t{64} << 20;  // for all orders together
 
-  // What one review wants. The names are untrusted.
+  // The ConfigMaps that one review needs. The names are untrusted.
   struct Wanted {
     std::string namespace_name;
     std::vector<std::string> names;
@@ -44,35 +43,35 @@ class ConfigMapReader {
   ConfigMapReader(client::ClusterAccess access, std::chrono::milliseconds timeout,
                   ReadCounters& counters, Log& log);
 
-  // When a review stops waiting, for its turn and for its reads. Half of its time is left for
-  // judging.
+  // Returns the deadline for queueing and reading. It leaves at least half of the review's
+  // remaining time for the checks.
   [[nodiscard]] client::Deadline deadline_within(client::Deadline review_deadline) const;
 
-  // Returns at once. `on_done` is called on any thread when nothing is left to wait for, which may
-  // be after the deadline. Null if there are too many orders already.
+  // Queues an order and returns at once. `on_done` is called on any thread when the order is
+  // finished or rejected, possibly after the deadline. Returns null if the queue is full.
   [[nodiscard]] std::shared_ptr<Order> place(const Wanted& wanted,
                                              const std::function<void()>& on_done);
 
-  // Returns an entry for each name: what has been read so far, or else why not. `order` is what
-  // place() returned for `wanted`. Call it once.
+  // Returns an entry for each name, with the ConfigMap or the reason why it has not been read.
+  // `order` is the result of place() for `wanted`. Call this only once for each order.
   [[nodiscard]] policy::Fetched collect(const Wanted& wanted, Order* order);
 
  private:
-  void work(const std::stop_token& stop);
-  [[nodiscard]] std::shared_ptr<Order> next_order(const std::stop_token& stop);
-  void give_back(std::size_t bytes);
+  void run_worker(const std::stop_token& stop);
+  [[nodiscard]] std::shared_ptr<Order> wait_for_order(const std::stop_token& stop);
+  void release_bytes(std::size_t bytes);
   void log_failure(const std::string& detail);
 
   const client::ClusterAccess access_;
   const std::chrono::milliseconds timeout_;
   ReadCounters& counters_;
   Log& log_;
-  std::mutex mutex_;            // guards the next three
-  std::size_t held_bytes_ = 0;  // what orders have read, or may still read
+  std::mutex mutex_;            // guards held_bytes_, waiting_ and next_log_time_
+  std::size_t held_bytes_ = 0;  // bytes that orders have read or reserved
   std::deque<std::weak_ptr<Order>> waiting_;
-  client::Deadline quiet_until_;
+  client::Deadline next_log_time_;
   std::condition_variable_any order_can_start_;
-  std::vector<std::jthread> threads_;  // last, so that they end first
+  std::vector<std::jthread> threads_;  // declared last, so that the threads are joined first
 };
 
 }  // namespace tempo_admission::app

@@ -17,9 +17,9 @@ inline constexpr std::size_t event_message_limit_bytes = 1024;
 
 struct KubernetesEvent {
   std::string_view component, type, reason, message;
-  std::string_view api_version, kind, namespace_name, name;  // of the object that it is about
+  std::string_view api_version, kind, namespace_name, name;  // of the involved object
   std::string_view uid = {};                                 // empty if that is not known
-  std::string_view name_suffix = {};                         // empty: the API server makes one up
+  std::string_view name_suffix = {};  // if empty, the API server generates one
   std::map<std::string_view, std::string> annotations = {};
 };
 

@@ -1,13 +1,14 @@
-// Keeps unused memory from adding to the server's resident size, which docs/limits.md bounds.
+// Returns unused heap memory to the system, to keep the server's resident size within the bound in
+// docs/limits.md.
 #pragma once
 
 namespace tempo_admission::app {
 
-// Call it once, before the workers start.
+// Tunes malloc so that it retains little freed memory. Call this once, before the workers start.
 void bound_retained_memory();
 
-// Returns the free pages of every thread's heap to the system. Any thread may call it. Whoever
-// allocates next pays for new pages, so it is too costly for every review.
+// Returns the free pages of every thread's heap to the system. Thread-safe. Later allocations must
+// fault in new pages, so this is too costly to call after every review.
 void release_free_pages();
 
 }  // namespace tempo_admission::app

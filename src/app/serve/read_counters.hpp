@@ -1,4 +1,4 @@
-// Counts how the reads of ConfigMaps ended, for GET /metrics. Any thread may use it.
+// Counts the reads of ConfigMaps by result, for GET /metrics. Thread-safe.
 #pragma once
 
 #include <array>

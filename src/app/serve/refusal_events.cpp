@@ -38,7 +38,8 @@ constexpr std::chrono::seconds event_write_timeout{3};
 constexpr std::chrono::minutes repeat_window{10};
 constexpr int already_exists = 409;
 
-// "UPDATE by alice would be refused [overrides/unknown-field]: overrides.yaml:4: unknown field"
+// Returns, for example, "UPDATE by alice would be refused [overrides/unknown-field]:
+// overrides.yaml:4: unknown field".
 std::string refusal_message(const Refusal& refusal) {
   const policy::Finding& first = *refusal.first_reason;
   std::string text = std::string(to_string(refusal.request->operation)) + " by " +
@@ -70,8 +71,8 @@ std::size_t refusal_digest(const Refusal& refusal) {
       sanitize_name(request.name) + '/' + refusal_message(refusal) + violations_as_json(refusal));
 }
 
-// Several webhooks may send one write to several replicas. All give its Event the same name, so the
-// API server stores it once.
+// One write may reach several replicas through several webhooks. All of them give its Event the
+// same name, so the API server stores it only once.
 client::Request refusal_event_request(const Refusal& refusal) {
   const auto window = now_in_seconds().time_since_epoch() / repeat_window;
   const std::string suffix = std::to_string(refusal_digest(refusal)) + '-' + std::to_string(window);
@@ -101,74 +102,76 @@ RefusalEvents::RefusalEvents(client::ClusterAccess access, WriteCounters& counte
     : access_(std::move(access)),
       counters_(counters),
       log_(log),
-      thread_([this](const std::stop_token& stop) { work(stop); }) {}
+      thread_([this](const std::stop_token& stop) { run_worker(stop); }) {}
 
 void RefusalEvents::record(const Refusal& refusal) {
   if (refusal.request->dry_run || !is_valid_namespace_name(refusal.request->namespace_name)) return;
   Event event{refusal_event_request(refusal), refusal_digest(refusal)};
   if (const std::lock_guard lock(mutex_); waiting_.size() < max_waiting) {
     waiting_.push_back(std::move(event));
-    recorded_.notify_one();
+    event_queued_.notify_one();
     return;
   }
   record_failure(WriteResult::dropped, "too many Events are waiting");
 }
 
-// To count repeats in one Event would need the right to patch Events. The metric counts them.
+// Repeats are dropped, because raising an Event's count would need permission to patch Events. The
+// refusal metrics still count them.
 bool RefusalEvents::is_repeat(const Event& event) {
-  if (const auto now = client::Deadline::clock::now(); now >= forget_at_) {
-    written_.clear();
-    forget_at_ = now + repeat_window;
+  if (const auto now = client::Deadline::clock::now(); now >= digests_expire_at_) {
+    written_digests_.clear();
+    digests_expire_at_ = now + repeat_window;
   }
-  return written_.contains(event.digest);
+  return written_digests_.contains(event.digest);
 }
 
-void RefusalEvents::work(const std::stop_token& stop) {
+void RefusalEvents::run_worker(const std::stop_token& stop) {
   leave_signals_to_main_thread();
-  while (auto event = next_event(stop)) {
-    const ApiResponse answer = send(std::move(event->request));
-    const WriteResult result = classify_write_response(answer);
+  while (auto event = wait_for_event(stop)) {
+    const ApiResponse response = send(std::move(event->request));
+    const WriteResult result = classify_write_response(response);
     if (result == WriteResult::written) {
       counters_.count(WriteTarget::event, result);
-      written_.insert(event->digest);
-    } else if (answer && answer->status == already_exists) {
-      written_.insert(event->digest);
-    } else if (!is_namespace_terminating(answer)) {
-      record_failure(result, describe_api_failure(answer));
+      written_digests_.insert(event->digest);
+    } else if (response && response->status == already_exists) {
+      written_digests_.insert(event->digest);
+    } else if (!is_namespace_terminating(response)) {
+      record_failure(result, describe_api_failure(response));
     }
   }
 }
 
-// Waits for an Event and for its turn; nullopt once this is being destroyed.
-std::optional<RefusalEvents::Event> RefusalEvents::next_event(const std::stop_token& stop) {
+// Waits until an Event is queued and the rate limit allows sending it. Returns nullopt once this
+// object is being destroyed.
+std::optional<RefusalEvents::Event> RefusalEvents::wait_for_event(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
-  recorded_.wait(lock, stop, [this] {
+  event_queued_.wait(lock, stop, [this] {
     while (!waiting_.empty() && is_repeat(waiting_.front())) waiting_.pop_front();
     return !waiting_.empty();
   });
-  recorded_.wait_until(lock, stop, pace_.reserve_send_time(), [] { return false; });
+  event_queued_.wait_until(lock, stop, pace_.reserve_send_time(), [] { return false; });
   if (stop.stop_requested()) return std::nullopt;
   Event event = std::move(waiting_.front());
   waiting_.pop_front();
   return event;
 }
 
-// Events are rare, and a POST is not repeated on a connection that has died meanwhile. So each gets
-// a new one, which also reads the CA again.
+// Opens a new connection for each Event, which also reloads the CA. Events are rare, so an idle
+// connection may have died, and a POST would not be retried.
 ApiResponse RefusalEvents::send(client::Request event) const {
   auto api = client::ApiServer::open(access_);
   if (!api) return tl::unexpected(client::Failure{.message = api.error().message});
   return api->send(std::move(event), client::Deadline::clock::now() + event_write_timeout);
 }
 
-// At most one line a second, because any pod can cause Events.
-void RefusalEvents::record_failure(WriteResult result, const std::string& why) {
+// Logs at most one line per second, because any pod can trigger Events.
+void RefusalEvents::record_failure(WriteResult result, const std::string& reason) {
   counters_.count(WriteTarget::event, result);
   const std::lock_guard lock(mutex_);
   const client::Deadline now = client::Deadline::clock::now();
-  if (now < quiet_until_) return;
-  quiet_until_ = now + std::chrono::seconds(1);
-  log_.say(LogLevel::warn, "cannot write an Event", why);
+  if (now < next_log_time_) return;
+  next_log_time_ = now + std::chrono::seconds(1);
+  log_.say(LogLevel::warn, "cannot write an Event", reason);
 }
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-// Records refusals as Kubernetes Events, on a thread of its own.
+// Records refusals as Kubernetes Events, on a background thread.
 #pragma once
 
 #include <condition_variable>
@@ -20,14 +20,16 @@
 
 namespace tempo_admission::app {
 
-// `counters` and `log` must outlive it. Events that still wait when it is destroyed are not sent.
+// `counters` and `log` must outlive this object. Events that are still queued when it is destroyed
+// are not sent.
 class RefusalEvents {
  public:
-  static constexpr std::size_t max_waiting = 256;  // docs/limits.md lists it
+  static constexpr std::size_t max_waiting = 256;  // documented in docs/limits.md
 
   RefusalEvents(client::ClusterAccess access, WriteCounters& counters, Log& log);
 
-  // Returns at once, on any thread. A dry run must have no side effect, so it gets no Event.
+  // Queues an Event and returns at once. Thread-safe. A dry run must not have side effects, so it
+  // gets no Event.
   void record(const Refusal& refusal);
 
  private:
@@ -37,22 +39,23 @@ class RefusalEvents {
   };
 
   [[nodiscard]] bool is_repeat(const Event& event);
-  void work(const std::stop_token& stop);
-  [[nodiscard]] std::optional<Event> next_event(const std::stop_token& stop);
+  void run_worker(const std::stop_token& stop);
+  [[nodiscard]] std::optional<Event> wait_for_event(const std::stop_token& stop);
   [[nodiscard]] ApiResponse send(client::Request event) const;
-  void record_failure(WriteResult result, const std::string& why);
+  void record_failure(WriteResult result, const std::string& reason);
 
   const client::ClusterAccess access_;
   WriteCounters& counters_;
   Log& log_;
-  EventPace pace_;                 // only the thread uses it, and the next two
-  std::set<std::size_t> written_;  // the pace bounds it
-  client::Deadline forget_at_;
-  std::mutex mutex_;  // guards the next two
+  // Only the background thread uses the next three members.
+  EventPace pace_;
+  std::set<std::size_t> written_digests_;  // the rate limit bounds its size
+  client::Deadline digests_expire_at_;
+  std::mutex mutex_;  // guards waiting_ and next_log_time_
   std::deque<Event> waiting_;
-  client::Deadline quiet_until_;
-  std::condition_variable_any recorded_;
-  std::jthread thread_;  // last, so that it ends first
+  client::Deadline next_log_time_;
+  std::condition_variable_any event_queued_;
+  std::jthread thread_;  // declared last, so that the thread is joined first
 };
 
 }  // namespace tempo_admission::app

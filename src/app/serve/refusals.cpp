@@ -24,18 +24,18 @@ namespace {
 constexpr const char* overflow_label_value = "_other";
 
 void add_violations(const policy::Finding& reason, Refusal& refusal) {
-  const auto add_for = [&](std::string_view name) {
+  const auto add_for_tenant = [&](std::string_view name) {
     if (refusal.violations.size() >= refusal_event::max_violations) return;
     std::string tenant = refusal.request->is_core("Secret") ? "" : sanitize_name(name);
     tempo::redact(tenant);
     refusal.violations.insert({std::move(tenant), reason.what.code});
   };
-  if (reason.losing_tenants.empty()) add_for(policy::shown_tenant(reason.what));
-  for (const std::string& tenant : reason.losing_tenants) add_for(tenant);
+  if (reason.losing_tenants.empty()) add_for_tenant(policy::shown_tenant(reason.what));
+  for (const std::string& tenant : reason.losing_tenants) add_for_tenant(tenant);
 }
 
-// One code stands for all of a tenant's, so that the sum over the series is the number of writes.
-// For the same reason, the empty name is there only if no tenant is.
+// Picks one code for each tenant, so that the sum over a tenant's series is its number of refused
+// writes. For the same reason, the empty tenant name is kept only if there is no other.
 std::map<std::string, std::string> first_code_by_tenant(const Refusal& refusal) {
   std::map<std::string, std::string> codes;
   for (const Violation& violation : refusal.violations)
@@ -111,7 +111,8 @@ void RefusalCounters::count_by_tenant(const Refusal& refusal) {
   }
 }
 
-// Prometheus gives each target a label `namespace`, so that of the object has another name.
+// The label is `object_namespace`, because Prometheus already gives each target a `namespace`
+// label.
 void RefusalCounters::add_to(MetricsPage& page) const {
   auto& refusals = page.counter("tempo_admission_refusals_total",
                                 "Writes that were refused or would be, by namespace and code");

@@ -21,38 +21,40 @@ class MetricsPage;
 
 // One reason of a refusal.
 struct Violation {
-  std::string tenant;  // empty if it concerns none, or one whose name must not be shown
+  std::string tenant;  // empty if no tenant is affected, or if its name must not be shown
   std::string_view code;
 
   friend auto operator<=>(const Violation&, const Violation&) = default;
 };
 
-// Borrows from the admission.
+// Points into the `Admission`, which must outlive it.
 struct Refusal {
   const kube::AdmissionRequest* request;
   Outcome outcome;  // denied or would_deny
   const policy::Finding* first_reason;
-  std::set<std::string_view> codes = {};  // of all reasons
+  std::set<std::string_view> codes = {};  // the codes of all findings that cause the refusal
   std::set<Violation> violations = {};
 };
 
-// A write has its refusal in the last phase that it reaches, and so only once.
+// Returns nullopt unless the write is refused or would be. A write is reported only in the last
+// admission phase that it reaches, so that it is counted once.
 [[nodiscard]] std::optional<Refusal> refusal_in(kube::Phase phase,
                                                 const admission::Admission& admission);
 
-// Whether a namespace can have this name. Anybody who sends a review chooses it.
+// The namespace in a review is untrusted, so validate it before using it in a label or a URL.
 [[nodiscard]] bool is_valid_namespace_name(std::string_view name);
 
 // Cleans and shortens a name from a review, which is untrusted.
 [[nodiscard]] std::string sanitize_name(std::string_view name);
 
-// The object's name, or the start of the name that the API server will make up.
+// Returns the object's name, or its generateName if it has no name yet.
 [[nodiscard]] std::string refused_object_name(const kube::AdmissionRequest& request);
 
-// Any thread may use it.
+// Thread-safe.
 class RefusalCounters {
  public:
-  // Each of the two counters has this cap. Beyond it, the names in a new series are "_other".
+  // The maximum number of series of each of the two counters. Beyond it, the names in a new series
+  // are replaced with "_other".
   static constexpr std::size_t max_named_series = 1000;
 
   void count(const Refusal& refusal);

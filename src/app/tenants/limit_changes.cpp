@@ -28,74 +28,76 @@ namespace tempo_admission::app {
 namespace {
 
 using check::TenantLimits;
-using Facts = nlohmann::ordered_json;
+using OrderedJson = nlohmann::ordered_json;
 
 constexpr std::string_view retention_field = "compaction.block_retention";
 
-// By the place of an installation, the tenants whose traces are deleted.
+// The tenants whose traces are deleted, keyed by the installation's location.
 using TenantsLosingTraces = std::map<std::string, std::set<std::string>>;
 
-// Leaves the findings about lost traces, and for one tenant those that may concern it.
+// Keeps only the findings about lost traces. If the command selects a tenant, keeps only those that
+// may affect that tenant.
 void keep_only_loss_findings(const TenantsCommand& command, CheckReport& report) {
-  const auto is_other = [&](const ReportedFinding& found) {
-    const auto& names = found.tenants;
-    const bool concerns_it = command.tenant.empty() || names.empty() ||
-                             is_one_of(command.tenant, names) || is_one_of("*", names);
-    return !policy::is_about_loss(found.finding.what) || !concerns_it;
+  const auto is_irrelevant = [&](const ReportedFinding& reported) {
+    const auto& names = reported.tenants;
+    const bool affects_tenant = command.tenant.empty() || names.empty() ||
+                                is_one_of(command.tenant, names) || is_one_of("*", names);
+    return !policy::is_about_loss(reported.finding.what) || !affects_tenant;
   };
-  for (CheckResult& result : report.results) std::erase_if(result.findings, is_other);
+  for (CheckResult& result : report.results) std::erase_if(result.findings, is_irrelevant);
 }
 
-// A loss that the policy confirms deletes traces all the same.
+// Suppressed findings count too, because a loss that the policy confirms still deletes traces.
 TenantsLosingTraces find_tenants_losing_traces(const CheckReport& report) {
-  TenantsLosingTraces losers;
+  TenantsLosingTraces losing_tenants;
   for (const CheckResult& result : report.results) {
-    const auto add = [&](const ReportedFinding& found) {
-      if (found.finding.what.code == code::change_loses_traces.code)
-        losers[result.installation].insert(found.tenants.begin(), found.tenants.end());
+    const auto add = [&](const ReportedFinding& reported) {
+      if (reported.finding.what.code == code::change_loses_traces.code)
+        losing_tenants[result.installation].insert(reported.tenants.begin(),
+                                                   reported.tenants.end());
     };
     std::ranges::for_each(result.findings, add);
     std::ranges::for_each(result.suppressed, add, &SuppressedReport::reported);
   }
-  return losers;
+  return losing_tenants;
 }
 
-bool is_known(const TenantLimits& one) {
-  return std::ranges::any_of(one.omitted, [](const auto& field) {
+bool has_known_limits(const TenantLimits& limits) {
+  return std::ranges::any_of(limits.omitted, [](const auto& field) {
     return field.second.from != check::Limit::From::unknown;
   });
 }
 
 class LimitChanges {
  public:
-  LimitChanges(const TenantsCommand& command, TenantsLosingTraces losers)
-      : command_(command), losing_tenants_(std::move(losers)) {}
+  LimitChanges(const TenantsCommand& command, TenantsLosingTraces losing_tenants)
+      : command_(command), losing_tenants_(std::move(losing_tenants)) {}
 
-  // One of them is null for an installation that is new, or gone.
+  // `before` is null for a new installation, and `after` is null for a removed one.
   void add(const TenantLimits* before, const TenantLimits* after) {
     if (before == nullptr) return add_installation_change(*after, "the installation is new");
     if (after == nullptr)
       return add_installation_change(*before, "the installation is gone", command_.base + '/');
     print_installation_notes(*before, *after);
-    if (is_known(*before) != is_known(*after))
-      return add_installation_change(*after, is_known(*after)
+    if (has_known_limits(*before) != has_known_limits(*after))
+      return add_installation_change(*after, has_known_limits(*after)
                                                  ? "the limits of the base are not known"
                                                  : "the limits are not known");
     std::set<std::string> names;
-    for (const TenantLimits* one : {before, after})
-      for (const std::string& name : names_in(*one, command_))
+    for (const TenantLimits* limits : {before, after})
+      for (const std::string& name : tenant_names_to_show(*limits, command_))
         if (names.insert(name).second) add_tenant(*before, *after, name);
   }
 
-  // Those that delete traces are first.
-  std::vector<Facts> take() && {
-    std::ranges::stable_partition(changes_,
-                                  [](const Facts& one) { return one["deletes"] == true; });
+  // Returns the changes, starting with those that delete traces.
+  std::vector<OrderedJson> take() && {
+    std::ranges::stable_partition(
+        changes_, [](const OrderedJson& change) { return change["deletes"] == true; });
     return std::move(changes_);
   }
 
  private:
-  // What both states lack is said once.
+  // A note that both states have is printed only once.
   void print_installation_notes(const TenantLimits& before, const TenantLimits& after) const {
     for (const std::string& note : before.notes)
       if (!after.notes.contains(note))
@@ -104,39 +106,41 @@ class LimitChanges {
       print_warnings({after.installation.place.text() + ": " + note});
   }
 
-  void add_installation_change(const TenantLimits& one, const char* message,
+  void add_installation_change(const TenantLimits& limits, const char* message,
                                const std::string& directory = {}) {
-    const auto place = directory + one.installation.place.text();
-    changes_.push_back({{"installation", place}, {"deletes", false}, {"message", message}});
+    const auto location = directory + limits.installation.place.text();
+    changes_.push_back({{"installation", location}, {"deletes", false}, {"message", message}});
   }
 
-  // Without multitenancy, the row "*" is that of the one tenant.
+  // Without multitenancy, the row "*" represents the only tenant, `single-tenant`.
   [[nodiscard]] bool loses_traces(const TenantLimits& before, const TenantLimits& after,
                                   const std::string& name) const {
     const auto found = losing_tenants_.find(after.installation.place.text());
     if (found == losing_tenants_.end()) return false;
     const std::set<std::string>& names = found->second;
-    const bool has_block =
+    const bool has_own_entry =
         name != "*" && (before.tenants.contains(name) || after.tenants.contains(name));
     return names.contains(name) ||
-           (!has_block && (names.contains("*") || names.contains("single-tenant")));
+           (!has_own_entry && (names.contains("*") || names.contains("single-tenant")));
   }
 
   void add_tenant(const TenantLimits& before, const TenantLimits& after, const std::string& name) {
     for (const auto& [path, omitted] : after.omitted) {
       if (!before.omitted.contains(path)) continue;
-      const check::Limit& old = before.of(name, path);
-      const check::Limit& now = after.of(name, path);
-      if (old.text == now.text) continue;
-      const bool decides = path == retention_field || path == "compaction.compaction_disabled";
-      const bool deletes = decides && loses_traces(before, after, name);
+      const check::Limit& old_limit = before.of(name, path);
+      const check::Limit& new_limit = after.of(name, path);
+      if (old_limit.text == new_limit.text) continue;
+      const bool affects_retention =
+          path == retention_field || path == "compaction.compaction_disabled";
+      const bool deletes = affects_retention && loses_traces(before, after, name);
       const std::string message =
-          name + ": " + check::title_of_field(path) + ' ' + old.text + " \u2192 " + now.text +
+          name + ": " + check::title_of_field(path) + ' ' + old_limit.text + " \u2192 " +
+          new_limit.text +
           (deletes && path == retention_field ? ", traces older than that are deleted" : "");
       changes_.push_back({{"tenant", name},
                           {"field", path},
-                          {"before", old.value},
-                          {"after", now.value},
+                          {"before", old_limit.value},
+                          {"after", new_limit.value},
                           {"installation", after.installation.place.text()},
                           {"deletes", deletes},
                           {"message", message}});
@@ -145,61 +149,65 @@ class LimitChanges {
 
   const TenantsCommand& command_;
   TenantsLosingTraces losing_tenants_;
-  std::vector<Facts> changes_;
+  std::vector<OrderedJson> changes_;
 };
 
-std::vector<Facts> losses_as_json(const CheckReport& report) {
-  std::vector<Facts> losses;
+std::vector<OrderedJson> losses_as_json(const CheckReport& report) {
+  std::vector<OrderedJson> losses;
   for (const CheckResult& result : report.results)
-    for (const ReportedFinding& found : result.findings) {
-      const Diagnostic& what = found.finding.what;
-      losses.push_back({{"code", what.code},
+    for (const ReportedFinding& reported : result.findings) {
+      const Diagnostic& diagnostic = reported.finding.what;
+      losses.push_back({{"code", diagnostic.code},
                         {"installation", place_of(result)},
-                        {"tenants", found.tenants},
-                        {"message", what.message},
-                        {"hint", hint_of(found.finding)}});
+                        {"tenants", reported.tenants},
+                        {"message", diagnostic.message},
+                        {"hint", hint_of(reported.finding)}});
     }
   return losses;
 }
 
-Facts access_changes_as_json(const check::Comparison& comparison) {
-  Facts lists{{"accessChanges", Facts::array()}, {"restarts", Facts::array()}};
-  for (const auto& [place, message] : comparison.access_changes)
-    lists["accessChanges"].push_back({{"declaration", place}, {"message", message}});
-  for (const auto& [place, restart] : comparison.restarts)
+OrderedJson access_changes_as_json(const check::Comparison& comparison) {
+  OrderedJson lists{{"accessChanges", OrderedJson::array()}, {"restarts", OrderedJson::array()}};
+  for (const auto& [location, message] : comparison.access_changes)
+    lists["accessChanges"].push_back({{"declaration", location}, {"message", message}});
+  for (const auto& [location, restart] : comparison.restarts)
     lists["restarts"].push_back(
-        {{"declaration", place}, {"token", restart.token}, {"message", restart.message}});
+        {{"declaration", location}, {"token", restart.token}, {"message", restart.message}});
   return lists;
 }
 
-// The installations that have losses, each of which names all its tenants.
-std::set<std::string> installations_with_fully_listed_losses(const std::vector<Facts>& losses) {
-  std::set<std::string> places;
-  for (const Facts& loss : losses) places.insert(loss.value("installation", ""));
-  for (const Facts& loss : losses)
+// Returns the installations that have losses, except those with a loss whose message cannot list
+// all of its tenants.
+std::set<std::string> installations_with_fully_listed_losses(
+    const std::vector<OrderedJson>& losses) {
+  std::set<std::string> locations;
+  for (const OrderedJson& loss : losses) locations.insert(loss.value("installation", ""));
+  for (const OrderedJson& loss : losses)
     if (loss["tenants"].size() > policy::max_tenants_in_loss)
-      places.erase(loss.value("installation", ""));
-  return places;
+      locations.erase(loss.value("installation", ""));
+  return locations;
 }
 
-// A row that a loss has said already is not repeated.
-void print_as_list(const std::vector<Facts>& losses, const std::vector<Facts>& changes,
-                   bool names_places, const TenantsCommand& command) {
-  const std::set<std::string> with_loss = installations_with_fully_listed_losses(losses);
-  for (const Facts& one : losses) {
-    const std::string place = one.value("installation", "");
-    const bool names_place = names_places || one["tenants"].empty();
+// A retention change is omitted if the message of a loss already covers it.
+void print_as_list(const std::vector<OrderedJson>& losses, const std::vector<OrderedJson>& changes,
+                   bool always_show_location, const TenantsCommand& command) {
+  const std::set<std::string> fully_listed = installations_with_fully_listed_losses(losses);
+  for (const OrderedJson& loss : losses) {
+    const std::string location = loss.value("installation", "");
+    const bool shows_location = always_show_location || loss["tenants"].empty();
     print_item("- ",
-               one.value("message", "") + (names_place ? " (" + place + ')' : "") + " [" +
-                   one.value("code", "") + ']',
+               loss.value("message", "") + (shows_location ? " (" + location + ')' : "") + " [" +
+                   loss.value("code", "") + ']',
                command);
   }
-  for (const Facts& one : changes) {
-    const std::string place = one.value("installation", "");
-    if (one["deletes"] == true && one["field"] == retention_field && with_loss.contains(place))
+  for (const OrderedJson& change : changes) {
+    const std::string location = change.value("installation", "");
+    if (change["deletes"] == true && change["field"] == retention_field &&
+        fully_listed.contains(location))
       continue;
-    const bool names_place = names_places || !one.contains("tenant");
-    print_item("- ", one.value("message", "") + (names_place ? " (" + place + ')' : ""), command);
+    const bool shows_location = always_show_location || !change.contains("tenant");
+    print_item("- ", change.value("message", "") + (shows_location ? " (" + location + ')' : ""),
+               command);
   }
   if (losses.empty() && changes.empty()) print_line("no known limit changes");
 }
@@ -216,30 +224,34 @@ int print_limit_changes(const policy::Policy& policy, const check::State& before
   keep_only_loss_findings(command, report);
   redact_urls(report);
 
-  const auto old = check::tenant_limits(policy, command.options.tempo, before.installed);
-  const auto now = check::tenant_limits(policy, command.options.tempo, after.installed);
-  // The limits are in the order of the installations.
-  const auto limits_of = [](const check::ResolvedInstallation* one, const check::State& state,
-                            const auto& all) {
-    return one == nullptr ? nullptr : all.data() + (one - state.installed.tempos.data());
+  const auto old_limits = check::tenant_limits(policy, command.options.tempo, before.installed);
+  const auto new_limits = check::tenant_limits(policy, command.options.tempo, after.installed);
+  // tenant_limits() returns the limits in the same order as the installations.
+  const auto limits_of = [](const check::ResolvedInstallation* installation,
+                            const check::State& state, const auto& all_limits) {
+    return installation == nullptr
+               ? nullptr
+               : all_limits.data() + (installation - state.installed.tempos.data());
   };
-  LimitChanges changed(command, find_tenants_losing_traces(report));
+  LimitChanges collector(command, find_tenants_losing_traces(report));
   for (const check::InstallationPair& pair : pairs)
-    changed.add(limits_of(pair.before, before, old), limits_of(pair.after, after, now));
+    collector.add(limits_of(pair.before, before, old_limits),
+                  limits_of(pair.after, after, new_limits));
 
-  const std::vector<Facts> losses = losses_as_json(report);
-  const std::vector<Facts> changes = std::move(changed).take();
-  const Facts access = access_changes_as_json(comparison);
+  const std::vector<OrderedJson> losses = losses_as_json(report);
+  const std::vector<OrderedJson> changes = std::move(collector).take();
+  const OrderedJson access = access_changes_as_json(comparison);
   if (command.format == ReportFormat::json) {
-    Facts all{{"losses", losses}, {"changes", changes}};
-    all.update(access);
-    print_document(with_settings(json_part(all, 0) + '\n', command));
+    OrderedJson document{{"losses", losses}, {"changes", changes}};
+    document.update(access);
+    print_document(with_settings(json_part(document, 0) + '\n', command));
   } else {
-    print_as_list(losses, changes, now.size() > 1, command);
-    for (const Facts& list : access)
-      for (const Facts& item : list) {
-        const std::string place = now.size() > 1 ? " (" + item.value("declaration", "") + ')' : "";
-        print_item("- ", item.value("message", "") + place, command);
+    print_as_list(losses, changes, new_limits.size() > 1, command);
+    for (const OrderedJson& list : access)
+      for (const OrderedJson& item : list) {
+        const std::string location =
+            new_limits.size() > 1 ? " (" + item.value("declaration", "") + ')' : "";
+        print_item("- ", item.value("message", "") + location, command);
       }
   }
   return exit_code(summarize(report), command.fail_on);

@@ -1,4 +1,4 @@
-// Prints what a change does to tenants: lost traces first, then each limit that differs.
+// Prints how a change affects tenants: first any loss of traces, then each limit that differs.
 #pragma once
 
 #include "app/command.hpp"

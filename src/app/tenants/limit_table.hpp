@@ -1,4 +1,4 @@
-// Prints what each tenant gets, as tables or as JSON.
+// Prints the effective limits of each tenant, as tables or as JSON.
 #pragma once
 
 #include <string>
@@ -8,13 +8,16 @@
 
 namespace tempo_admission::app {
 
-// The tenants that have a block or are declared, with "*" last; or the one that the command names.
-[[nodiscard]] std::vector<std::string> names_in(const check::TenantLimits& one,
-                                                const TenantsCommand& command);
+// Returns the tenant that the command selects, or else all tenants that have overrides or are
+// declared, with "*" last.
+[[nodiscard]] std::vector<std::string> tenant_names_to_show(const check::TenantLimits& limits,
+                                                            const TenantsCommand& command);
 
-// One line; in Markdown, it starts with the mark.
-void print_item(const char* mark, const std::string& text, const TenantsCommand& command);
+// Prints one line. In Markdown, the line is escaped and starts with `markdown_prefix`.
+void print_item(const char* markdown_prefix, const std::string& text,
+                const TenantsCommand& command);
 
-void print_limits(const std::vector<check::TenantLimits>& all, const TenantsCommand& command);
+void print_limits(const std::vector<check::TenantLimits>& installations,
+                  const TenantsCommand& command);
 
 }  // namespace tempo_admission::app

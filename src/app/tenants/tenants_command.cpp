@@ -58,7 +58,7 @@ void warn_if_empty(const check::State& state) {
   if (state.installed.tempos.empty()) print_warnings({"no installation of Tempo was found"});
 }
 
-// Whether the path, which may be a pattern, names anything.
+// Returns whether the path exists or, if it is a glob pattern, matches anything.
 bool matches_any_file(const std::string& path) {
   std::error_code ignored;
   if (std::filesystem::exists(path, ignored)) return true;
@@ -66,8 +66,9 @@ bool matches_any_file(const std::string& path) {
   return is_pattern && find_files({path}, Searched::directories).failures.empty();
 }
 
-// The paths are looked up in the base. If it has none of them, it stands for the first one.
-BaseTree base_of(CheckCommand& command) {
+// Looks up the command's paths inside the --base directory. If none of them exists there, the base
+// is treated as the old version of the first path.
+BaseTree open_base_tree(CheckCommand& command) {
   const auto is_in_base = [&](const std::string& path) {
     return matches_any_file(command.base + '/' + path);
   };
@@ -76,32 +77,34 @@ BaseTree base_of(CheckCommand& command) {
   return BaseTree::open_for_first_path(command);
 }
 
-// The writers of JSON add the settings themselves.
+// JSON output includes the settings itself, so it gets no header.
 void print_settings_header(const TenantsCommand& command) {
   if (command.format != ReportFormat::json) print_document(with_settings({}, command));
 }
 
-// Of the repository's `fail-on` only `loss` counts, because the other words are meant for `check`.
+// Of the `fail-on` values in the repository's settings, only `loss` applies here. The others are
+// intended for `check`.
 Result<void, Lines> apply_settings_to_tenants(TenantsCommand& command) {
   if (command.reads_cluster) return {};
-  auto applied = apply_settings(command, base_of);
+  auto applied = apply_settings(command, open_base_tree);
   if (!command.settings.given.fail_on)
     command.fail_on = command.fail_on.has(FailCause::loss) ? FailOn{FailCause::loss} : FailOn();
   return applied;
 }
 
 int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
-  const BaseTree tree = base_of(command);
+  const BaseTree tree = open_base_tree(command);
   auto after = read_files(command, policy);
   if (!after) return report_failure(after.error());
   warn_if_empty(*after);
-  const auto of_base = policy_for_base(command);
-  if (!of_base) return report_failure(of_base.error());
+  const auto base_policy = policy_for_base(command);
+  if (!base_policy) return report_failure(base_policy.error());
   Result<check::State, Lines> before;
-  const auto visited = tree.visit([&](const CheckCommand& moved) {
-    CheckCommand in_base = with_settings_of_base(moved);
-    std::erase_if(in_base.files, [](const std::string& path) { return !matches_any_file(path); });
-    before = read_files(in_base, of_base->has_value() ? (*of_base)->policy : policy);
+  const auto visited = tree.visit([&](const CheckCommand& moved_command) {
+    CheckCommand base_command = with_settings_of_base(moved_command);
+    std::erase_if(base_command.files,
+                  [](const std::string& path) { return !matches_any_file(path); });
+    before = read_files(base_command, base_policy->has_value() ? (*base_policy)->policy : policy);
   });
   if (!visited) return report_failure(visited.error());
   if (!before) {
@@ -119,8 +122,8 @@ int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
 int run(TenantsCommand command) {
   if (const auto applied = apply_settings_to_tenants(command); !applied)
     return report_failure(applied.error());
-  if (const auto kept = keep_piped_token(command.scan.cluster.token_file); !kept)
-    return report_failure(kept.error());
+  if (const auto token_saved = keep_piped_token(command.scan.cluster.token_file); !token_saved)
+    return report_failure(token_saved.error());
   const auto loaded = load_chosen_policy(command.policy, command.scan.cluster);
   if (!loaded) return report_failure(loaded.error());
   command.options.tempo.version = command.policy.tempo_version;

@@ -18,8 +18,9 @@ namespace {
 
 using policy::PolicyPart;
 
-// Takes many parts away at once, and halves them only for the tests whose outcome has changed.
-// A test concerns few parts, so the number of its runs grows with the logarithm of all parts.
+// Finds the exercised parts by bisection: it removes many parts at once, and splits them in half
+// only for the tests whose outcome changed. A test depends on few parts, so the number of its runs
+// is logarithmic in the number of parts.
 class CoverageSearch {
  public:
   CoverageSearch(const policy::Policy& tested, const ReadyPolicy& ready,
@@ -30,10 +31,10 @@ class CoverageSearch {
     if (parts.empty() || tests.empty()) return;
     const policy::Policy weakened = without_parts(tested_, parts);
     if (parts.size() == 1) {
-      const auto misses_part = [&](const FinishedTest* run) {
-        return misses(*run, *parts.front(), weakened);
+      const auto notices_part_removal = [&](const FinishedTest* run) {
+        return notices_removal(*run, *parts.front(), weakened);
       };
-      if (std::ranges::any_of(tests, misses_part)) exercised_.insert(parts.front());
+      if (std::ranges::any_of(tests, notices_part_removal)) exercised_.insert(parts.front());
       return;
     }
     std::erase_if(tests, [&](const FinishedTest* run) {
@@ -48,8 +49,8 @@ class CoverageSearch {
   }
 
  private:
-  [[nodiscard]] bool misses(const FinishedTest& run, const PolicyPart& part,
-                            const policy::Policy& weakened) const {
+  [[nodiscard]] bool notices_removal(const FinishedTest& run, const PolicyPart& part,
+                                     const policy::Policy& weakened) const {
     const auto outcome = admission::run_test(weakened, run.test, now_);
     if (!outcome || !part.can_fail_test) return outcome != run.outcome;
     return unmet_expectations(run.test, *outcome, ready_) !=
@@ -71,12 +72,14 @@ Lines unexercised_parts(const policy::Policy& tested, const ReadyPolicy& ready,
   runs.reserve(tests.size());
   for (const FinishedTest& run : tests) runs.push_back(&run);
 
-  // No test would miss an exception that goes together with the limit that it lifts.
-  std::vector<const PolicyPart*> demands;
+  // Exceptions are searched separately. If one were removed together with the limit that it
+  // relaxes, no test would notice.
+  std::vector<const PolicyPart*> restrictions;
   std::vector<const PolicyPart*> exceptions;
-  for (const PolicyPart& part : parts) (part.is_exception ? exceptions : demands).push_back(&part);
+  for (const PolicyPart& part : parts)
+    (part.is_exception ? exceptions : restrictions).push_back(&part);
   CoverageSearch coverage(tested, ready, now);
-  coverage.search(demands, runs);
+  coverage.search(restrictions, runs);
   coverage.search(exceptions, runs);
 
   Lines names;

@@ -16,7 +16,8 @@ struct FinishedTest {
   admission::TestOutcome outcome;
 };
 
-// Returns the names of those parts. `tested` is the policy of `ready` under the webhook's mode.
+// Returns the names of the policy's parts that no test depends on. `tested` is `ready.policy`,
+// capped at the webhook's mode.
 [[nodiscard]] Lines unexercised_parts(const policy::Policy& tested, const ReadyPolicy& ready,
                                       const std::vector<FinishedTest>& tests,
                                       std::chrono::sys_seconds now);

@@ -15,18 +15,21 @@ namespace {
 
 using ActualError = admission::TestOutcome::Finding;
 
-// An entry with a path chooses first, because one without a path can take any that is left.
+// Expected errors with a path are matched first, because one without a path can match any remaining
+// error with its code.
 bool errors_match_expected(std::vector<policy::ExpectedError> expected,
-                           std::vector<ActualError> found) {
-  std::ranges::stable_partition(expected, [](const auto& one) { return one.path.has_value(); });
-  for (const policy::ExpectedError& one : expected) {
-    const auto match = std::ranges::find_if(found, [&](const ActualError& error) {
-      return error.code == one.code && error.path == one.path.value_or(error.path);
+                           std::vector<ActualError> actual) {
+  std::ranges::stable_partition(
+      expected, [](const auto& expected_error) { return expected_error.path.has_value(); });
+  for (const policy::ExpectedError& expected_error : expected) {
+    const auto match = std::ranges::find_if(actual, [&](const ActualError& error) {
+      return error.code == expected_error.code &&
+             error.path == expected_error.path.value_or(error.path);
     });
-    if (match == found.end()) return false;
-    found.erase(match);
+    if (match == actual.end()) return false;
+    actual.erase(match);
   }
-  return found.empty();
+  return actual.empty();
 }
 
 std::string format_denial(const std::string& code, const std::string& path) {
@@ -37,11 +40,12 @@ Lines format_expected_and_actual(const policy::PolicyTest& test,
                                  const std::vector<ActualError>& errors) {
   Lines lines;
   if (test.denied.empty()) lines.emplace_back("expected: allowed");
-  for (const policy::ExpectedError& one : test.denied)
-    lines.push_back("expected: " + format_denial(one.code, one.path.value_or("")));
+  for (const policy::ExpectedError& expected_error : test.denied)
+    lines.push_back("expected: " +
+                    format_denial(expected_error.code, expected_error.path.value_or("")));
   if (errors.empty()) lines.emplace_back("got:      allowed");
-  for (const ActualError& one : errors)
-    lines.push_back("got:      " + format_denial(one.code, one.path) + ": " + one.message);
+  for (const ActualError& error : errors)
+    lines.push_back("got:      " + format_denial(error.code, error.path) + ": " + error.message);
   return lines;
 }
 
@@ -66,7 +70,7 @@ Lines unmet_expectations(const policy::PolicyTest& test, const admission::TestOu
     return {"expected: no rule selects this write",
             "got:      selected by " + joined(outcome.rules)};
   std::vector<ActualError> errors = outcome.findings;
-  std::erase_if(errors, [](const ActualError& one) { return !one.denies; });
+  std::erase_if(errors, [](const ActualError& error) { return !error.denies; });
   if (!errors_match_expected(test.denied, errors)) return format_expected_and_actual(test, errors);
   Lines lines;
   for (const auto& [key, expected] : test.annotations) {

@@ -1,4 +1,4 @@
-// Compares what happened to the write of a test with what the test expects.
+// Compares the outcome of a policy test with the test's expectations.
 #pragma once
 
 #include "app/policy_source.hpp"
@@ -7,8 +7,8 @@
 
 namespace tempo_admission::app {
 
-// The lines that show both; empty if the test passes. A value that `policy` has from a file is not
-// shown.
+// Returns "expected" and "got" lines for each mismatch, or nothing if the test passes. A value that
+// `policy` reads from a file is not printed.
 [[nodiscard]] Lines unmet_expectations(const policy::PolicyTest& test,
                                        const admission::TestOutcome& outcome,
                                        const ReadyPolicy& policy);

@@ -1,4 +1,4 @@
-// `policy test`: holds a policy to the expected results of some writes.
+// `policy test`: checks that a policy gives the expected results for example writes.
 #include <chrono>
 #include <cstddef>
 #include <optional>
@@ -25,31 +25,35 @@
 namespace tempo_admission::app {
 namespace {
 
-// Prints each failure as it is found. Borrows the policy.
+// Runs test files, and prints each failure as it occurs. `chosen_policy` and `ready` must outlive
+// it.
 class TestSuite {
  public:
-  TestSuite(const ChosenPolicy& chosen, const ReadyPolicy& ready, std::chrono::sys_seconds now)
-      : chosen_(chosen), ready_(ready), now_(now) {}
+  TestSuite(const ChosenPolicy& chosen_policy, const ReadyPolicy& ready,
+            std::chrono::sys_seconds now)
+      : chosen_policy_(chosen_policy), ready_(ready), now_(now) {}
 
-  // Error: why the file cannot be run.
+  // Returns an error if the file cannot be loaded or one of its tests cannot be run.
   Result<void, Lines> run_file(const std::string& file) {
-    auto read = read_test_file(file);
-    if (!read) return tl::unexpected(read.error());
-    if (read->mode) require_mode(*read->mode, line_in(file, read->mode_position));
-    for (policy::PolicyTest& test : read->tests) {
-      const bool loses_config_maps = test.config_maps && !reads_config_maps_.value_or(true);
-      if (loses_config_maps) test.config_maps.reset();
+    auto test_file = read_test_file(file);
+    if (!test_file) return tl::unexpected(test_file.error());
+    if (test_file->mode)
+      require_mode(*test_file->mode, location_prefix(file, test_file->mode_position));
+    for (policy::PolicyTest& test : test_file->tests) {
+      const bool ignores_config_maps = test.config_maps && !reads_config_maps_.value_or(true);
+      if (ignores_config_maps) test.config_maps.reset();
       if (!test.config_maps && reads_config_maps_.value_or(false)) test.config_maps.emplace();
       auto outcome = admission::run_test(policy_, test, now_);
       if (!outcome)
-        return tl::unexpected(Lines{line_in(file, test.position) + outcome.error().message});
+        return tl::unexpected(
+            Lines{location_prefix(file, test.position) + outcome.error().message});
       Lines unmet = unmet_expectations(test, *outcome, ready_);
-      if (!unmet.empty() && loses_config_maps)
+      if (!unmet.empty() && ignores_config_maps)
         unmet.emplace_back("its configMaps were not read, because readConfigMaps.enabled is false");
       if (unmet.empty())
         ++passed_;
       else
-        fail(line_in(file, test.position), test.name, unmet);
+        fail(location_prefix(file, test.position), test.name, unmet);
       runs_.push_back({.test = std::move(test), .outcome = *std::move(outcome)});
     }
     return {};
@@ -63,30 +67,30 @@ class TestSuite {
   [[nodiscard]] std::size_t failed() const { return failed_; }
 
  private:
-  static std::string line_in(const std::string& file, Position position) {
+  static std::string location_prefix(const std::string& file, Position position) {
     return file + ':' + std::to_string(position.line) + ": ";
   }
 
-  // A policy file says nothing of the webhook's mode, and is tested as enforcing.
-  void require_mode(policy::Mode wanted, const std::string& place) {
-    const auto mode = webhook_mode(chosen_, ready_);
+  // A plain policy file does not set the webhook's mode, so it is tested as enforcing.
+  void require_mode(policy::Mode expected_mode, const std::string& location) {
+    const auto mode = webhook_mode(chosen_policy_, ready_);
     const std::string actual(!mode && ready_.chart
                                  ? "no mode in the values"
                                  : to_string(mode.value_or(policy::Mode::enforce)));
-    if (actual != to_string(wanted))
-      fail(place, "the webhook's mode",
-           {"expected: " + std::string(to_string(wanted)), "got:      " + actual});
+    if (actual != to_string(expected_mode))
+      fail(location, "the webhook's mode",
+           {"expected: " + std::string(to_string(expected_mode)), "got:      " + actual});
   }
 
-  void fail(const std::string& place, const std::string& name, const Lines& details) {
+  void fail(const std::string& location, const std::string& name, const Lines& details) {
     ++failed_;
-    print_line(place + "failed: " + name);
+    print_line(location + "failed: " + name);
     for (const std::string& line : details) print_line("  " + line);
   }
 
-  const ChosenPolicy& chosen_;
+  const ChosenPolicy& chosen_policy_;
   const ReadyPolicy& ready_;
-  policy::Policy policy_ = as_in_webhook(chosen_, ready_);
+  policy::Policy policy_ = as_in_webhook(chosen_policy_, ready_);
   std::optional<bool> reads_config_maps_ =
       ready_.chart.value_or(policy::ChartSettings()).reads_config_maps;
   std::chrono::sys_seconds now_;
@@ -95,8 +99,8 @@ class TestSuite {
   std::size_t failed_ = 0;
 };
 
-void print_tested_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
-  const auto mode = webhook_mode(chosen, ready);
+void print_tested_mode(const ChosenPolicy& chosen_policy, const ReadyPolicy& ready) {
+  const auto mode = webhook_mode(chosen_policy, ready);
   if (!mode && ready.chart)
     print_line(
         "These values set no mode, so they are tested as enforcing. The chart's default is audit.");
@@ -108,18 +112,19 @@ void print_tested_mode(const ChosenPolicy& chosen, const ReadyPolicy& ready) {
 }  // namespace
 
 int run(const PolicyTestCommand& command) {
-  const auto chosen = read_chosen_policy(command.policy);
-  if (!chosen) return report_failure(chosen.error());
-  const auto ready = compile_policy(chosen->text, chosen->choice);
+  const auto chosen_policy = read_chosen_policy(command.policy);
+  if (!chosen_policy) return report_failure(chosen_policy.error());
+  const auto ready = compile_policy(chosen_policy->text, chosen_policy->choice);
   if (!ready) return report_failure(ready.error());
   if (const auto& chart = ready->chart; chart && chart->has_invalid_mode)
     return report_failure(ready->warnings);
   print_warnings(ready->warnings);
-  print_tested_mode(*chosen, *ready);
-  print_narrowing_selectors(*chosen, *ready);
-  TestSuite suite(*chosen, *ready, command.now.value_or(now_in_seconds()));
+  print_tested_mode(*chosen_policy, *ready);
+  print_narrowing_selectors(*chosen_policy, *ready);
+  TestSuite suite(*chosen_policy, *ready, command.now.value_or(now_in_seconds()));
   for (const std::string& file : command.files)
-    if (const auto ran = suite.run_file(file); !ran) return report_failure(ran.error());
+    if (const auto run_result = suite.run_file(file); !run_result)
+      return report_failure(run_result.error());
   const Lines unexercised = suite.unexercised();
   for (const std::string& part : unexercised) print_line("not exercised: " + part);
   print_line(

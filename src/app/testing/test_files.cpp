@@ -22,7 +22,8 @@ namespace {
 
 constexpr std::size_t test_file_limit_bytes = 4U << 20;
 
-// An API server refuses such an object before any webhook sees it, so a test of it proves nothing.
+// Checks that all values of the mapping `key` are strings. The API server rejects other objects
+// before any webhook sees them, so testing them would prove nothing.
 Result<void> require_strings(const yaml::Value& parent, const std::string& key) {
   const yaml::Value* map = find_member(parent, key);
   if (map == nullptr) return {};
@@ -52,8 +53,8 @@ Result<policy::TestObject> read_test_object_file(const std::string& file) {
   if (!text) return tl::unexpected(text.error());
   auto documents = yaml::read_all(*text);
   if (!documents) return failure(describe(file, documents.error()));
-  std::erase_if(*documents, [](const yaml::Document& one) {
-    return !one.root() || (one.root().size() == 0 && one.root().text().empty());
+  std::erase_if(*documents, [](const yaml::Document& document) {
+    return !document.root() || (document.root().size() == 0 && document.root().text().empty());
   });
   if (documents->size() != 1)
     return failure(file + ": expected one object, found " + std::to_string(documents->size()));
@@ -67,9 +68,9 @@ Result<policy::TestObject> read_test_object_file(const std::string& file) {
 Result<policy::PolicyTests, Lines> read_test_file(const std::string& file) {
   const auto text = read_input(file, test_file_limit_bytes);
   if (!text) return tl::unexpected(Lines{text.error().message});
-  const auto read_object = [&](const yaml::Node& written) {
-    if (written.kind() != yaml::NodeKind::scalar) return parse_test_object(written);
-    return read_test_object_file(std::filesystem::path(file).parent_path() / written.text());
+  const auto read_object = [&](const yaml::Node& node) {
+    if (node.kind() != yaml::NodeKind::scalar) return parse_test_object(node);
+    return read_test_object_file(std::filesystem::path(file).parent_path() / node.text());
   };
   return policy::load_policy_tests(*text, read_object).map_error([&](const Diagnostics& errors) {
     Lines lines;

@@ -1,4 +1,4 @@
-// Reads a file of tests together with the objects that it names.
+// Reads a file of policy tests, together with the object files that it refers to.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace tempo_admission::app {
 
-// Error: a line for each mistake, with its place.
+// On failure, returns a line for each mistake, with its location.
 [[nodiscard]] Result<policy::PolicyTests, Lines> read_test_file(const std::string& file);
 
 }  // namespace tempo_admission::app
