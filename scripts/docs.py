@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes what is generated: the list of all codes in docs/findings.md, and parts of the Helm chart (chart.py).
+"""Writes what is generated: the list of all codes in docs/findings.md, docs/commands.md, and parts of the Helm chart (chart.py).
 
     scripts/docs.py PROGRAM           write the files
     scripts/docs.py --check PROGRAM   fail if a file differs from what would be written
@@ -13,6 +13,7 @@ import sys
 from pathlib import Path
 
 import chart
+from commands_page import commands_page
 
 ROOT = Path(__file__).resolve().parents[1]
 DOCS = ROOT / "docs"
@@ -32,6 +33,7 @@ def main():
     printed = subprocess.run([program, "check", "--explain", "all", "--format", "json"], capture_output=True, check=True)
     index = DOCS / "findings.md"
     texts = {index: MARKED.sub(lambda m: f"{m[1]}\n{table(json.loads(printed.stdout))}\n{m[2]}", index.read_text(encoding="utf-8"))}
+    texts[DOCS / "commands.md"] = commands_page(program)
     texts |= chart.generated(program)
     differences = []
     for path, after in texts.items():
