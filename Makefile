@@ -11,7 +11,7 @@ SANITIZED := $(filter asan fuzz tsan,$(PRESET))
 configure = out=$$(cmake --preset $(1) 2>&1) || { echo "$$out"; exit 1; }
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test install cost e2e chart gitops node suites bench docs lint tidy syntax format asan tsan fuzz soak image package release arm64 reproducible sbom clean
+.PHONY: help run build test install cost e2e chart gitops node suites bench docs site lint tidy syntax format asan tsan fuzz soak image package release arm64 reproducible sbom clean
 
 help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -56,7 +56,7 @@ gitops: ## The chart with Helm 3 and 4, Argo CD, Flux and cert-manager, in a clu
 	@tests/gitops/run.sh $(BUILD)/tempo-admission
 
 suites: ## Third-party suites: JSON, JSON Patch and YAML corpora, TLS scanners, slow clients (npm, Debian, PyPI)
-	@scripts/setup.sh build test suites
+	@scripts/setup.sh build test suites site
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@tests/suites/run.sh $(BUILD)/tempo-admission
 
@@ -81,11 +81,16 @@ bench: ## Measure the pure path, and load over TLS next to the limit server and 
 	@bench/provision.py build/bench/tempo-admission
 	@bench/burst.py build/bench/tempo-admission
 
-docs: ## Write what is generated from the sources: pages about findings, the manifests' webhooks, the chart's schema and README
+docs: ## Write what is generated from the sources: the lists of findings and flags, the manifests' webhooks, the chart's schema and README
 	@scripts/setup.sh build chart
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@scripts/docs.py $(BUILD)/tempo-admission
 	@$(helm_docs) charts
+
+site: ## Build the manual into a site with search, in build/site/html (SOURCE_URL=https://.../blob/main links to the sources)
+	@scripts/setup.sh site
+	@.venv/bin/python scripts/site/build.py --source-url='$(SOURCE_URL)'
+	@echo "To read it, run: python3 -m http.server --bind 127.0.0.1 --directory build/site/html"
 
 lint: ## clang-format, shellcheck, actionlint; clang-tidy, ruff and mypy on new files (clang-tidy skips what has passed; FULL=1: nothing; CHANGED=1: all but your edits)
 	@scripts/setup.sh build test lint

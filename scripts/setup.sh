@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the project needs on Debian or Ubuntu and lists it; prints nothing if everything is installed.
-# Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart image node roots package release arm64 bench reproducible
+# Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart site image node roots package release arm64 bench reproducible
 # With SKIP_PACKAGES=1, or in the environment of environment.yml, it leaves the system's packages to you.
 set -euo pipefail
 
@@ -23,12 +23,13 @@ declare -rA packages_of=(
              libgtest-dev libgmock-dev"
     [run]="openssl curl jq python3"
     [test]="bash zsh fish groff-base openssl curl jq python3 python3-venv python3-pip python3-pytest python3-yaml python3-jsonschema time valgrind"
-    [lint]="clang-19 clang-tidy-19 clang-format-19 libclang-rt-19-dev llvm-19 shellcheck
+    [lint]="clang-19 clang-tidy-19 clang-tools-19 clang-format-19 libclang-rt-19-dev llvm-19 shellcheck
             ca-certificates python3 python3-venv python3-pip libbenchmark-dev"
     [suites]="rsync npm testssl.sh sslscan slowhttptest chromium fonts-liberation poppler-utils"
     [e2e]="prometheus ca-certificates openssl util-linux python3 python3-venv python3-pip python3-pytest python3-yaml faketime
            nginx curl jq mmdebstrap debian-archive-keyring"
     [chart]="ca-certificates python3 python3-venv python3-pip"
+    [site]="ca-certificates python3 python3-venv python3-pip"
     [image]="mmdebstrap buildah"
     [node]="qemu-system-x86 e2fsprogs"
     [roots]="mmdebstrap debian-archive-keyring util-linux"
@@ -53,6 +54,7 @@ main() {
     if [[ " $* " == *" test "* ]]; then python_tools tests/requirements.txt; fi
     if [[ " $* " == *" lint "* ]]; then python_tools scripts/lint-requirements.txt; fi
     if [[ " $* " == *" suites "* ]]; then python_tools tests/suites/requirements.txt; fi
+    if [[ " $* " == *" site "* ]]; then python_tools scripts/site/requirements.txt; fi
 }
 
 # Another conda environment, such as `base`, lacks this library.

@@ -1,0 +1,108 @@
+#!/usr/bin/env python3
+"""Builds the manual into a site with a sidebar and search, in build/site/html. `make site` runs this.
+
+The pages keep their paths, so their links to each other work unchanged. The sidebar follows the contents in docs/README.md.
+"""
+
+import argparse
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+CONTENTS = Path("docs/README.md")
+PUBLISHED = ["README.md", "SECURITY.md", "CHANGELOG.md", "CONTRIBUTING.md", "charts/*/README.md", "docs/**/*.md", "docs/*.png", "docs/*.svg"]
+FENCED_CODE = r"^ *(?P<fence>```+).*?^ *(?P=fence)$"
+LINK_OR_CODE = re.compile(FENCED_CODE + r"|\[(?P<text>(?:[^\[\]`]|`[^`]*`)*)]\((?P<target>[^)\s]+)\)|`[^`\n]*`", re.DOTALL | re.MULTILINE)
+HIDDEN_FROM_SEARCH = "---\nsearch:\n  exclude: true\n---\n"
+
+
+def published_files() -> set[Path]:
+    return {file.relative_to(ROOT) for pattern in PUBLISHED for file in ROOT.glob(pattern)}
+
+
+def resolve_link(page: Path, target: str) -> Path:
+    """Returns the linked file's path from the top of the repository."""
+    return Path(os.path.normpath(page.parent / (target.partition("#")[0] or page.name)))
+
+
+def redirect_source_links(page: Path, markdown: str, published: set[Path], source_url: str) -> str:
+    """Points each link to an unpublished file at the repository. Without its address, only the link's text remains."""
+    def redirect(match: re.Match[str]) -> str:
+        target = match["target"]
+        if not target or re.match(r"[a-z]+:", target):
+            return match[0]
+        file = resolve_link(page, target)
+        if not (ROOT / file).exists():
+            sys.exit(f"site: {page} links to {target}, which does not exist")
+        if file in published:
+            return match[0]
+        _, separator, anchor = target.partition("#")
+        return f"[{match['text']}]({source_url.rstrip('/')}/{file}{separator}{anchor})" if source_url else match["text"]
+
+    return LINK_OR_CODE.sub(redirect, markdown)
+
+
+def unescape_pipes_in_tables(markdown: str) -> str:
+    """In a table, GitHub needs a backslash before a pipe in a code span. Zensical would show that backslash."""
+    def unescape(row: re.Match[str]) -> str:
+        return re.sub(r"`[^`]*`", lambda code: code[0].replace("\\|", "|"), row[0])
+
+    return re.sub(r"(?m)^\|.*", unescape, markdown)
+
+
+def navigation() -> dict[str, list[Path]]:
+    """Returns the sections of the sidebar. Each heading of the contents is a section, with the pages that start its list items."""
+    sections: dict[str, list[Path]] = {}
+    listed: set[Path] = set()
+    for section in (ROOT / CONTENTS).read_text(encoding="utf-8").split("\n## ")[1:]:
+        title, _, body = section.partition("\n")
+        pages = [resolve_link(CONTENTS, target) for target in re.findall(r"(?m)^(?:-|\d+\.) \[[^]]*]\(([^)#]+\.md)\)", body)]
+        if new_pages := [page for page in pages if page not in listed]:
+            sections[title] = new_pages
+        listed.update(pages)
+    return sections
+
+
+def stage(folder: Path, source_url: str) -> None:
+    """Writes the generator's input: the pages and the configuration."""
+    published, sections = published_files(), navigation()
+    in_sidebar = {Path("README.md"), CONTENTS}.union(*sections.values())
+    for file in published:
+        copy = folder / "pages" / file
+        copy.parent.mkdir(parents=True, exist_ok=True)
+        if file.suffix != ".md":
+            shutil.copyfile(ROOT / file, copy)
+            continue
+        markdown = (ROOT / file).read_text(encoding="utf-8")
+        # Such a page only keeps alive the links that an earlier release prints.
+        has_moved = markdown.startswith("# Moved\n")
+        if not has_moved and file not in in_sidebar:
+            sys.exit(f"site: {file} would be missing from the sidebar; start a list item of {CONTENTS} with a link to it")
+        markdown = unescape_pipes_in_tables(redirect_source_links(file, markdown, published, source_url))
+        # A search should lead to the answer, and not to a page that only links to it.
+        copy.write_text((HIDDEN_FROM_SEARCH if has_moved or file == CONTENTS else "") + markdown, encoding="utf-8")
+    shutil.copyfile(HERE / "manual.css", folder / "pages/manual.css")
+    entries = {"Overview": "README.md", "Contents": str(CONTENTS), **{title: list(map(str, pages)) for title, pages in sections.items()}}
+    # JSON's strings and arrays are valid TOML.
+    sidebar = "".join(f"\n[[project.nav]]\n{json.dumps(title)} = {json.dumps(entry)}\n" for title, entry in entries.items())
+    (folder / "zensical.toml").write_text((HERE / "zensical.toml").read_text(encoding="utf-8") + sidebar, encoding="utf-8")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--source-url", default="", help="where the repository's files are on the web, such as https://HOST/OWNER/NAME/blob/main")
+    options = parser.parse_args()
+    folder = ROOT / "build/site"
+    shutil.rmtree(folder, ignore_errors=True)
+    stage(folder, options.source_url)
+    return subprocess.run([sys.executable, "-m", "zensical", "build", "--strict"], cwd=folder, check=False).returncode
+
+
+if __name__ == "__main__":
+    sys.exit(main())
