@@ -13,16 +13,16 @@
 namespace tempo_admission {
 namespace {
 
-constexpr std::string_view cut_mark = "...";
+constexpr std::string_view truncation_mark = "...";
 
 // Appends code points until the next one would exceed `limit_bytes` of output.
-void append_what_fits(TextBuffer& out, std::string_view text, std::size_t limit_bytes) {
+void append_fitting_code_points(TextBuffer& out, std::string_view text, std::size_t limit_bytes) {
   const std::size_t start = out.text().size();
   while (!text.empty()) {
-    const std::size_t before = out.text().size();
+    const std::size_t previous_size = out.text().size();
     const std::size_t length = first_code_point(text).length;
     append_json_string_content(out, text.substr(0, length));
-    if (out.text().size() - start > limit_bytes) return out.truncate(before);
+    if (out.text().size() - start > limit_bytes) return out.truncate(previous_size);
     text.remove_prefix(length);
   }
 }
@@ -30,59 +30,59 @@ void append_what_fits(TextBuffer& out, std::string_view text, std::size_t limit_
 void append_bounded(TextBuffer& out, std::string_view text, std::size_t limit_bytes) {
   const std::size_t start = out.text().size();
   append_json_string_content(out, text.substr(0, limit_bytes));
-  const std::size_t written = out.text().size() - start;
-  if (text.size() <= limit_bytes && written <= limit_bytes) return;
-  if (written != limit_bytes) {
+  const std::size_t escaped_size = out.text().size() - start;
+  if (text.size() <= limit_bytes && escaped_size <= limit_bytes) return;
+  if (escaped_size != limit_bytes) {
     out.truncate(start);
-    append_what_fits(out, text, limit_bytes);
+    append_fitting_code_points(out, text, limit_bytes);
   }
-  out.append(cut_mark);
+  out.append(truncation_mark);
 }
 
 }  // namespace
 
 JsonWriter& JsonWriter::text(const JsonName& name, std::string_view value,
                              std::size_t limit_bytes) {
-  out_.append(name.before_text(out_.last() == '{'));
+  out_.append(name.string_member_prefix(out_.last() == '{'));
   append_bounded(out_, value, limit_bytes);
   return put('"');
 }
 
 JsonWriter& JsonWriter::number(const JsonName& name, std::uint64_t value) {
-  member(name);
+  begin_member(name);
   constexpr std::size_t max_digits = 20;
-  char* const to = out_.room(max_digits);
-  out_.commit(std::to_chars(to, to + max_digits, value).ptr);
+  char* const digits = out_.room(max_digits);
+  out_.commit(std::to_chars(digits, digits + max_digits, value).ptr);
   return *this;
 }
 
 JsonWriter& JsonWriter::boolean(const JsonName& name, bool value) {
-  return member(name).raw(value ? "true" : "false");
+  return begin_member(name).raw(value ? "true" : "false");
 }
 
 JsonWriter& JsonWriter::base64(const JsonName& name, std::string_view bytes) {
-  member(name).put('"');
+  begin_member(name).put('"');
   append_base64(out_, bytes);
   return put('"');
 }
 
 JsonWriter& JsonWriter::item(std::string_view value, std::size_t limit_bytes) {
-  comma().put('"');
+  put_comma_if_needed().put('"');
   append_bounded(out_, value, limit_bytes);
   return put('"');
 }
 
 JsonWriter& JsonWriter::raw(std::string_view json) {
-  comma().out_.append(json);
+  put_comma_if_needed().out_.append(json);
   return *this;
 }
 
-JsonWriter& JsonWriter::member(const JsonName& name) {
-  out_.append(name.before_value(out_.last() == '{'));
+JsonWriter& JsonWriter::begin_member(const JsonName& name) {
+  out_.append(name.member_prefix(out_.last() == '{'));
   return *this;
 }
 
-JsonWriter& JsonWriter::comma() {
+JsonWriter& JsonWriter::put_comma_if_needed() {
   const char last = out_.last();
   const bool is_first = last == '{' || last == '[' || last == ':' || last == '\n' || last == '\0';
   return is_first ? *this : put(',');

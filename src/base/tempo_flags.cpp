@@ -31,9 +31,9 @@ bool has_variable_or_template(std::string_view word) {
   return std::ranges::any_of(word, [](char c) { return c == '$' || c == '{'; });
 }
 
-// Reads the flag in the first word. An unknown flag may be a switch of a later release, so it is
-// not assumed to take the next flag for its value.
-PassedFlag leading_flag(std::span<const std::string> words) {
+// Parses the flag in the first word. An unknown flag may be a boolean flag of a newer release, so
+// it does not consume a following flag as its value.
+PassedFlag parse_leading_flag(std::span<const std::string> words) {
   const std::string_view word = words.front();
   const std::string_view name = go_flag_name(word);
   if (const auto equals = word.find('='); equals != std::string_view::npos)
@@ -46,8 +46,8 @@ PassedFlag leading_flag(std::span<const std::string> words) {
   return {.name = name, .value = words[1], .value_from = ValueFrom::next_argument};
 }
 
-// Returns what becomes of the rest of the line when Go meets this word in place of a flag.
-Parsing parsing_from(std::string_view word) {
+// Returns how the rest of the command line is parsed when Go expects a flag and finds `word`.
+Parsing parsing_state_at(std::string_view word) {
   const std::string_view name = go_flag_name(word);
   if (has_variable_or_template(name.empty() ? word : name)) return Parsing::presumed;
   return name.empty() ? Parsing::after_stray_word : Parsing::parsed;
@@ -68,7 +68,8 @@ FlagType type_of_flag(std::string_view name) {
   return found != typed_flags.end() && found->name == name ? found->type : FlagType::unknown;
 }
 
-// Tempo looks for these flags in a pass of its own, which starts again at every word.
+// The -config.* flags below always take effect, because Tempo searches for them in a separate pass
+// that restarts at every word.
 bool PassedFlag::takes_effect() const {
   return parsing == Parsing::parsed || parsing == Parsing::presumed ||
          is_one_of(name, {"config.file", "config.expand-env", "config.verify",
@@ -86,18 +87,18 @@ std::vector<PassedFlag> parse_tempo_flags(std::span<const std::string> words) {
   flags.reserve(words.size());
   for (; !words.empty(); words = words.subspan(1)) {
     if (parsing == Parsing::parsed) {
-      parsing = parsing_from(words.front());
+      parsing = parsing_state_at(words.front());
       if (parsing == Parsing::after_stray_word && !flags.empty())
         flags.back().stray_word = words.front();
     }
     if (go_flag_name(words.front()).empty()) continue;
-    flags.emplace_back(leading_flag(words)).parsing = parsing;
+    flags.emplace_back(parse_leading_flag(words)).parsing = parsing;
     if (parsing != Parsing::parsed || flags.back().value_from != ValueFrom::next_argument) continue;
 
     // The next word is this flag's value, even if it looks like a flag.
     words = words.subspan(1);
     if (!go_flag_name(words.front()).empty())
-      flags.emplace_back(leading_flag(words)).parsing = Parsing::taken_as_value;
+      flags.emplace_back(parse_leading_flag(words)).parsing = Parsing::taken_as_value;
   }
   return flags;
 }

@@ -10,8 +10,8 @@
 namespace tempo_admission {
 namespace {
 
-// RFC 2781: a code point above U+FFFF is two units with ten bits each.
-constexpr char32_t first_paired = 0x10000;
+// RFC 2781: a code point above U+FFFF is encoded as two surrogates with ten bits each.
+constexpr char32_t first_supplementary = 0x10000;
 constexpr char32_t high_surrogate = 0xD800;
 constexpr char32_t low_surrogate = 0xDC00;
 constexpr char32_t ten_bits = 0x3FF;
@@ -24,23 +24,23 @@ bool is_little_endian(std::string_view bytes) {
 
 std::optional<std::string> as_utf8(std::string_view bytes) {
   if (!has_utf16_mark(bytes)) return std::string(bytes);
-  const std::size_t low = is_little_endian(bytes) ? 0 : 1;
-  const auto unit_at = [&](std::size_t at) -> char32_t {
+  const std::size_t low_byte_index = is_little_endian(bytes) ? 0 : 1;
+  const auto unit_at = [&](std::size_t offset) -> char32_t {
     const auto byte = [&](std::size_t i) -> char32_t {
       return i < bytes.size() ? static_cast<unsigned char>(bytes[i]) : 0U;
     };
-    return byte(at + low) | byte(at + 1 - low) << 8U;
+    return byte(offset + low_byte_index) | byte(offset + 1 - low_byte_index) << 8U;
   };
   std::string text;
-  for (std::size_t at = 0; at < bytes.size(); at += 2) {
-    char32_t value = unit_at(at);
+  for (std::size_t offset = 0; offset < bytes.size(); offset += 2) {
+    char32_t value = unit_at(offset);
     if ((value & ~ten_bits) == high_surrogate) {
-      at += 2;
-      value = first_paired + ((value & ten_bits) << 10U | (unit_at(at) & ten_bits));
+      offset += 2;
+      value = first_supplementary + ((value & ten_bits) << 10U | (unit_at(offset) & ten_bits));
     }
     append_utf8(text, value);
   }
-  // Half a unit or half a pair does not survive the way back.
+  // An odd trailing byte or an unpaired surrogate does not survive the round trip.
   if (encoded_like(bytes, text) != bytes) return std::nullopt;
   return text;
 }
@@ -49,15 +49,17 @@ std::string encoded_like(std::string_view original, std::string_view text) {
   if (!has_utf16_mark(original)) return std::string(text);
   const unsigned first_shift = is_little_endian(original) ? 0 : 8;
   std::string bytes;
-  const auto put = [&](char32_t unit) {
+  const auto append_unit = [&](char32_t unit) {
     bytes += static_cast<char>(unit >> first_shift & 0xFFU);
     bytes += static_cast<char>(unit >> (8 - first_shift) & 0xFFU);
   };
   while (!text.empty()) {
     const CodePoint next = first_code_point(text);
     text.remove_prefix(next.length);
-    if (next.value >= first_paired) put(high_surrogate | (next.value - first_paired) >> 10U);
-    put(next.value >= first_paired ? low_surrogate | (next.value & ten_bits) : next.value);
+    if (next.value >= first_supplementary)
+      append_unit(high_surrogate | (next.value - first_supplementary) >> 10U);
+    append_unit(next.value >= first_supplementary ? low_surrogate | (next.value & ten_bits)
+                                                  : next.value);
   }
   return bytes;
 }

@@ -21,20 +21,20 @@ std::span<const FindingInfo* const> all_findings() {
 }
 
 const FindingInfo* find_finding(std::string_view code) {
-  const auto all = all_findings();
-  const auto found = std::ranges::find(all, code, &FindingInfo::code);
-  return found == all.end() ? nullptr : *found;
+  const auto rows = all_findings();
+  const auto found = std::ranges::find(rows, code, &FindingInfo::code);
+  return found == rows.end() ? nullptr : *found;
 }
 
-const FindingInfo& catalog_row(const Diagnostic& what) {
-  static constexpr FindingInfo none{};
-  const FindingInfo* row = find_finding(what.code);
-  return row != nullptr ? *row : none;
+const FindingInfo& catalog_row(const Diagnostic& diagnostic) {
+  static constexpr FindingInfo empty_row{};
+  const FindingInfo* row = find_finding(diagnostic.code);
+  return row != nullptr ? *row : empty_row;
 }
 
 Diagnostic diagnostic(const FindingInfo& info, Position position, std::string message,
                       std::string hint, std::string path) {
-  // A quoted name or value with this character looks right, so the message must say why it is not.
+  // A no-break space looks like a normal space in a quoted name or value, so point it out.
   if (message.find(no_break_space) != std::string::npos)
     message += "; it has a no-break space (U+00A0), which YAML does not read as a space";
   return {.code = std::string(info.code),

@@ -14,16 +14,16 @@ std::string_view embedded_text(std::string_view name);
 
 namespace {
 
-constexpr auto nowhere = std::string_view::npos;
+constexpr auto not_found = std::string_view::npos;
 
 std::string page_name(const FindingInfo& info) {
   return std::string(info.code.substr(0, info.code.find('/'))) + ".md";
 }
 
-std::string_view last_group_of(std::string_view markdown) {
+std::string_view last_group_heading(std::string_view markdown) {
   constexpr std::string_view heading = "\n## ";
   const auto at = markdown.rfind(heading);
-  if (at == nowhere) return {};
+  if (at == not_found) return {};
   markdown.remove_prefix(at + heading.size());
   return markdown.substr(0, markdown.find('\n'));
 }
@@ -31,14 +31,14 @@ std::string_view last_group_of(std::string_view markdown) {
 }  // namespace
 
 std::string severity_words(const FindingInfo& info) {
-  std::string words = severity_of(info.effect) == Severity::error ? "error" : "warning";
-  if (info.effect == Effect::refused) words += ", Tempo refuses";
+  std::string description = severity_of(info.effect) == Severity::error ? "error" : "warning";
+  if (info.effect == Effect::refused) description += ", Tempo refuses";
   if (info.effect == Effect::fatal_start)
-    words += ", Tempo does not start";
+    description += ", Tempo does not start";
   else if (fatal_of(info.effect) != Fatal::never)
-    words += ", Tempo crashes";
-  if (!info.otherwise.empty()) words += "; " + std::string(info.otherwise);
-  return words;
+    description += ", Tempo crashes";
+  if (!info.otherwise.empty()) description += "; " + std::string(info.otherwise);
+  return description;
 }
 
 std::string page_link(const FindingInfo& info) {
@@ -50,7 +50,7 @@ std::string page_link(const FindingInfo& info) {
 std::string PageSection::shown() const {
   constexpr std::string_view comment = " <!-- ";
   std::string text(markdown);
-  for (auto at = text.find(comment); at != nowhere; at = text.find(comment, at))
+  for (auto at = text.find(comment); at != not_found; at = text.find(comment, at))
     text.erase(at, text.find('\n', at) - at);
   return text;
 }
@@ -58,9 +58,9 @@ std::string PageSection::shown() const {
 PageSection page_section(const FindingInfo& info) {
   const std::string_view page = embedded_text(page_name(info));
   const auto begin = page.find("### " + std::string(info.code) + '\n');
-  if (begin == nowhere) return {};
+  if (begin == not_found) return {};
   const std::string_view rest = page.substr(begin);
-  return {.group = last_group_of(page.substr(0, begin)),
+  return {.group = last_group_heading(page.substr(0, begin)),
           .markdown = rest.substr(0, std::min(rest.find("\n### "), rest.find("\n## ")))};
 }
 

@@ -1,4 +1,4 @@
-// A set of bytes, for loops in which searching a string for each byte would cost too much.
+// A set of bytes with constant-time lookup, for loops in which std::string::find() is too slow.
 #pragma once
 
 #include <array>

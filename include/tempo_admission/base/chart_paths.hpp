@@ -1,4 +1,4 @@
-// Where Tempo's charts mount the files that they render.
+// The paths at which Tempo's Helm charts mount the overrides file.
 #pragma once
 
 #include <array>

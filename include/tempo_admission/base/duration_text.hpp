@@ -1,4 +1,4 @@
-// Writes durations in the largest unit that loses nothing.
+// Formats a duration in the largest unit that represents it exactly.
 #pragma once
 
 #include <algorithm>
@@ -13,16 +13,18 @@ namespace tempo_admission {
 
 inline constexpr auto display_duration_units =
     std::to_array<DurationUnit>({{"d", day}, {"h", hour}, {"m", minute}, {"s", second}, {"ns", 1}});
-// Go has no days.
+// Go's duration syntax has no unit for days.
 inline constexpr std::span<const DurationUnit> go_duration_units =
     std::span(display_duration_units).subspan(1);
 
-// "30d". The last of the units must be 1.
-[[nodiscard]] inline std::string format_in_largest_unit(std::uint64_t size,
+// Returns, for example, "30d". `units` must be in descending order, and end with one nanosecond.
+[[nodiscard]] inline std::string format_in_largest_unit(std::uint64_t nanoseconds,
                                                         std::span<const DurationUnit> units) {
-  const auto divides = [size](const DurationUnit& one) { return size % one.nanoseconds == 0; };
-  const DurationUnit& unit = *std::ranges::find_if(units, divides);
-  return size == 0 ? "0" : std::to_string(size / unit.nanoseconds).append(unit.name);
+  const auto divides_evenly = [nanoseconds](const DurationUnit& candidate) {
+    return nanoseconds % candidate.nanoseconds == 0;
+  };
+  const DurationUnit& unit = *std::ranges::find_if(units, divides_evenly);
+  return nanoseconds == 0 ? "0" : std::to_string(nanoseconds / unit.nanoseconds).append(unit.name);
 }
 
 }  // namespace tempo_admission

@@ -1,5 +1,5 @@
-// What is not known of an installation, and where that shows. Knows nothing of who finds gaps, or
-// of what follows from them.
+// A `Gap` records a part of a Tempo installation that could not be determined, and the location in
+// the user's files that causes this.
 #pragma once
 
 #include <cstdint>
@@ -11,40 +11,41 @@ namespace tempo_admission {
 struct Place {
   std::string file;
   std::uint32_t line = 1;
-  std::string namespace_name = {};  // of the object there; empty: not said
+  std::string namespace_name = {};  // of the object at this location; empty if unspecified
 
   [[nodiscard]] std::string text() const { return file + ':' + std::to_string(line); }
   friend bool operator==(const Place&, const Place&) = default;
 };
 
-// What is missing decides which findings still hold.
+// The kind of missing information, which determines the findings that remain reliable.
 enum class GapKind : std::uint8_t {
-  file,      // a file that Tempo reads; it changes nothing in the others
-  values,    // more settings, flags or the version: what seems absent may be there
-  variable,  // the same, and the values that hold the variable are not known
-  patch      // anything, also what is written, may be changed or removed
+  file,      // One of Tempo's files is missing. The other files are unaffected.
+  values,    // Some settings, flags or the version are unknown, so an absent field may be set.
+  variable,  // Like `values`, and the values that contain the variable are unknown too.
+  patch      // An unknown patch may change or remove anything, even explicit settings.
 };
 
 // The programs that render an installation.
 enum class Renderer : std::uint8_t { helm, kustomize, compose };
 
-// One reason why an installation is partial.
+// One reason why an installation is only partly known.
 struct Gap {
   Place place;
   std::string reason;  // never quotes a value
   GapKind kind = GapKind::values;
-  std::string variable = {};  // as it is written: "${NAME}"
-  // Of a file that is not there: its path in the container, and "ConfigMap/NAME/KEY" or a path.
+  std::string variable = {};  // as spelled in the file: "${NAME}"
+  // For a missing file, `path` is its path in the container, and `source` is where it should come
+  // from: "ConfigMap/NAME/KEY" or a path.
   std::string path = {};
   std::string source = {};
-  std::optional<Renderer> resolvable_by = {};  // the real program knows what is missing here
-  bool is_of_unknown_chart = false;  // the file is for a chart whose templates are not known
-  std::string only_value = {};       // the path in the values, if only that one value is not known
-  bool has_unread_settings = false;  // the file at `place` has settings that were not read at all
-  bool is_from_newer_chart = false;  // only this release of a known chart is not known
-  bool is_unused_values_file =
-      false;  // a release reads other values in its directory, and none reads these
-  bool matches_local_chart = false;  // the file sets only keys of a chart of the repository's own
+  std::optional<Renderer> resolvable_by = {};  // Running this tool would close the gap.
+  bool is_of_unknown_chart = false;  // The file belongs to a chart with unknown templates.
+  std::string only_value = {};       // If just one Helm value is unknown, this is its path.
+  bool has_unread_settings = false;  // The file at `place` has settings that were not read.
+  bool is_from_newer_chart = false;  // The chart is known, but this release of it is too new.
+  // No Helm release reads this values file, but one reads another file in the same directory.
+  bool is_unused_values_file = false;
+  bool matches_local_chart = false;  // The file sets only keys of a chart in this repository.
 
   friend bool operator==(const Gap&, const Gap&) = default;
 };

@@ -1,5 +1,5 @@
-// Writes JSON to the end of a reused buffer, and places its commas and quotes. Strings are escaped
-// as clean_text.hpp says, so the result is valid whatever they hold.
+// Appends JSON to a reusable buffer, and inserts the commas and quotes. Strings are escaped as
+// described in clean_text.hpp, so the result is valid JSON for any input.
 #pragma once
 
 #include <array>
@@ -11,7 +11,7 @@
 
 namespace tempo_admission {
 
-// A constant member name; the compiler adds the comma, quotes and colon.
+// A constant member name. Its comma, quotes and colon are added at compile time.
 class JsonName {
  public:
   static constexpr std::size_t max_size = 24;
@@ -23,10 +23,10 @@ class JsonName {
     put("\":\"");
   }
 
-  [[nodiscard]] std::string_view before_text(bool is_first) const {
+  [[nodiscard]] std::string_view string_member_prefix(bool is_first) const {
     return std::string_view(text_.data(), size_).substr(is_first ? 1 : 0);
   }
-  [[nodiscard]] std::string_view before_value(bool is_first) const {
+  [[nodiscard]] std::string_view member_prefix(bool is_first) const {
     return std::string_view(text_.data(), size_ - 1).substr(is_first ? 1 : 0);
   }
 
@@ -39,8 +39,8 @@ class JsonName {
   std::size_t size_ = 0;
 };
 
-// Nesting is the caller's responsibility: each begin_* needs its end_*. A function without a name
-// writes an item of a list, the value for key(), or the whole document. `out` must outlive it.
+// The caller must match each begin_* with an end_*. A method without a `JsonName` parameter writes
+// a list item, the value that follows key(), or the whole document. `out` must outlive the writer.
 class JsonWriter {
  public:
   // A string that takes more than `limit_bytes` when escaped is cut and ends in "...".
@@ -61,13 +61,13 @@ class JsonWriter {
   // `json` must be valid.
   JsonWriter& raw(std::string_view json);
 
-  JsonWriter& begin_object() { return comma().put('{'); }
-  JsonWriter& begin_object(const JsonName& name) { return member(name).put('{'); }
+  JsonWriter& begin_object() { return put_comma_if_needed().put('{'); }
+  JsonWriter& begin_object(const JsonName& name) { return begin_member(name).put('{'); }
   JsonWriter& end_object() { return put('}'); }
-  JsonWriter& begin_list() { return comma().put('['); }
-  JsonWriter& begin_list(const JsonName& name) { return member(name).put('['); }
+  JsonWriter& begin_list() { return put_comma_if_needed().put('['); }
+  JsonWriter& begin_list(const JsonName& name) { return begin_member(name).put('['); }
   JsonWriter& end_list() { return put(']'); }
-  // Ends an object that is a line of its own.
+  // Closes the object and appends a newline, as in JSON Lines.
   void end_line() { out_.append("}\n"); }
 
  private:
@@ -75,8 +75,8 @@ class JsonWriter {
     out_.append(c);
     return *this;
   }
-  JsonWriter& member(const JsonName& name);
-  JsonWriter& comma();
+  JsonWriter& begin_member(const JsonName& name);
+  JsonWriter& put_comma_if_needed();
 
   TextBuffer& out_;
   std::size_t limit_bytes_;

@@ -1,4 +1,4 @@
-// The commands that messages print, for a user to paste into a shell.
+// Builds the shell commands that messages suggest, so that a user can paste them safely.
 #pragma once
 
 #include <algorithm>
@@ -10,8 +10,9 @@
 
 namespace tempo_admission {
 
-// Every word reaches the program as one argument, with the same bytes. Quoting cannot keep the
-// program from taking a word for a flag, so the caller must see to names that start with a dash.
+// Quotes each word so that the program receives it unchanged, as one argument. Quoting does not
+// stop the program from reading a word as a flag, so the caller must handle names that start with a
+// dash.
 class ShellCommand {
  public:
   ShellCommand(std::initializer_list<std::string_view> words) { add(words); }
@@ -21,14 +22,14 @@ class ShellCommand {
     return *this;
   }
 
-  // Adds the one argument NAME=VALUE. Its parts are quoted apart, as people write them.
+  // Adds NAME=VALUE as one argument. The name and the value are quoted separately, for readability.
   ShellCommand& add_assignment(std::string_view name, std::string_view value) {
     add({name});
     text_ += '=' + quoted(value);
     return *this;
   }
 
-  // Returns a longer copy.
+  // Returns a copy of this command with `words` appended.
   [[nodiscard]] ShellCommand with(std::initializer_list<std::string_view> words) const {
     return ShellCommand(*this).add(words);
   }
@@ -52,7 +53,8 @@ class ShellCommand {
   std::string text_;
 };
 
-// Spells a path so that no program takes it for a flag. An empty path is the current directory.
+// Prefixes "./" to a path that starts with a dash, so that no program reads it as a flag. An empty
+// path becomes "./".
 [[nodiscard]] inline std::string path_argument(std::string_view path) {
   return (path.empty() || path.starts_with('-') ? "./" : "") + std::string(path);
 }

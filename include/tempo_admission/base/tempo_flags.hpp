@@ -1,4 +1,4 @@
-// Which flags of a command line Tempo reads. Sources: Go's flag package, and loadConfig in
+// Parses a command line as Tempo does. Sources: Go's flag package, and loadConfig in
 // cmd/tempo/main.go.
 #pragma once
 
@@ -10,7 +10,7 @@
 
 namespace tempo_admission {
 
-// "target" of "-target=all", "--target=all" and "--target"; empty if it is not a flag.
+// Returns "target" for "-target=all", "--target=all" and "--target"; empty if it is not a flag.
 [[nodiscard]] constexpr std::string_view go_flag_name(std::string_view argument) {
   if (!argument.starts_with('-')) return {};
   argument.remove_prefix(argument.starts_with("--") ? 2 : 1);
@@ -30,13 +30,13 @@ enum class FlagType : std::uint8_t {
 
 [[nodiscard]] FlagType type_of_flag(std::string_view name);
 
-// It borrows from the command line.
+// One flag on a command line. Its string views point into that command line.
 struct PassedFlag {
   enum class ValueFrom : std::uint8_t { own_argument, next_argument, bare_switch, nowhere };
   enum class Parsing : std::uint8_t {
     parsed,
-    presumed,         // It follows a variable or another program, which may hide it from Tempo.
-    taken_as_value,   // The flag before it lacks a value of its own.
+    presumed,         // It follows a variable or a wrapper program, so Tempo may not see it.
+    taken_as_value,   // The preceding flag lacks a value, and consumes this flag instead.
     after_stray_word  // Go stops at the first word that is neither a flag nor a flag's value.
   };
 
@@ -44,10 +44,10 @@ struct PassedFlag {
   std::string_view value = {};
   ValueFrom value_from = ValueFrom::own_argument;
   Parsing parsing = Parsing::parsed;
-  std::string_view stray_word = {};  // This is set if Go stops right after this flag.
+  std::string_view stray_word = {};  // the non-flag word right after this flag, if Go stops there
 
   [[nodiscard]] bool takes_effect() const;
-  // A switch is on unless its own argument says otherwise.
+  // Returns false only for -NAME=VALUE with a value that Go does not read as true.
   [[nodiscard]] bool is_on() const;
 };
 

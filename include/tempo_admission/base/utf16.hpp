@@ -1,4 +1,4 @@
-// Converts between UTF-16, as PowerShell's `>` writes it, and UTF-8. Knows nothing of YAML.
+// Converts between UTF-8 and UTF-16, which PowerShell's `>` operator writes.
 #pragma once
 
 #include <optional>
@@ -7,11 +7,11 @@
 
 namespace tempo_admission {
 
-// UTF-16 with a byte order mark as UTF-8 with one; any other text as it is. nullopt if the UTF-16
-// is not valid.
+// Converts UTF-16 with a byte order mark to UTF-8, and keeps the mark. Returns any other input
+// unchanged, and nullopt if the UTF-16 is invalid.
 [[nodiscard]] std::optional<std::string> as_utf8(std::string_view bytes);
 
-// The reverse: `text`, which came from as_utf8(), in the encoding of `original`.
+// The inverse of as_utf8(): converts the UTF-8 `text` to the encoding of `original`.
 [[nodiscard]] std::string encoded_like(std::string_view original, std::string_view text);
 
 }  // namespace tempo_admission

@@ -1,5 +1,5 @@
-// The explanations of findings, which are written in docs/findings and built into the program.
-// Each prefix of the codes has a page, and each code a section with the heading "### CODE".
+// Looks up the explanations of findings, which come from docs/findings and are embedded in the
+// program. Each code prefix has a page, and each code has a section with the heading "### CODE".
 #pragma once
 
 #include <string>
@@ -9,21 +9,21 @@
 
 namespace tempo_admission {
 
-// "error, Tempo refuses", followed by the cases in which the severity is another one.
+// Describes the finding's severity, such as "error, Tempo refuses", followed by any exceptions.
 [[nodiscard]] std::string severity_words(const FindingInfo& info);
 
-// "findings/overrides.md#overridesunknown-field": where docs/ describes the finding.
+// Returns the finding's link below docs/, such as "findings/overrides.md#overridesunknown-field".
 [[nodiscard]] std::string page_link(const FindingInfo& info);
 
 struct PageSection {
   std::string_view group;     // the "## " heading above it; may be empty
-  std::string_view markdown;  // as written, from its heading to its last line break
+  std::string_view markdown;  // the raw section, from its heading to its last line break
 
-  // The Markdown without the comments that tell the tests how to run an example.
+  // Returns the Markdown without the HTML comments that tell the tests how to run an example.
   [[nodiscard]] std::string shown() const;
 };
 
-// Empty if the page has no section for the finding, which a test rules out.
+// Returns an empty section if the page has none for the finding. A test ensures that it has one.
 [[nodiscard]] PageSection page_section(const FindingInfo& info);
 
 }  // namespace tempo_admission
