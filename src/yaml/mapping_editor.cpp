@@ -28,7 +28,7 @@
 namespace tempo_admission::yaml {
 namespace {
 
-using NewText = std::optional<std::string>;  // nullopt: a step has failed
+using NewText = std::optional<std::string>;  // nullopt if the operation failed
 
 Child child_at(const Node& parent, std::size_t index) {
   if (parent.kind() == NodeKind::sequence)
@@ -41,52 +41,53 @@ std::string name_of_child(const Child& child, std::size_t index) {
   return child.key ? std::string(child.key.text()) : std::to_string(index);
 }
 
-std::optional<Child> child_named(const Node& parent, const std::string& name) {
+std::optional<Child> find_child(const Node& parent, const std::string& name) {
   for (std::size_t i = 0; !parent.is_alias() && i < parent.size(); ++i)
     if (const Child child = child_at(parent, i); name_of_child(child, i) == name) return child;
   return std::nullopt;
 }
 
-bool holds_nothing(const Node& node) {
+bool is_null_or_empty(const Node& node) {
   if (node.is_alias()) return false;
   if (node.kind() != NodeKind::scalar) return node.size() == 0;
   return node.style() == ScalarStyle::plain && is_one_of(node.text(), std::array{"", "~", "null"});
 }
 
-// A text between two steps. It borrows the text.
-class Draft {
+// The parsed form of the text between two edits. The text must outlive it.
+class ParsedDraft {
  public:
-  explicit Draft(const std::string& text) : written(text), document_(read_as_go_v2(text)) {}
+  explicit ParsedDraft(const std::string& text) : editor(text), document_(read_as_go_v2(text)) {}
 
-  // Empty if the text cannot be read.
+  // Returns an empty node if the text cannot be parsed.
   [[nodiscard]] Node root() const {
     return document_.outcome() == GoOutcome::accepted ? document_.document().root() : Node();
   }
 
-  // The children on the path, as far as they are there.
-  [[nodiscard]] std::vector<Child> way_to(const KeyPath& path) const {
-    std::vector<Child> way;
-    for (Node at = root(); at && way.size() < path.size(); at = way.back().value) {
-      const auto next = child_named(at, path[way.size()]);
+  // Returns the children along `path`, up to the first one that does not exist.
+  [[nodiscard]] std::vector<Child> children_along(const KeyPath& path) const {
+    std::vector<Child> children;
+    for (Node node = root(); node && children.size() < path.size(); node = children.back().value) {
+      const auto next = find_child(node, path[children.size()]);
       if (!next) break;
-      way.push_back(*next);
+      children.push_back(*next);
     }
-    return way;
+    return children;
   }
 
   [[nodiscard]] std::optional<Child> find(const KeyPath& path) const {
-    const auto way = way_to(path);
-    return !way.empty() && way.size() == path.size() ? std::optional(way.back()) : std::nullopt;
+    const auto children = children_along(path);
+    return !children.empty() && children.size() == path.size() ? std::optional(children.back())
+                                                               : std::nullopt;
   }
 
-  const WrittenEntries written;
+  const EntryEditor editor;
 
  private:
   GoDocument document_;
 };
 
-// The scalars of a document that are not null, each with its path. All items of a list have the
-// list's path and one empty key, so that an item keeps its path if another one is removed.
+// The non-null scalars of a document, each with its path. List items get an empty key instead of an
+// index, so that an item keeps its path if another one is removed.
 using Leaves = std::vector<std::pair<KeyPath, Scalar>>;
 
 void add_leaves(const Value& value, KeyPath& path, Leaves& leaves) {
@@ -100,15 +101,15 @@ void add_leaves(const Value& value, KeyPath& path, Leaves& leaves) {
   path.pop_back();
 }
 
-// nullopt if the text cannot be read.
-std::optional<Value> value_of_text(const std::string& text) {
-  const GoDocument read = read_as_go_v2(text);
-  if (read.outcome() != GoOutcome::accepted) return std::nullopt;
-  auto value = read.document().root() ? to_value(read.document().root()) : Value();
+// Returns nullopt if the text cannot be parsed.
+std::optional<Value> parse_to_value(const std::string& text) {
+  const GoDocument parsed = read_as_go_v2(text);
+  if (parsed.outcome() != GoOutcome::accepted) return std::nullopt;
+  auto value = parsed.document().root() ? to_value(parsed.document().root()) : Value();
   return value ? std::optional(*std::move(value)) : std::nullopt;
 }
 
-bool have_same_leaves(const Value& one, const Value& other) {
+bool have_same_leaves(const Value& left, const Value& right) {
   const auto leaves_of = [](const Value& value) {
     Leaves leaves;
     KeyPath path;
@@ -116,68 +117,72 @@ bool have_same_leaves(const Value& one, const Value& other) {
     std::ranges::stable_sort(leaves, {}, &Leaves::value_type::first);
     return leaves;
   };
-  return leaves_of(one) == leaves_of(other);
+  return leaves_of(left) == leaves_of(right);
 }
 
-// Mappings that are missing are made.
-Value& made_at(Value& value, std::span<const std::string> path) {
+// Returns the value at `path`, and creates any missing mappings on the way.
+Value& find_or_create(Value& value, std::span<const std::string> path) {
   if (path.empty()) return value;
   for (std::size_t i = 0; i < value.items.size(); ++i)
-    if (std::to_string(i) == path.front()) return made_at(value.items[i], path.subspan(1));
+    if (std::to_string(i) == path.front()) return find_or_create(value.items[i], path.subspan(1));
   auto member = std::ranges::find(value.members, path.front(), &Member::key);
   if (member == value.members.end())
     member = value.members.insert(member, {.key = path.front(), .written = {}, .value = {}});
-  return made_at(member->value, path.subspan(1));
+  return find_or_create(member->value, path.subspan(1));
 }
 
-// Replaces `text` with `result`, if that has the values which `change` makes of those of `text`.
-bool take_if_meant(std::string& text, NewText result, const auto& change) {
-  auto meant = result ? value_of_text(text) : std::nullopt;
-  const auto found = meant ? value_of_text(*result) : std::nullopt;
-  if (!found) return false;
-  change(*meant);
-  if (!have_same_leaves(*meant, *found)) return false;
+// Replaces `text` with `result`, but only if `result` has the values that applying `change` to the
+// values of `text` gives.
+bool commit_if_expected(std::string& text, NewText result, const auto& change) {
+  auto expected = result ? parse_to_value(text) : std::nullopt;
+  const auto actual = expected ? parse_to_value(*result) : std::nullopt;
+  if (!actual) return false;
+  change(*expected);
+  if (!have_same_leaves(*expected, *actual)) return false;
   text = *std::move(result);
   return true;
 }
 
-// An entry that holds nothing makes room for another one with its key.
-NewText with_room_at(const std::string& text, const KeyPath& path) {
-  const Draft draft(text);
+// Removes a null or empty entry at `path`, so that its key can be reused. Fails for any other
+// value.
+NewText without_empty_entry(const std::string& text, const KeyPath& path) {
+  const ParsedDraft draft(text);
   const auto found = draft.find(path);
   if (!found) return text;
-  if (!holds_nothing(found->value)) return std::nullopt;
-  return draft.written.without(*found, AttachedComments::stay);
+  if (!is_null_or_empty(found->value)) return std::nullopt;
+  return draft.editor.without_child(*found, AttachedComments::keep);
 }
 
-// In a mapping that is also on the path `near`, the entry follows the one that leads there.
+// Inserts `entry` at `path`. If the receiving mapping is also on the path `near`, the entry is put
+// next to the child that leads to `near`.
 NewText with_entry_at(const std::string& text, const KeyPath& path, const DetachedEntry& entry,
                       const KeyPath& near) {
-  const Draft draft(text);
-  const auto way = draft.way_to(path);
-  const Node holder = way.empty() ? draft.root() : way.back().value;
-  if (!holder || holder.is_alias() || way.size() == path.size()) return std::nullopt;
-  const auto parents = std::span(path).subspan(way.size(), path.size() - way.size() - 1);
-  if (!way.empty() && way.back().key && holds_nothing(holder))
-    return draft.written.with_entry_below(way.back(), parents, entry);
-  if (holder.kind() != NodeKind::mapping || holder.size() == 0) return std::nullopt;
-  const auto other_way = draft.way_to(near);
-  const auto shared = std::ranges::find(other_way, holder, &Child::parent);
-  const Child sibling = shared == other_way.end() ? child_at(holder, holder.size() - 1) : *shared;
-  return draft.written.with_entry_next_to(sibling, parents, entry);
+  const ParsedDraft draft(text);
+  const auto children = draft.children_along(path);
+  const Node parent = children.empty() ? draft.root() : children.back().value;
+  if (!parent || parent.is_alias() || children.size() == path.size()) return std::nullopt;
+  const auto parents = std::span(path).subspan(children.size(), path.size() - children.size() - 1);
+  if (!children.empty() && children.back().key && is_null_or_empty(parent))
+    return draft.editor.with_entry_below(children.back(), parents, entry);
+  if (parent.kind() != NodeKind::mapping || parent.size() == 0) return std::nullopt;
+  const auto near_children = draft.children_along(near);
+  const auto shared = std::ranges::find(near_children, parent, &Child::parent);
+  const Child sibling =
+      shared == near_children.end() ? child_at(parent, parent.size() - 1) : *shared;
+  return draft.editor.with_entry_next_to(sibling, parents, entry);
 }
 
-// The collections that are left empty go as well, except the first `kept` ones of the path.
-NewText without_child_at(std::string text, KeyPath path, std::size_t kept,
+// Also removes the collections that become empty, except the first `kept_depth` ones on the path.
+NewText without_child_at(std::string text, KeyPath path, std::size_t kept_depth,
                          AttachedComments comments) {
-  for (bool is_only_child = true; is_only_child && path.size() > kept; path.pop_back()) {
+  for (bool is_only_child = true; is_only_child && path.size() > kept_depth; path.pop_back()) {
     NewText shorter;
     {
-      const Draft draft(text);
+      const ParsedDraft draft(text);
       const auto found = draft.find(path);
       if (!found) return std::nullopt;
       is_only_child = found->parent.size() == 1;
-      shorter = draft.written.without(*found, std::exchange(comments, AttachedComments::stay));
+      shorter = draft.editor.without_child(*found, std::exchange(comments, AttachedComments::keep));
     }
     if (!shorter) return std::nullopt;
     text = *std::move(shorter);
@@ -186,36 +191,38 @@ NewText without_child_at(std::string text, KeyPath path, std::size_t kept,
 }
 
 NewText with_child_moved(const std::string& text, const KeyPath& from, const KeyPath& to,
-                         std::size_t kept) {
-  const NewText with_room = with_room_at(text, to);
-  if (!with_room) return std::nullopt;
-  const Draft draft(*with_room);
+                         std::size_t kept_depth) {
+  const NewText cleared = without_empty_entry(text, to);
+  if (!cleared) return std::nullopt;
+  const ParsedDraft draft(*cleared);
   const auto found = draft.find(from);
   if (!found || !found->key) return std::nullopt;
   const bool has_same_parent = std::equal(from.begin(), from.end() - 1, to.begin(), to.end() - 1);
-  if (has_same_parent) return draft.written.renamed(*found, to.back());
-  auto entry = draft.written.copy_of(*found);
+  if (has_same_parent) return draft.editor.with_key_renamed(*found, to.back());
+  auto entry = draft.editor.copy_entry(*found);
   if (!entry) return std::nullopt;
   if (from.back() != to.back()) entry->key = with_same_quotes(entry->key, to.back());
-  const NewText with_both = with_entry_at(*with_room, to, *entry, from);
-  return with_both ? without_child_at(*with_both, from, kept, AttachedComments::go) : std::nullopt;
+  const NewText with_both = with_entry_at(*cleared, to, *entry, from);
+  return with_both ? without_child_at(*with_both, from, kept_depth, AttachedComments::remove)
+                   : std::nullopt;
 }
 
 std::vector<std::string_view> all_lines_of(const LineIndex& lines) {
-  std::vector<std::string_view> all;
+  std::vector<std::string_view> result;
   for (std::uint32_t number = 1; number <= lines.line_count(); ++number)
-    all.push_back(lines.line(number));
-  if (!all.empty() && all.back().empty()) all.pop_back();
-  return all;
+    result.push_back(lines.line(number));
+  if (!result.empty() && result.back().empty()) result.pop_back();
+  return result;
 }
 
-// How many lines two texts share at their start, or at their end, but at most `limit`. The line
-// after those is not blank in the old text: an edit of a string must start and end in its content.
+// Counts the equal lines at the start of two texts (or, with reverse iterators, at their end), up
+// to `limit`. The count is lowered until the next line of the old text is not blank, because an
+// edit of a YAML string must start and end inside its content.
 template <class Iterator>
 std::size_t count_same_lines(Iterator old_line, Iterator new_line, std::size_t limit) {
   std::size_t count = 0;
-  for (std::size_t at = 0; at <= limit; ++at, ++old_line, ++new_line) {
-    if (!without_blanks_around(*old_line).empty()) count = at;
+  for (std::size_t index = 0; index <= limit; ++index, ++old_line, ++new_line) {
+    if (!without_blanks_around(*old_line).empty()) count = index;
     if (*old_line != *new_line) break;
   }
   return count;
@@ -244,17 +251,17 @@ MappingEditor::MappingEditor(const LineIndex& document, KeyPath mapping)
   for (const std::string_view line : all_lines_of(document)) text_.append(line) += '\n';
 }
 
-KeyPath MappingEditor::from_root(const KeyPath& path) const {
-  KeyPath whole = mapping_;
-  whole.insert(whole.end(), path.begin(), path.end());
-  return whole;
+KeyPath MappingEditor::absolute_path(const KeyPath& path) const {
+  KeyPath result = mapping_;
+  result.insert(result.end(), path.begin(), path.end());
+  return result;
 }
 
 bool MappingEditor::move(const KeyPath& from, const KeyPath& to) {
-  auto result = with_child_moved(text_, from_root(from), from_root(to), mapping_.size());
-  return take_if_meant(text_, std::move(result), [&](Value& all) {
-    Value moved = std::exchange(made_at(all, from_root(from)), {});
-    made_at(all, from_root(to)) = std::move(moved);
+  auto result = with_child_moved(text_, absolute_path(from), absolute_path(to), mapping_.size());
+  return commit_if_expected(text_, std::move(result), [&](Value& root) {
+    Value moved = std::exchange(find_or_create(root, absolute_path(from)), {});
+    find_or_create(root, absolute_path(to)) = std::move(moved);
   });
 }
 
@@ -263,28 +270,30 @@ bool MappingEditor::add(const KeyPath& to, const std::string& value, const KeyPa
   const std::string_view quote = is_json ? "\"" : "";
   const DetachedEntry entry{.key = with_same_quotes(quote, to.back()),
                             .value = ' ' + with_same_quotes(quote, value)};
-  NewText result = with_room_at(text_, from_root(to));
-  if (result) result = with_entry_at(*result, from_root(to), entry, from_root(near));
-  return take_if_meant(text_, std::move(result),
-                       [&](Value& all) { made_at(all, from_root(to)).scalar = value; });
+  NewText result = without_empty_entry(text_, absolute_path(to));
+  if (result) result = with_entry_at(*result, absolute_path(to), entry, absolute_path(near));
+  return commit_if_expected(text_, std::move(result), [&](Value& root) {
+    find_or_create(root, absolute_path(to)).scalar = value;
+  });
 }
 
 bool MappingEditor::remove(const KeyPath& path) {
-  auto result = without_child_at(text_, from_root(path), mapping_.size(), AttachedComments::stay);
-  return take_if_meant(text_, std::move(result),
-                       [&](Value& all) { made_at(all, from_root(path)) = {}; });
+  auto result =
+      without_child_at(text_, absolute_path(path), mapping_.size(), AttachedComments::keep);
+  return commit_if_expected(text_, std::move(result),
+                            [&](Value& root) { find_or_create(root, absolute_path(path)) = {}; });
 }
 
-bool MappingEditor::comment_out(const KeyPath& path, const std::string& why) {
+bool MappingEditor::comment_out(const KeyPath& path, const std::string& reason) {
   const std::string before = text_;
-  const Draft draft(before);
-  const auto found = draft.find(from_root(path));
+  const ParsedDraft draft(before);
+  const auto found = draft.find(absolute_path(path));
   return found && found->key &&
-         take_if_meant(text_, draft.written.commented_out(*found, why),
-                       [&](Value& all) { made_at(all, from_root(path)) = {}; });
+         commit_if_expected(text_, draft.editor.with_entry_commented_out(*found, reason),
+                            [&](Value& root) { find_or_create(root, absolute_path(path)) = {}; });
 }
 
-// It replaces whole lines, and at least one on each side.
+// The edit replaces whole lines. Both the old and the new range have at least one line.
 std::optional<Edit> MappingEditor::edit(const TextOrigin& origin) const {
   const LineIndex result(text_);
   const auto before = all_lines_of(document_);

@@ -1,5 +1,5 @@
-// Cuts an entry out of a YAML text, and writes one into it, in block or in flow style. It goes by
-// the look of the text, so whoever uses a result must read it again. Lines end with LF.
+// Removes and inserts entries in YAML text, in block or flow style. The edits are purely textual,
+// so the caller must parse the result to verify it. Lines must end with LF.
 #pragma once
 
 #include <cstddef>
@@ -18,41 +18,42 @@ namespace tempo_admission::yaml {
 // An entry of a mapping, or an item of a list.
 struct Child {
   Node parent;
-  Node key;  // empty of an item
+  Node key;  // empty for a list item
   Node value;
 };
 
-// An entry without its place. Its lines are indented as if the key were in the first column.
+// A mapping entry copied out of its document. Its lines are indented as if the key were in the
+// first column.
 struct DetachedEntry {
-  std::vector<std::string> comments = {};  // the lines above it
-  std::string key = {};                    // as written
-  std::string value = {};                  // the rest of the key's line, after the colon
-  std::vector<std::string> more = {};      // the lines below it
+  std::vector<std::string> comments = {};            // the comment lines above the key
+  std::string key = {};                              // with its original quotes, if any
+  std::string value = {};                            // the rest of the key's line, after the colon
+  std::vector<std::string> continuation_lines = {};  // the lines below the key
 };
 
-enum class AttachedComments : bool { stay, go };
+enum class AttachedComments : bool { keep, remove };
 
-// `text` must outlive it, and the nodes must be of that text. Each function returns the whole new
-// text, or nullopt if the place is written in a way that it does not edit.
-class WrittenEntries {
+// `text` must outlive the editor, and all nodes must come from that text. Each edit returns the
+// whole new text, or nullopt if the entry is written in a style that is not supported.
+class EntryEditor {
  public:
-  explicit WrittenEntries(std::string_view text) : text_(text) {}
-  WrittenEntries(const WrittenEntries&) = delete;
-  WrittenEntries& operator=(const WrittenEntries&) = delete;
+  explicit EntryEditor(std::string_view text) : text_(text) {}
+  EntryEditor(const EntryEditor&) = delete;
+  EntryEditor& operator=(const EntryEditor&) = delete;
 
-  [[nodiscard]] std::optional<DetachedEntry> copy_of(const Child& entry) const;
-  [[nodiscard]] std::string renamed(const Child& entry, std::string_view name) const;
-  [[nodiscard]] std::optional<std::string> without(const Child& child,
-                                                   AttachedComments comments) const;
-  [[nodiscard]] std::optional<std::string> commented_out(const Child& entry,
-                                                         const std::string& why) const;
+  [[nodiscard]] std::optional<DetachedEntry> copy_entry(const Child& entry) const;
+  [[nodiscard]] std::string with_key_renamed(const Child& entry, std::string_view name) const;
+  [[nodiscard]] std::optional<std::string> without_child(const Child& child,
+                                                         AttachedComments comments) const;
+  [[nodiscard]] std::optional<std::string> with_entry_commented_out(
+      const Child& entry, const std::string& reason) const;
 
-  // These write the entry below new mappings with the names `parents`. The first puts it next to
-  // another entry, and the second makes it the value of an entry that has null or {}.
+  // Both nest `entry` in new mappings named `parents`. The first inserts the result next to
+  // `sibling`. The second makes it the value of `empty_entry`, whose value is null or {}.
   [[nodiscard]] std::optional<std::string> with_entry_next_to(const Child& sibling,
                                                               std::span<const std::string> parents,
                                                               const DetachedEntry& entry) const;
-  [[nodiscard]] std::optional<std::string> with_entry_below(const Child& empty,
+  [[nodiscard]] std::optional<std::string> with_entry_below(const Child& empty_entry,
                                                             std::span<const std::string> parents,
                                                             const DetachedEntry& entry) const;
 
@@ -63,8 +64,8 @@ class WrittenEntries {
   [[nodiscard]] bool is_in_flow_style(const Node& collection) const;
   [[nodiscard]] std::size_t end_of_key(const Node& key) const;
   [[nodiscard]] std::size_t start_of_value(const Node& key) const;
-  [[nodiscard]] std::string replaced(std::size_t begin, std::size_t end,
-                                     std::string_view replacement) const;
+  [[nodiscard]] std::string with_range_replaced(std::size_t begin, std::size_t end,
+                                                std::string_view replacement) const;
   [[nodiscard]] std::optional<std::string> without_flow_child(const Child& child) const;
   [[nodiscard]] std::optional<std::string> with_entry_in_flow_mapping(
       const Node& mapping, std::span<const std::string> parents, const DetachedEntry& entry) const;
@@ -74,7 +75,7 @@ class WrittenEntries {
   BlockLines blocks_{lines_};
 };
 
-// The name in the quotes that `other_key` is written in, so that JSON stays JSON.
+// Puts `name` in double quotes if `other_key` has them, so that a JSON file stays valid JSON.
 [[nodiscard]] std::string with_same_quotes(std::string_view other_key, std::string_view name);
 
 }  // namespace tempo_admission::yaml

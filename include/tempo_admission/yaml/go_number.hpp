@@ -1,4 +1,4 @@
-// Numbers as Go's strconv reads and writes them.
+// Parses and formats numbers like Go's strconv package.
 #pragma once
 
 #include <cstdint>
@@ -11,14 +11,14 @@ namespace tempo_admission::yaml {
 
 using GoInteger = std::variant<std::int64_t, std::uint64_t>;
 
-// strconv.ParseInt, then ParseUint; nullopt if both fail. Base 0 takes the base from the prefix
-// (0x, 0o, 0b, 0). A sign may precede it.
+// Tries strconv.ParseInt and then ParseUint, and returns nullopt if both fail. With base 0, a
+// prefix (0x, 0o, 0b or 0) after the optional sign selects the base.
 [[nodiscard]] std::optional<GoInteger> parse_go_integer(std::string_view text, int base);
 
-// strconv.ParseFloat of a decimal number; nullopt if it is not one or out of range.
+// Like strconv.ParseFloat for a decimal number. Returns nullopt if it is invalid or out of range.
 [[nodiscard]] std::optional<double> parse_go_float(std::string_view text);
 
-// strconv.FormatFloat(value, 'g', -1, 64), with infinities and NaN spelled as in YAML.
+// Like strconv.FormatFloat(value, 'g', -1, 64), but spells infinities and NaN as YAML does.
 [[nodiscard]] std::string format_go_float(double value);
 // The same with bitSize 32.
 [[nodiscard]] std::string format_go_float(float value);

@@ -1,5 +1,5 @@
-// Moves, removes and comments out entries below one mapping of a document, by their paths and as a
-// person would. Knows nothing of what they mean.
+// Moves, adds, removes and comments out the entries below one mapping of a YAML document, and
+// preserves the formatting of the rest.
 #pragma once
 
 #include <optional>
@@ -13,33 +13,36 @@
 
 namespace tempo_admission::yaml {
 
-// Keys, and the numbers of items.
+// A path of mapping keys and list indexes.
 using KeyPath = std::vector<std::string>;
 
-// The path at which this key is written. It leads through no alias; nullopt if there is none.
+// Returns the path from `root` to `key` without following aliases, or nullopt if there is none.
 [[nodiscard]] std::optional<KeyPath> path_to_key(const Node& root, const Node& key);
 
-// Each step reads its result again as Helm would. It returns false and changes nothing unless the
-// result has exactly the values that were meant, so it never changes what an alias repeats. A step
-// costs a few readings of the document. Comments are kept, and collections left empty are removed.
+// Each operation verifies its result by parsing it as Helm would. Unless the result has exactly the
+// intended values, the operation returns false and changes nothing, so it never changes a value
+// that an alias refers to. An operation parses the document a few times. Comments are kept, and
+// collections that become empty are removed.
 class MappingEditor {
  public:
-  // `document` must outlive it. `mapping` is the path that all other paths start from.
+  // `document` must outlive the editor. All other paths are relative to the path `mapping`.
   MappingEditor(const LineIndex& document, KeyPath mapping);
 
-  // There must be nothing at `to`, or only null or {}. Mappings that are missing are written.
+  // `to` must be absent, null or {}. Missing parent mappings are created.
   [[nodiscard]] bool move(const KeyPath& from, const KeyPath& to);
-  // The same for a new string that needs no escapes. It is written near the entry at `near`.
+  // Adds a string that needs no escaping, close to the entry at `near`. `to` is handled as in
+  // move().
   [[nodiscard]] bool add(const KeyPath& to, const std::string& value, const KeyPath& near);
   [[nodiscard]] bool remove(const KeyPath& path);
-  // As BlockLines::comment_out() does.
-  [[nodiscard]] bool comment_out(const KeyPath& path, const std::string& why);
+  // Turns the entry into a comment that gives `reason`, like BlockLines::comment_out().
+  [[nodiscard]] bool comment_out(const KeyPath& path, const std::string& reason);
 
-  // All steps as one edit of the file that has the document; nullopt if nothing has changed.
+  // Returns all operations so far as one edit of the file that contains the document, or nullopt if
+  // nothing has changed.
   [[nodiscard]] std::optional<Edit> edit(const TextOrigin& origin) const;
 
  private:
-  [[nodiscard]] KeyPath from_root(const KeyPath& path) const;
+  [[nodiscard]] KeyPath absolute_path(const KeyPath& path) const;
 
   const LineIndex& document_;
   KeyPath mapping_;

@@ -1,5 +1,5 @@
-// Refuses a text that is far too large to be parsed quickly, by counting its indicators. Pure: any
-// thread may call this.
+// Rejects YAML that is far too large to parse quickly, by estimating its node count from indicators
+// such as ':' and '-'. Pure, so any thread may call it.
 #pragma once
 
 #include <cstddef>
@@ -11,8 +11,9 @@
 
 namespace tempo_admission::yaml {
 
-// An error if the text has more than `max_nodes`, or one of its documents so many that to_value()
-// would refuse it. It may count fewer nodes than a parser, which therefore still needs its limits.
+// Returns an error if `text` has more than `max_nodes` nodes, or if one of its documents has so
+// many that to_value() would reject it. The estimate may be too low, so the parser still needs its
+// own limits.
 [[nodiscard]] std::optional<Diagnostic> refusal_by_count(std::string_view text,
                                                          std::size_t max_nodes,
                                                          const ConversionLimits& limits = {});
