@@ -11,8 +11,8 @@
 
 namespace tempo_admission::tempo {
 
-ConfigDocument::ConfigDocument(std::string_view written, const ConfigSettings& settings)
-    : text(written),
+ConfigDocument::ConfigDocument(std::string_view raw_text, const ConfigSettings& settings)
+    : text(raw_text),
       report(settings.max_diagnostics, settings.max_diagnostics == 0 ? 0 : Report::max_errors),
       expanded(text, settings, report),
       tree(yaml::read_as_go_v2(expanded.text(), settings.yaml)),

@@ -1,4 +1,4 @@
-// A tempo.yaml as YAML, before any field is decoded. It is the same for all versions.
+// A tempo.yaml parsed as YAML, before any field is decoded. This step is the same for all versions.
 #pragma once
 
 #include <memory>
@@ -12,18 +12,20 @@
 
 namespace tempo_admission::tempo {
 
-// Borrows the text. With `max_diagnostics` at 0, only the first reason for each verdict is worded.
+// The text must outlive the document. If `max_diagnostics` is 0, only the first reason for each
+// verdict gets a message.
 struct ConfigDocument {
-  ConfigDocument(std::string_view written, const ConfigSettings& settings);
+  ConfigDocument(std::string_view raw_text, const ConfigSettings& settings);
 
   std::string_view text;
-  Report report;  // what expansion and the parser have found
+  Report report;  // the findings from variable expansion and parsing
   ConfigText expanded;
   yaml::GoDocument tree;
-  std::vector<yaml::GoNode> leaving;  // strings whose references may change other values
+  std::vector<yaml::GoNode> leaving;  // strings whose variables may expand into other values
 };
 
-// From the cache of the settings, if they have one. They must have an effort.
+// Parses the file, or takes it from `settings.cache` if that is set. The settings must have a
+// budget (`Effort`).
 [[nodiscard]] std::shared_ptr<const ConfigDocument> parse_config(std::string_view text,
                                                                  const ConfigSettings& settings);
 

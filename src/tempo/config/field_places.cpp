@@ -24,18 +24,18 @@ namespace {
 using yaml::GoNode;
 using yaml::NodeKind;
 
-// The budget for one hint pays for this many keys. The rest of a larger block is taken on trust.
+// The budget for one hint covers this many keys. Any further keys are assumed to be valid.
 constexpr std::size_t max_keys_of_moved_block = 32;
 
-bool reads_itself(const GoType& type) {
-  const auto* own = find_own_type(type.name);
-  return own != nullptr && own->read != nullptr;
+bool has_custom_unmarshaler(const GoType& type) {
+  const auto* custom_type = find_own_type(type.name);
+  return custom_type != nullptr && custom_type->read != nullptr;
 }
 
-// Lists and maps that read themselves may be written otherwise: "a,b", [a, b].
-bool is_open(const GoType& type) {
+// A list or map with a custom unmarshaler may have several forms, such as "a,b" and [a, b].
+bool accepts_any_node_kind(const GoType& type) {
   if (type.kind != GoKind::list && type.kind != GoKind::map) return type.kind == GoKind::any;
-  return reads_itself(type);
+  return has_custom_unmarshaler(type);
 }
 
 NodeKind node_kind_for(GoKind kind) {
@@ -43,37 +43,41 @@ NodeKind node_kind_for(GoKind kind) {
   return kind == GoKind::list ? NodeKind::sequence : NodeKind::scalar;
 }
 
-bool takes_all_of(const FieldRow& row, GoNode value, Version version, std::size_t& keys_left) {
+bool accepts_recursively(const FieldRow& row, GoNode value, Version version,
+                         std::size_t& keys_left) {
   const GoType& type = config_fields().type_of(row);
-  if (value.kind() == NodeKind::scalar && reads_itself(type)) return true;
+  if (value.kind() == NodeKind::scalar && has_custom_unmarshaler(type)) return true;
   if (!takes(row, value)) return false;
   for (std::size_t i = 0; type.kind == GoKind::block && i < value.size() && keys_left > 0; ++i) {
     --keys_left;
     const yaml::GoEntry entry = value.entry(i);
     const FieldRow* field = Fields::of(row).find(entry.key.as_string(), version).row;
-    if (field == nullptr || !takes_all_of(*field, entry.value, version, keys_left)) return false;
+    if (field == nullptr || !accepts_recursively(*field, entry.value, version, keys_left))
+      return false;
   }
   return true;
 }
 
-bool takes_all_of(const FieldRow& row, GoNode value, Version version) {
+bool accepts_recursively(const FieldRow& row, GoNode value, Version version) {
   std::size_t keys_left = max_keys_of_moved_block;
-  return takes_all_of(row, value, version, keys_left);
+  return accepts_recursively(row, value, version, keys_left);
 }
 
-// Tempo 2.8 to 2.10 load the blocks of Tempo 3's components, which are optional there. So one is
-// taken to run only if a target names it. The workers then replace the compactor.
-bool is_idle_component(std::string_view top, const ConfigSettings& settings) {
+// Tempo 2.8 to 2.10 load the settings of Tempo 3's components, but do not need those components. So
+// such a component is assumed to run only if it is a target. If the backend workers run, they
+// replace the compactor.
+bool is_idle_component(std::string_view top_level_key, const ConfigSettings& settings) {
   if (settings.version >= Version::v3_0) return false;
   const auto is_target = [&](std::string_view name) { return is_one_of(name, settings.targets); };
-  if (top == "compactor") return is_target("backend-worker") && !is_target("compactor");
-  if (top.starts_with("backend_")) return !is_target("backend-worker");
-  if (top.starts_with("live_store")) return !is_target("live-store");
-  return is_one_of(top, {"block_builder", "ingest"}) && !is_target("block-builder");
+  if (top_level_key == "compactor") return is_target("backend-worker") && !is_target("compactor");
+  if (top_level_key.starts_with("backend_")) return !is_target("backend-worker");
+  if (top_level_key.starts_with("live_store")) return !is_target("live-store");
+  return is_one_of(top_level_key, {"block_builder", "ingest"}) && !is_target("block-builder");
 }
 
-// Returns the path of the last of the rows, which start at the top of the file. It is empty if a
-// field of `block` cannot move there: into the item of another list, or into a tenant's limits.
+// Joins the names of `rows`, which lead from the top of the file to a field. Returns an empty
+// string if a field of `block` cannot move there, because the path enters an item of another list
+// or a tenant's limits.
 std::string reachable_path(std::span<const FieldRow* const> rows, std::string_view block) {
   std::string path;
   for (const FieldRow* row : rows) {
@@ -87,8 +91,8 @@ std::string reachable_path(std::span<const FieldRow* const> rows, std::string_vi
   return path;
 }
 
-// The scheduler has the workers' settings for compaction, but only the workers delete blocks.
-bool is_retention_of_scheduler(std::string_view path) {
+// The scheduler has the same compaction settings as the workers, but only workers delete blocks.
+bool is_scheduler_retention(std::string_view path) {
   return is_at_or_below(path, "backend_scheduler") &&
          (path.ends_with("block_retention") || path.ends_with(".compaction.compaction"));
 }
@@ -98,7 +102,7 @@ bool is_retention_of_scheduler(std::string_view path) {
 bool takes(const FieldRow& row, GoNode value) {
   const auto& type = config_fields().type_of(row);
   const bool is_scalar = value.kind() == NodeKind::scalar;
-  if (is_open(type) || (is_scalar && value.is_null())) return true;
+  if (accepts_any_node_kind(type) || (is_scalar && value.is_null())) return true;
   return value.kind() == node_kind_for(type.kind) && (!is_scalar || takes_scalar(type.kind, value));
 }
 
@@ -106,35 +110,36 @@ bool field_accepts_kind(std::string_view path, NodeKind kind, Version version) {
   const FieldRow* row = config_fields().find(path, version);
   if (row == nullptr) return false;
   const GoType& type = config_fields().type_of(*row);
-  return is_open(type) || kind == node_kind_for(type.kind) ||
-         (kind == NodeKind::scalar && reads_itself(type));
+  return accepts_any_node_kind(type) || kind == node_kind_for(type.kind) ||
+         (kind == NodeKind::scalar && has_custom_unmarshaler(type));
 }
 
 bool works_at(std::string_view path, GoNode value, Version version) {
   const FieldRow* row = config_fields().find(path, version);
   return row != nullptr && versions_with(path).contains(minor_of(version)) &&
-         takes_all_of(*row, value, version);
+         accepts_recursively(*row, value, version);
 }
 
 std::vector<std::string> other_places(std::string_view block, std::string_view name, GoNode value,
                                       const ConfigSettings& settings) {
-  constexpr std::size_t max_places = 2;
+  constexpr std::size_t max_paths = 2;
   std::vector<const FieldRow*> rows_from_top;
-  std::vector<std::string> places;
+  std::vector<std::string> paths;
   for (const FieldRow& row : config_fields().root().rows) {
     rows_from_top.resize(row.depth);
     rows_from_top.push_back(&row);
     if (row.name != name || row.depth == 0 || !row.known_to(settings.version)) continue;
-    const std::string_view top = rows_from_top.front()->name;
-    if (is_idle_component(top, settings) && !is_at_or_below(block, top)) continue;
-    std::string path = reachable_path(rows_from_top, block);
-    if (path.empty() || is_retention_of_scheduler(path) ||
-        !takes_all_of(row, value, settings.version))
+    const std::string_view top_level_key = rows_from_top.front()->name;
+    if (is_idle_component(top_level_key, settings) && !is_at_or_below(block, top_level_key))
       continue;
-    if (places.size() == max_places) return {};
-    places.push_back(std::move(path));
+    std::string path = reachable_path(rows_from_top, block);
+    if (path.empty() || is_scheduler_retention(path) ||
+        !accepts_recursively(row, value, settings.version))
+      continue;
+    if (paths.size() == max_paths) return {};
+    paths.push_back(std::move(path));
   }
-  return places;
+  return paths;
 }
 
 }  // namespace tempo_admission::tempo

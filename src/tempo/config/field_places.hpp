@@ -1,4 +1,5 @@
-// Where in tempo.yaml a misplaced field would work. The table of fields decides, without a parse.
+// Finds where in tempo.yaml a misplaced field belongs. It uses the table of fields, and does not
+// parse the file again.
 #pragma once
 
 #include <string>
@@ -12,14 +13,16 @@
 
 namespace tempo_admission::tempo {
 
-// Returns whether the value has the field's type. It does not look into a mapping or a list.
+// Returns whether the value has the field's type. The contents of a mapping or list are not
+// checked.
 [[nodiscard]] bool takes(const FieldRow& row, yaml::GoNode value);
 
-// Returns whether the version has a field at `path`, reads it, and knows the keys of the value.
+// Returns whether the version has and uses a field at `path` that accepts the value and its keys.
 [[nodiscard]] bool works_at(std::string_view path, yaml::GoNode value, Version version);
 
-// Returns the paths of the fields with the same name at which the value works, or none if there
-// are too many to choose from. Paths have no numbers of items. The tenants' limits are left out.
+// Returns the paths of the fields called `name` that would accept the value, which is now in
+// `block`. Returns none if there are more than two. The paths have no list indexes, and exclude
+// tenant limits.
 [[nodiscard]] std::vector<std::string> other_places(std::string_view block, std::string_view name,
                                                     yaml::GoNode value,
                                                     const ConfigSettings& settings);

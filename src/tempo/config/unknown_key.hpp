@@ -1,4 +1,4 @@
-// Whether a key that a version of Tempo does not know in tempo.yaml may be a later release's.
+// Decides whether an unknown key in tempo.yaml may be a field of a newer Tempo release.
 #pragma once
 
 #include "tempo/config/decoded_config.hpp"

@@ -1,4 +1,4 @@
-// Durations of tempo.yaml that lack their unit.
+// Reports durations in tempo.yaml that lack a unit.
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -27,12 +27,12 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// Of a row that is not inside a list or a map.
-std::string path_of_row(const FieldRow& wanted) {
+// Returns the dotted path of a field, which must not be inside a list or a map.
+std::string path_of_row(const FieldRow& target_row) {
   std::string path;
   Fields fields = config_fields().root();
-  for (const FieldRow* row = fields.first(); row != &wanted;) {
-    if (!row->holds(wanted)) {
+  for (const FieldRow* row = fields.first(); row != &target_row;) {
+    if (!row->holds(target_row)) {
       row = fields.next(*row);
       continue;
     }
@@ -40,23 +40,23 @@ std::string path_of_row(const FieldRow& wanted) {
     fields = Fields::of(*row);
     row = fields.first();
   }
-  return path.append(wanted.name);
+  return path.append(target_row.name);
 }
 
-// The unit of the field's default is the best guess, but only people know.
-std::string hint_with_unit(std::int64_t number, std::string_view default_value) {
+// Suggests a unit based on the field's default. This is a guess, so the hint says "if you mean".
+std::string missing_unit_hint(std::int64_t number, std::string_view default_value) {
   constexpr std::int64_t largest_guessed = 9999;
   if (number > largest_guessed) return "write it with a unit: h, m, s or ms";
-  const auto in = [](std::int64_t count, const char* unit, const char* words) {
-    return std::to_string(count) + unit + " if you mean " + words;
+  const auto suggest = [](std::int64_t count, const char* unit, const char* unit_name) {
+    return std::to_string(count) + unit + " if you mean " + unit_name;
   };
   if (default_value.find('h') != std::string_view::npos)
-    return "write " + in(number, "h", "hours") + ", or " + in(number * 24, "h", "days");
-  if (default_value.ends_with("ms")) return "write " + in(number, "ms", "milliseconds");
-  return "write " + in(number, "s", "seconds") + ", or " + in(number, "m", "minutes");
+    return "write " + suggest(number, "h", "hours") + ", or " + suggest(number * 24, "h", "days");
+  if (default_value.ends_with("ms")) return "write " + suggest(number, "ms", "milliseconds");
+  return "write " + suggest(number, "s", "seconds") + ", or " + suggest(number, "m", "minutes");
 }
 
-// The recursion is as deep as the table of fields.
+// Checks all durations at or below `node`. The depth of the field table bounds the recursion.
 void check_units(const FieldRow& row, yaml::GoNode node, const Path& path,
                  const ConfigReading& reading) {
   if (config_fields().type_of(row).kind == GoKind::duration)
@@ -79,11 +79,11 @@ void check_bare_duration(yaml::GoNode node, const Path& path, std::string_view d
   const auto number = node.kind() == yaml::NodeKind::scalar ? go_int(node.value()) : std::nullopt;
   if (!number || *number <= 0 || *number % second == 0) return;
   reading.report().add(code::config_bare_duration, position_of(node), path, [&] {
-    const bool deletes = last_of(path.name) == "block_retention";
+    const bool deletes_blocks = last_of(path.name) == "block_retention";
     return Message{std::to_string(*number) + " has no unit; Tempo reads it as " +
                        duration_text(*number) + " (nanoseconds)" +
-                       (deletes ? " and deletes every block at once" : ""),
-                   hint_with_unit(*number, default_value)};
+                       (deletes_blocks ? " and deletes every block at once" : ""),
+                   missing_unit_hint(*number, default_value)};
   });
 }
 
@@ -98,19 +98,21 @@ void check_bare_durations(const std::vector<Stored>& stored, const ConfigReading
   for (const FieldRow* row : rows) {
     const auto path = path_of_row(*row);
     const auto node = reading.node(path);
-    // The defaults are judged as the limits of a tenant.
+    // The values below overrides.defaults are checked separately, like the limits of a tenant.
     if (node && !path.starts_with(defaults_prefix))
       check_units(*row, node, Path{.name = path_in_file(path)}, reading);
   }
 }
 
+// Gives every diagnostic at the position of a unitless duration the hint about the missing unit.
 void advise_units_first(Diagnostics& diagnostics) {
   std::map<Position, std::string> hints;
-  for (const Diagnostic& found : diagnostics)
-    if (found.code == code::config_bare_duration.code) hints.emplace(found.position, found.hint);
-  for (Diagnostic& found : diagnostics)
-    if (const auto hint = hints.find(found.position); hint != hints.end())
-      found.hint = hint->second;
+  for (const Diagnostic& diagnostic : diagnostics)
+    if (diagnostic.code == code::config_bare_duration.code)
+      hints.emplace(diagnostic.position, diagnostic.hint);
+  for (Diagnostic& diagnostic : diagnostics)
+    if (const auto hint = hints.find(diagnostic.position); hint != hints.end())
+      diagnostic.hint = hint->second;
 }
 
 }  // namespace tempo_admission::tempo

@@ -14,18 +14,18 @@ namespace tempo_admission::tempo {
 
 std::vector<ClientBlock> cache_clients(const ConfigReading& reading, std::string_view kind) {
   std::vector<ClientBlock> clients;
-  const auto add = [&](yaml::GoNode parent, const Path& path) {
+  const auto add_client = [&](yaml::GoNode parent, const Path& path) {
     const BlockFields fields(parent);
     if (fields.has(kind)) clients.push_back({path.below(kind).text(), fields.block(kind)});
   };
   const Path storage{.name = "storage.trace"};
   if (const auto block = reading.node(storage.name);
       block && reading.text("storage.trace.cache") == kind)
-    add(block, storage);
+    add_client(block, storage);
   const Path caches{.name = "cache.caches"};
-  constexpr std::uint64_t for_cache = 4'000;  // instructions, as for the check of its roles
-  const auto items = reading.items(caches.name, for_cache);
-  for (std::size_t i = 0; i < items.size(); ++i) add(items[i], caches.at(i));
+  constexpr std::uint64_t cost_per_cache = 4'000;  // in instructions; same as checking its roles
+  const auto items = reading.items(caches.name, cost_per_cache);
+  for (std::size_t i = 0; i < items.size(); ++i) add_client(items[i], caches.at(i));
   return clients;
 }
 

@@ -1,5 +1,4 @@
-// The blocks of tempo.yaml from which Tempo makes the clients of its caches. Knows nothing of what
-// their fields mean.
+// Finds the sections of tempo.yaml that configure Tempo's cache clients.
 #pragma once
 
 #include <string>
@@ -16,7 +15,8 @@ struct ClientBlock {
   BlockFields fields;
 };
 
-// `kind` is "redis" or "memcached". The block in storage.trace counts only if `cache` selects it.
+// `kind` is "redis" or "memcached". A section in storage.trace is included only if
+// storage.trace.cache selects it.
 [[nodiscard]] std::vector<ClientBlock> cache_clients(const ConfigReading& reading,
                                                      std::string_view kind);
 

@@ -1,5 +1,5 @@
-// Directories that Tempo writes, and that are on a read-only file system of its container, closed
-// to its user, or beside its volume.
+// Checks the directories that Tempo writes to. Reports those that are on a read-only file system,
+// that Tempo's user may not write, or that miss the container's persistent volume.
 #include "tempo_admission/tempo/directories.hpp"
 
 #include <algorithm>
@@ -34,9 +34,10 @@ struct DirectoryRow {
   std::string_view path;
   Modules modules;
   std::string_view flag = {};
-  std::string_view below = {};  // what Tempo makes in it when it starts
+  std::string_view subdirectory = {};  // created inside the directory at startup
   StartCondition only_if = &StartScene::always;
-  std::string_view later = {};  // what fails, if Tempo starts without the directory
+  // What fails later if the directory is not writable. Empty if Tempo does not start at all.
+  std::string_view later_failure = {};
 };
 
 constexpr auto directory_rows = std::to_array<DirectoryRow>({
@@ -56,28 +57,29 @@ constexpr auto directory_rows = std::to_array<DirectoryRow>({
      "no blocks are compacted or deleted"},
 });
 
-// A directory with traces that are nowhere else. With Kafka, a live-store reads them again.
-struct TracesRow {
+// A directory that holds the only copy of some traces. A live-store's WAL counts only in the single
+// binary, because otherwise the traces can be read again from Kafka.
+struct TraceDirectoryRow {
   std::string_view path;
   Modules modules;
-  std::string_view traces;
+  std::string_view lost_traces;
   bool needs_single_binary = false;
 };
 
-constexpr auto traces_rows = std::to_array<TracesRow>({
+constexpr auto trace_directory_rows = std::to_array<TraceDirectoryRow>({
     {"storage.trace.local.path", module::store, "all traces"},
     {"storage.trace.wal.path", module::ingester, "the newest traces"},
     {"live_store.wal.path", module::live_store, "the newest traces", true},
 });
 
-// Those of Tempo's images, which are Alpine or distroless, in which people keep data.
-constexpr auto directories_of_image = std::to_array<std::string_view>(
+// Directories that exist in Tempo's images (Alpine or distroless) and are commonly used for data.
+constexpr auto image_directories = std::to_array<std::string_view>(
     {"/etc/", "/home/", "/mnt/", "/opt/", "/root/", "/run/", "/srv/", "/tmp/", "/var/",
      "/var/cache/", "/var/lib/", "/var/tempo/", "/var/tmp/"});
 
-// Empty if it is not set, or if a variable decides.
-std::string directory_in(const TempoContainer& container, const DirectoryRow& row,
-                         const ConfigReading& reading) {
+// Returns the normalized directory, or an empty string if it is unset or depends on a variable.
+std::string configured_directory(const TempoContainer& container, const DirectoryRow& row,
+                                 const ConfigReading& reading) {
   const bool has_flag = !row.flag.empty() && container.may_set(row.flag);
   const auto text =
       has_flag ? container.value_of(row.flag) : reading.text(reading.in_form(row.path));
@@ -86,249 +88,287 @@ std::string directory_in(const TempoContainer& container, const DirectoryRow& ro
                                                                          : directory;
 }
 
-// The deepest one counts. Returns nullopt for /dev, which each container can write, and if a
-// variable may mount anything anywhere.
-std::optional<FileSystem> file_system_of(const std::string& directory,
-                                         const TempoContainer& container) {
+// Returns the innermost file system that contains `directory`. Returns nullopt for /dev, which
+// every container can write, and if a mount path has a variable, which could match anything.
+std::optional<FileSystem> find_file_system(const std::string& directory,
+                                           const TempoContainer& container) {
   FileSystem deepest;
-  for (const FileSystem& one : container.file_systems) {
-    const auto top = normalize_directory(one.path);
-    if (top.find('$') != top.npos || directory.starts_with("/dev/")) return std::nullopt;
-    if (directory.starts_with(top) && top.size() >= deepest.path.size())
-      deepest = {.path = top, .access = one.access, .volume = one.volume, .owner = one.owner};
+  for (const FileSystem& mount : container.file_systems) {
+    const auto mount_path = normalize_directory(mount.path);
+    if (mount_path.find('$') != mount_path.npos || directory.starts_with("/dev/"))
+      return std::nullopt;
+    if (directory.starts_with(mount_path) && mount_path.size() >= deepest.path.size())
+      deepest = {
+          .path = mount_path, .access = mount.access, .volume = mount.volume, .owner = mount.owner};
   }
   return deepest;
 }
 
-// Tempo starts if the directory is already there, as those above a mount are.
-bool may_exist(const std::string& directory, const FileSystem& on,
+// Returns whether the directory may already exist, so that Tempo can start without creating it. The
+// parent directories of a mount always exist.
+bool may_exist(const std::string& directory, const FileSystem& file_system,
                const TempoContainer& container) {
-  const bool is_in_image = container.has_own_image || is_one_of(directory, directories_of_image);
-  return (on.access == FileSystem::Access::read_only && (on.path != "/" || is_in_image)) ||
+  const bool is_in_image = container.has_own_image || is_one_of(directory, image_directories);
+  return (file_system.access == FileSystem::Access::read_only &&
+          (file_system.path != "/" || is_in_image)) ||
          std::ranges::any_of(container.file_systems, [&](const FileSystem& other) {
            return normalize_directory(other.path).starts_with(directory);
          });
 }
 
-// Without the slash at its end.
-std::string shown(std::string_view directory) {
+// Quotes a directory for a message, without its trailing slash.
+std::string quote_directory(std::string_view directory) {
   return quoted_excerpt(directory.substr(0, directory.size() - 1));
 }
 
-// Where a volume for the directory belongs.
-std::string mount_for(const std::string& directory) {
+// Returns the path at which to mount a volume for `directory`.
+std::string suggested_mount_path(const std::string& directory) {
   return directory.starts_with(tempo_home_directory) ? std::string(tempo_home_directory)
                                                      : directory;
 }
 
-// `mount` is the read-only one.
-Message words_about(const std::string& directory, const std::string& mount, std::string_view path) {
-  const auto otherwise = ", or set " + in_quotes(path) + " to a directory on one";
+// `mount` is the path of the read-only file system, and `path` is the field that sets `directory`.
+Message read_only_message(const std::string& directory, const std::string& mount,
+                          std::string_view path) {
+  const auto alternative = ", or set " + in_quotes(path) + " to a directory on one";
   if (mount != "/")
-    return Message{shown(directory) + " is on a read-only mount",
-                   "mount only a writable volume at " + shown(mount) + otherwise}
+    return Message{quote_directory(directory) + " is on a read-only mount",
+                   "mount only a writable volume at " + quote_directory(mount) + alternative}
         .about({path});
-  return Message{shown(directory) + " is on the read-only root",
-                 "mount a writable volume at " + shown(mount_for(directory)) + otherwise}
+  return Message{quote_directory(directory) + " is on the read-only root",
+                 "mount a writable volume at " + quote_directory(suggested_mount_path(directory)) +
+                     alternative}
       .about({path});
 }
 
-// A directory of one container.
-struct WrittenDirectory {
+// A directory that one container writes to.
+struct DataDirectory {
   const DirectoryRow* row;
   const TempoContainer* container;
   std::string_view target;
   std::string directory;
-  std::string made;  // with what Tempo makes in it
-  FileSystem on;     // it has no path if nothing is mounted there
+  std::string created_path;  // `directory` plus the subdirectory that Tempo creates
+  FileSystem file_system;    // Its path is empty if no known file system contains the directory.
 };
-using WrittenDirectories = std::vector<WrittenDirectory>;
+using DataDirectories = std::vector<DataDirectory>;
 
-WrittenDirectories written_directories(const StartReport& report) {
+DataDirectories find_data_directories(const StartReport& report) {
   const auto& reading = report.reading();
-  WrittenDirectories all;
+  DataDirectories data_directories;
   for (const DirectoryRow& row : directory_rows) {
     if (!(report.scene().*row.only_if)()) continue;
     for (const TempoContainer& container : reading.settings().containers) {
       const auto target = target_of(container, reading);
-      const auto directory = directory_in(container, row, reading);
+      const auto directory = configured_directory(container, row, reading);
       if ((modules_of(target, reading.version()) & row.modules) == 0 || directory.empty()) continue;
-      const auto made = normalize_directory(row.below, directory);
-      if (auto on = file_system_of(made, container))
-        all.push_back({&row, &container, target, directory, made, *std::move(on)});
+      const auto created_path = normalize_directory(row.subdirectory, directory);
+      if (auto file_system = find_file_system(created_path, container))
+        data_directories.push_back(
+            {&row, &container, target, directory, created_path, *std::move(file_system)});
     }
   }
-  return all;
+  return data_directories;
 }
 
-void check_read_only(const DirectoryRow& row, const WrittenDirectories& all,
+void check_read_only(const DirectoryRow& row, const DataDirectories& data_directories,
                      const StartReport& report) {
-  std::map<std::tuple<std::string, std::string, bool>, std::vector<std::string_view>> found;
-  for (const auto& [its_row, container, target, directory, made, on] : all) {
-    if (its_row != &row || on.access == FileSystem::Access::writable) continue;
-    const bool stops_tempo = row.later.empty() && !may_exist(made, on, *container);
-    // Queriers and the query-frontend make the directories of the store, but only read them.
+  std::map<std::tuple<std::string, std::string, bool>, std::vector<std::string_view>>
+      containers_by_problem;
+  for (const auto& [directory_row, container, target, directory, created_path, file_system] :
+       data_directories) {
+    if (directory_row != &row || file_system.access == FileSystem::Access::writable) continue;
+    const bool stops_tempo =
+        row.later_failure.empty() && !may_exist(created_path, file_system, *container);
+    // Queriers and the query-frontend create the store's directories, but only read them.
     if (stops_tempo || !target.starts_with("quer"))
-      found[{directory, on.path, stops_tempo}].emplace_back(container->name);
+      containers_by_problem[{directory, file_system.path, stops_tempo}].emplace_back(
+          container->name);
   }
-  for (const auto& [place, names] : found) {
-    const auto& [directory, mount, stops_tempo] = place;
+  for (const auto& [problem, names] : containers_by_problem) {
+    const auto& [directory, mount, stops_tempo] = problem;
     FindingInfo info = code::manifest_read_only_path;
-    info.cause = Cause::missing;  // what a partial installation lacks may add a volume
+    info.cause = Cause::missing;  // In a partial installation, an unknown part may add a volume.
     if (!stops_tempo) info.effect = Effect::warning;
-    auto words = words_about(directory, mount, row.path);
-    const auto later = row.later.empty() ? "Tempo cannot write there" : row.later;
-    words.message += " of " + summarize_names(names) + ": ";
-    words.message += stops_tempo ? "Tempo would not start" : later;
-    report_at(info, row.path, words, report);
+    auto message = read_only_message(directory, mount, row.path);
+    const auto later_failure =
+        row.later_failure.empty() ? "Tempo cannot write there" : row.later_failure;
+    message.message += " of " + summarize_names(names) + ": ";
+    message.message += stops_tempo ? "Tempo would not start" : later_failure;
+    report_at(info, row.path, message, report);
   }
 }
 
-// Why a user cannot write somewhere.
-enum class Obstacle : unsigned char { none, image, volume, claim };
+// The reason why a user cannot write a directory: the permissions of the image, of a Docker volume
+// or of a PersistentVolumeClaim.
+enum class WriteObstacle : unsigned char { none, image, volume, claim };
 
-bool is_mounted(const FileSystem& on) {
-  return on.path.size() > 1;
+bool is_mounted(const FileSystem& file_system) {
+  return file_system.path.size() > 1;
 }
 
-Obstacle obstacle_for(std::string_view user, const WrittenDirectory& one, Version version) {
-  const FileSystem& on = one.on;
+WriteObstacle find_write_obstacle(std::string_view user, const DataDirectory& data_directory,
+                                  Version version) {
+  const FileSystem& file_system = data_directory.file_system;
   // No user can write a read-only file system, which check_read_only() reports.
-  if (on.access != FileSystem::Access::writable) return Obstacle::none;
+  if (file_system.access != FileSystem::Access::writable) return WriteObstacle::none;
   // A claim gets its owner from the storage driver, whatever the image is.
-  if (on.owner == FileSystem::Owner::root) return Obstacle::claim;
-  // The rest depends on the owners of the image's directories, which are known only for Grafana's.
-  if (!one.container->has_released_image) return Obstacle::none;
-  const auto open = find_writable_ancestor(one.made, user, version);
-  // Without a mount, the user can write only below a directory that the image opens to that user.
-  if (!is_mounted(on)) return open.empty() ? Obstacle::image : Obstacle::none;
-  // A new volume of Docker's copies its owners from the image, so it must contain such a directory.
-  if (on.owner == FileSystem::Owner::as_in_image && !open.starts_with(on.path))
-    return Obstacle::volume;
-  // A writable volume is still out of reach below Tempo's home, if the user may not enter that.
-  const auto home = file_system_of(std::string(tempo_home_directory), *one.container);
-  const bool is_behind_home =
-      on.path.starts_with(tempo_home_directory) && home && !is_mounted(*home);
-  return is_behind_home && !may_enter_home(user, version) ? Obstacle::image : Obstacle::none;
+  if (file_system.owner == FileSystem::Owner::root) return WriteObstacle::claim;
+  // The remaining cases depend on who owns the image's directories. This is known only for
+  // Grafana's official image.
+  if (!data_directory.container->has_released_image) return WriteObstacle::none;
+  const auto writable_ancestor = find_writable_ancestor(data_directory.created_path, user, version);
+  // Without a mount, the user can write only below a directory that the image makes writable.
+  if (!is_mounted(file_system))
+    return writable_ancestor.empty() ? WriteObstacle::image : WriteObstacle::none;
+  // A new Docker volume copies its owners from the image, so it must contain a writable directory.
+  if (file_system.owner == FileSystem::Owner::as_in_image &&
+      !writable_ancestor.starts_with(file_system.path))
+    return WriteObstacle::volume;
+  // A writable volume below Tempo's home is still unreachable if the user may not enter the home.
+  const auto home = find_file_system(std::string(tempo_home_directory), *data_directory.container);
+  const bool is_below_image_home =
+      file_system.path.starts_with(tempo_home_directory) && home && !is_mounted(*home);
+  return is_below_image_home && !may_enter_home(user, version) ? WriteObstacle::image
+                                                               : WriteObstacle::none;
 }
 
-// Returns whether Tempo certainly exits because it may not create this directory. That is known
-// only in Grafana's image, and only if no further volume can be injected into the pod.
-bool prevents_start(Obstacle obstacle, const WrittenDirectory& written) {
-  const TempoContainer& container = *written.container;
-  const bool is_needed_to_start = written.row->later.empty();
-  const bool exists = is_one_of(written.made, directories_of_image) ||
-                      may_exist(written.made, written.on, container);
-  return obstacle == Obstacle::image && !is_mounted(written.on) && is_needed_to_start && !exists &&
-         container.mount_paths && !container.is_scaled_to_zero();
+// Returns whether Tempo certainly exits because it cannot create this directory. That is certain
+// only with Grafana's image, and only if no further volume can be injected into the pod.
+bool prevents_start(WriteObstacle obstacle, const DataDirectory& data_directory) {
+  const TempoContainer& container = *data_directory.container;
+  const bool is_needed_to_start = data_directory.row->later_failure.empty();
+  const bool exists = is_one_of(data_directory.created_path, image_directories) ||
+                      may_exist(data_directory.created_path, data_directory.file_system, container);
+  return obstacle == WriteObstacle::image && !is_mounted(data_directory.file_system) &&
+         is_needed_to_start && !exists && container.mount_paths && !container.is_scaled_to_zero();
 }
 
-// The directories that one change would open.
-struct ClosedPlace {
-  std::vector<std::string> paths = {};  // of their fields
+// Unwritable directories that a single fix would make writable. They are reported together.
+struct UnwritableGroup {
+  std::vector<std::string> paths = {};  // the tempo.yaml fields that set the directories
   std::vector<std::string_view> containers = {};
-  std::string directory = {};  // the first
+  std::string directory = {};  // the group's first directory
   bool prevents_start = false;
 };
 
-Message words_about(Obstacle obstacle, const std::string& user, const std::string& mount,
-                    const ClosedPlace& place) {
-  const auto of = " of " + summarize_names(place.containers);
-  if (obstacle == Obstacle::claim)
-    return {"user " + user + " may be unable to write the claim at " + shown(mount) + of +
-                ": with most storage drivers, root owns it",
+Message permission_message(WriteObstacle obstacle, const std::string& user,
+                           const std::string& mount, const UnwritableGroup& group) {
+  const auto of_containers = " of " + summarize_names(group.containers);
+  if (obstacle == WriteObstacle::claim)
+    return {"user " + user + " may be unable to write the claim at " + quote_directory(mount) +
+                of_containers + ": with most storage drivers, root owns it",
             "set fsGroup: " + user +
                 " in the securityContext of the pod, except on OpenShift, which assigns one"};
-  if (obstacle == Obstacle::volume)
+  if (obstacle == WriteObstacle::volume)
     return {
-        "user " + user + " cannot write the volume at " + shown(mount) + of +
+        "user " + user + " cannot write the volume at " + quote_directory(mount) + of_containers +
             " if it is new: Docker gives it to another user",
         "add a service that runs as root, list it in depends_on, and have it chown the volume to " +
             user};
   std::vector<std::string> fields;
-  for (const std::string& path : place.paths) fields.push_back(in_quotes(path));
-  return {.message = "user " + user + " has no permission to write " + shown(place.directory) +
-                     " in the image" + of + (place.prevents_start ? ": Tempo would not start" : ""),
-          .hint = "mount a volume that this user can write at " + shown(mount) + ", or set " +
-                  joined(fields) + " to a directory on one",
-          .hint_paths = place.paths,
-          .detail = place.prevents_start ? Detail::cannot_make_directory : Detail::none,
-          .impact = outage_if(place.prevents_start)};
+  for (const std::string& path : group.paths) fields.push_back(in_quotes(path));
+  return {.message = "user " + user + " has no permission to write " +
+                     quote_directory(group.directory) + " in the image" + of_containers +
+                     (group.prevents_start ? ": Tempo would not start" : ""),
+          .hint = "mount a volume that this user can write at " + quote_directory(mount) +
+                  ", or set " + joined(fields) + " to a directory on one",
+          .hint_paths = group.paths,
+          .detail = group.prevents_start ? Detail::cannot_make_directory : Detail::none,
+          .impact = outage_if(group.prevents_start)};
 }
 
-void check_permissions(const WrittenDirectories& all, const StartReport& report) {
+void check_permissions(const DataDirectories& data_directories, const StartReport& report) {
   const Version version = report.reading().version();
-  std::map<std::tuple<Obstacle, std::string, std::string>, ClosedPlace> found;
-  for (const WrittenDirectory& one : all) {
-    const auto user = unprivileged_user_of(*one.container, version);
-    const auto obstacle = user.empty() ? Obstacle::none : obstacle_for(user, one, version);
-    if (obstacle == Obstacle::none) continue;
-    const auto mount = obstacle == Obstacle::image ? mount_for(one.directory) : one.on.path;
-    ClosedPlace& place = found[{obstacle, user, mount}];
-    if (place.paths.empty()) place.directory = one.directory;
-    place.prevents_start |= prevents_start(obstacle, one);
-    if (!is_one_of(one.row->path, place.paths)) place.paths.emplace_back(one.row->path);
-    if (!is_one_of(one.container->name, place.containers))
-      place.containers.emplace_back(one.container->name);
+  std::map<std::tuple<WriteObstacle, std::string, std::string>, UnwritableGroup> groups;
+  for (const DataDirectory& data_directory : data_directories) {
+    const auto user = unprivileged_user_of(*data_directory.container, version);
+    const auto obstacle =
+        user.empty() ? WriteObstacle::none : find_write_obstacle(user, data_directory, version);
+    if (obstacle == WriteObstacle::none) continue;
+    const auto mount = obstacle == WriteObstacle::image
+                           ? suggested_mount_path(data_directory.directory)
+                           : data_directory.file_system.path;
+    UnwritableGroup& group = groups[{obstacle, user, mount}];
+    if (group.paths.empty()) group.directory = data_directory.directory;
+    group.prevents_start |= prevents_start(obstacle, data_directory);
+    if (!is_one_of(data_directory.row->path, group.paths))
+      group.paths.emplace_back(data_directory.row->path);
+    if (!is_one_of(data_directory.container->name, group.containers))
+      group.containers.emplace_back(data_directory.container->name);
   }
-  for (const auto& [cause, place] : found) {
+  for (const auto& [cause, group] : groups) {
     const auto& [obstacle, user, mount] = cause;
-    report_at(code::config_unwritable_path, place.paths.front(),
-              words_about(obstacle, user, mount, place), report);
+    report_at(code::config_unwritable_path, group.paths.front(),
+              permission_message(obstacle, user, mount, group), report);
   }
 }
 
-bool holds_directory(const FileSystem& volume, const TempoContainer& container,
-                     const WrittenDirectories& all) {
-  return std::ranges::any_of(all, [&](const WrittenDirectory& one) {
-    return one.container == &container && one.on.path == normalize_directory(volume.path);
+bool holds_data_directory(const FileSystem& volume, const TempoContainer& container,
+                          const DataDirectories& data_directories) {
+  return std::ranges::any_of(data_directories, [&](const DataDirectory& data_directory) {
+    return data_directory.container == &container &&
+           data_directory.file_system.path == normalize_directory(volume.path);
   });
 }
 
-// Settings, certificates and logs are mounted too, so the place must suggest traces.
-bool is_named_for_traces(const FileSystem& volume, const TempoContainer& container) {
-  const auto top = normalize_directory(volume.path);
-  const auto has = [&](std::string_view word) { return top.find(word) != std::string::npos; };
-  return std::ranges::any_of(std::array{"tempo", "data", "trace", "storage"}, has) &&
+// Guesses from its mount path whether a volume is intended for traces, because volumes also hold
+// settings, certificates and logs.
+bool looks_like_trace_volume(const FileSystem& volume, const TempoContainer& container) {
+  const auto mount_path = normalize_directory(volume.path);
+  const auto path_contains = [&](std::string_view word) {
+    return mount_path.find(word) != std::string::npos;
+  };
+  return std::ranges::any_of(std::array{"tempo", "data", "trace", "storage"}, path_contains) &&
          std::ranges::none_of(std::array{".", "/etc/", "/log", "conf", "cert", "tls", "overrides"},
-                              has) &&
+                              path_contains) &&
          !normalize_directory(container.value_of("config.file"), container.directory)
-              .starts_with(top);
+              .starts_with(mount_path);
 }
 
-// The lasting volume that the directory was probably meant to be on; null if there is none. Whoever
-// gives a directory an emptyDir of its own, and uses the volume otherwise, has chosen so.
-const FileSystem* missed_volume(const WrittenDirectory& one, const WrittenDirectories& all) {
-  if (!one.on.volume.empty() || one.on.access != FileSystem::Access::writable) return nullptr;
-  const bool is_chosen = is_mounted(one.on) && one.on.path != "/tmp/";
-  for (const FileSystem& volume : one.container->file_systems) {
+// Returns the persistent volume that the directory was probably intended to be on, or null. A
+// directory with a dedicated emptyDir is assumed to be deliberate if the volume is already used for
+// another of Tempo's directories.
+const FileSystem* find_intended_volume(const DataDirectory& data_directory,
+                                       const DataDirectories& data_directories) {
+  if (!data_directory.file_system.volume.empty() ||
+      data_directory.file_system.access != FileSystem::Access::writable)
+    return nullptr;
+  const bool has_dedicated_mount =
+      is_mounted(data_directory.file_system) && data_directory.file_system.path != "/tmp/";
+  for (const FileSystem& volume : data_directory.container->file_systems) {
     if (volume.volume.empty() || volume.access != FileSystem::Access::writable) continue;
-    if (holds_directory(volume, *one.container, all) ? !is_chosen
-                                                     : is_named_for_traces(volume, *one.container))
+    if (holds_data_directory(volume, *data_directory.container, data_directories)
+            ? !has_dedicated_mount
+            : looks_like_trace_volume(volume, *data_directory.container))
       return &volume;
   }
   return nullptr;
 }
 
-void check_kept(const TracesRow& row, const WrittenDirectories& all, const StartReport& report) {
-  std::set<std::string_view> said;
-  for (const WrittenDirectory& one : all) {
+void check_traces_are_persistent(const TraceDirectoryRow& row,
+                                 const DataDirectories& data_directories,
+                                 const StartReport& report) {
+  std::set<std::string_view> reported_directories;
+  for (const DataDirectory& data_directory : data_directories) {
     const bool has_traces =
-        one.row->path == row.path &&
-        (modules_of(one.target, report.reading().version()) & row.modules) != 0 &&
-        (!row.needs_single_binary || one.target == "all");
-    const FileSystem* volume = has_traces ? missed_volume(one, all) : nullptr;
-    if (volume == nullptr || !said.insert(one.directory).second) continue;
-    const auto top = normalize_directory(volume->path);
-    const auto hint = ", or mount a volume at " + shown(mount_for(one.directory));
-    report_at(
-        code::config_unkept_path, row.path,
-        Message{
-            shown(one.directory) + " is not on the volume at " + shown(top) + ": " +
-                std::string(row.traces) + " are lost when " + one.container->name + " is recreated",
-            "set " + in_quotes(row.path) + " to a directory of its own below " + shown(top) + hint}
-            .about({row.path}),
-        report);
+        data_directory.row->path == row.path &&
+        (modules_of(data_directory.target, report.reading().version()) & row.modules) != 0 &&
+        (!row.needs_single_binary || data_directory.target == "all");
+    const FileSystem* volume =
+        has_traces ? find_intended_volume(data_directory, data_directories) : nullptr;
+    if (volume == nullptr || !reported_directories.insert(data_directory.directory).second)
+      continue;
+    const auto mount_path = normalize_directory(volume->path);
+    const auto hint =
+        ", or mount a volume at " + quote_directory(suggested_mount_path(data_directory.directory));
+    report_at(code::config_unkept_path, row.path,
+              Message{quote_directory(data_directory.directory) + " is not on the volume at " +
+                          quote_directory(mount_path) + ": " + std::string(row.lost_traces) +
+                          " are lost when " + data_directory.container->name + " is recreated",
+                      "set " + in_quotes(row.path) + " to a directory of its own below " +
+                          quote_directory(mount_path) + hint}
+                  .about({row.path}),
+              report);
   }
 }
 
@@ -340,17 +380,18 @@ bool is_lost_with_container(std::string_view path, const TempoContainer& contain
   const auto is_volume_below = [&](const FileSystem& mount) {
     return !mount.volume.empty() && normalize_directory(mount.path).starts_with(directory);
   };
-  const auto file_system = file_system_of(directory, container);
+  const auto file_system = find_file_system(directory, container);
   return file_system && file_system->volume.empty() &&
          std::ranges::none_of(container.file_systems, is_volume_below);
 }
 
 void check_directories(const StartReport& report) {
   if (report.reading().settings().containers.empty()) return;
-  const WrittenDirectories all = written_directories(report);
-  for (const DirectoryRow& row : directory_rows) check_read_only(row, all, report);
-  check_permissions(all, report);
-  for (const TracesRow& row : traces_rows) check_kept(row, all, report);
+  const DataDirectories data_directories = find_data_directories(report);
+  for (const DirectoryRow& row : directory_rows) check_read_only(row, data_directories, report);
+  check_permissions(data_directories, report);
+  for (const TraceDirectoryRow& row : trace_directory_rows)
+    check_traces_are_persistent(row, data_directories, report);
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,4 +1,5 @@
-// Flags on a container's command line that its Tempo does not define, cannot read, or ignores.
+// Reports command-line flags that the container's version of Tempo does not define, cannot parse,
+// or ignores.
 #include <algorithm>  // IWYU pragma: keep
 #include <cstdint>
 #include <map>
@@ -50,47 +51,48 @@ const std::vector<TempoFlag>& tempo_flags() {
   return flags;
 }
 
-// A flag that no release has is in no version.
-TempoFlag flag_named(std::string_view name) {
+// Returns a flag with an empty set of versions if no release defines `name`.
+TempoFlag find_tempo_flag(std::string_view name) {
   const auto found = std::ranges::lower_bound(tempo_flags(), name, {}, &TempoFlag::name);
   return found != tempo_flags().end() && found->name == name ? *found : TempoFlag{name, {}};
 }
 
-std::string advice_on(const TempoFlag& flag, Version version) {
-  // What follows a blank is a value, which may be a credential.
+std::string unknown_flag_hint(const TempoFlag& flag, Version version) {
+  // The text after a space is a value, which may be a credential, so it is not quoted.
   if (flag.name.find(' ') != flag.name.npos) return "write '=' between the flag and its value";
-  constexpr std::string_view of_2_x = "compaction.compaction.";
-  if (const auto at = flag.name.rfind(of_2_x);
+  constexpr std::string_view v2_compaction_prefix = "compaction.compaction.";
+  if (const auto at = flag.name.rfind(v2_compaction_prefix);
       at != flag.name.npos && version >= Version::v3_0 && !flag.versions.empty())
-    return "write -backend-worker.compaction." + std::string(flag.name.substr(at + of_2_x.size()));
+    return "write -backend-worker.compaction." +
+           std::string(flag.name.substr(at + v2_compaction_prefix.size()));
   if (!flag.versions.empty()) return "remove it: only Tempo " + list_of(flag.versions) + " has it";
-  std::vector<std::string_view> known;
+  std::vector<std::string_view> known_flags;
   for (const TempoFlag& other : tempo_flags())
-    if (other.versions.contains(version)) known.push_back(other.name);
-  return nearest_fix(flag.name, known) ? did_you_mean(flag.name, known)
-                                       : "remove it; most settings exist only in tempo.yaml";
+    if (other.versions.contains(version)) known_flags.push_back(other.name);
+  return nearest_fix(flag.name, known_flags) ? did_you_mean(flag.name, known_flags)
+                                             : "remove it; most settings exist only in tempo.yaml";
 }
 
-// Go also reads hexadecimal floats, "inf" and "nan".
-bool may_be_rare_float(std::string_view value) {
+// Go also accepts hexadecimal floats, "inf" and "nan", which parse_go_float() does not.
+bool may_be_special_float(std::string_view value) {
   return value.find_first_of("xXnN") != std::string_view::npos;
 }
 
-// Go allows "_" between digits. One that stands elsewhere is not noticed.
-bool can_read(FlagType type, std::string_view value) {
+// Go allows "_" between digits. This function is more lenient, and allows it anywhere in a number.
+bool is_valid_flag_value(FlagType type, std::string_view value) {
   std::string digits(value);
   std::erase(digits, '_');
-  const auto whole = yaml::parse_go_integer(digits, 0);
+  const auto integer = yaml::parse_go_integer(digits, 0);
   switch (type) {
     case FlagType::boolean:
       return is_one_of(
           value, {"1", "t", "T", "true", "TRUE", "True", "0", "f", "F", "false", "FALSE", "False"});
     case FlagType::integer:
-      return whole && std::holds_alternative<std::int64_t>(*whole);
+      return integer && std::holds_alternative<std::int64_t>(*integer);
     case FlagType::unsigned_integer:
-      return whole && is_digit(value.front());
+      return integer && is_digit(value.front());
     case FlagType::real:
-      return yaml::parse_go_float(digits) || may_be_rare_float(value);
+      return yaml::parse_go_float(digits) || may_be_special_float(value);
     case FlagType::duration:
       return parse_go_duration(value).has_value();
     case FlagType::unchecked:
@@ -100,7 +102,7 @@ bool can_read(FlagType type, std::string_view value) {
   return true;
 }
 
-std::string wanted_by(FlagType type) {
+std::string describe_expected_value(FlagType type) {
   switch (type) {
     case FlagType::boolean:
       return "true or false";
@@ -119,32 +121,33 @@ std::string wanted_by(FlagType type) {
   return "a value";
 }
 
-// These look like switches, but Tempo registers them with dskit's IgnoredFlag, which takes a
-// value. Source: loadConfig in cmd/tempo/main.go.
+// These flags look like booleans, but Tempo registers them with dskit's IgnoredFlag, which requires
+// a value. Source: loadConfig in cmd/tempo/main.go.
 bool only_looks_boolean(const PassedFlag& flag) {
   return is_one_of(flag.name, {"config.expand-env", "config.verify", "config.verify-errors-only"});
 }
 
-// Only a number is shown: any other value may be a misplaced credential.
-std::string advice_on_value(const PassedFlag& flag) {
+// The hint quotes the value only if it is a number. Anything else may be a misplaced credential.
+std::string invalid_value_hint(const PassedFlag& flag) {
   if (only_looks_boolean(flag))
     return "write -" + std::string(flag.name) + "=true, or remove the flag";
   const FlagType type = type_of_flag(flag.name);
-  const bool takes_whole = type == FlagType::integer || type == FlagType::unsigned_integer;
+  const bool takes_integer = type == FlagType::integer || type == FlagType::unsigned_integer;
   const bool is_number = yaml::parse_go_float(flag.value).has_value();
-  if (takes_whole && is_number && flag.value.find("e+") != std::string_view::npos)
+  if (takes_integer && is_number && flag.value.find("e+") != std::string_view::npos)
     return "quote the number in the chart's values: Helm renders it as " +
            quoted_excerpt(flag.value);
   if (flag.value.empty() || (flag.value.starts_with('-') && !is_number))
     return "give it a value; quote a 0 in the chart's values, or the chart leaves it out";
-  return "write " + wanted_by(type);
+  return "write " + describe_expected_value(type);
 }
 
 bool has_invalid_value(const PassedFlag& flag, Version version) {
   const bool has_variable = flag.value.find_first_of("${") != std::string_view::npos;
-  return flag.parsing == Parsing::parsed && flag_named(flag.name).versions.contains(version) &&
+  return flag.parsing == Parsing::parsed && find_tempo_flag(flag.name).versions.contains(version) &&
          !has_variable &&
-         (flag.value_from == ValueFrom::nowhere || !can_read(type_of_flag(flag.name), flag.value));
+         (flag.value_from == ValueFrom::nowhere ||
+          !is_valid_flag_value(type_of_flag(flag.name), flag.value));
 }
 
 struct FlagError {
@@ -152,97 +155,100 @@ struct FlagError {
   Message message;
 };
 
-std::vector<FlagError> value_errors(const ConfigSettings& settings) {
-  std::map<std::pair<std::string_view, std::string>, std::vector<std::string_view>> passed_by;
+std::vector<FlagError> find_invalid_flag_values(const ConfigSettings& settings) {
+  std::map<std::pair<std::string_view, std::string>, std::vector<std::string_view>>
+      containers_by_flag;
   for (const TempoContainer& container : settings.containers)
     for (const PassedFlag& flag : parse_tempo_flags(container.arguments))
       if (!container.has_own_image && has_invalid_value(flag, settings.version))
-        passed_by[{flag.name, advice_on_value(flag)}].emplace_back(container.name);
+        containers_by_flag[{flag.name, invalid_value_hint(flag)}].emplace_back(container.name);
   std::vector<FlagError> errors;
-  for (const auto& [cause, containers] : passed_by) {
+  for (const auto& [cause, containers] : containers_by_flag) {
     const auto& [name, hint] = cause;
-    const auto shown = '-' + std::string(name);
-    errors.push_back({shown,
-                      {"invalid value for " + in_quotes(shown) + " in " +
+    const auto dashed_name = '-' + std::string(name);
+    errors.push_back({dashed_name,
+                      {"invalid value for " + in_quotes(dashed_name) + " in " +
                            summarize_names(containers) + ": Tempo would not start",
                        hint}});
   }
   return errors;
 }
 
-// One for each faulty flag, however many containers pass it.
-std::vector<FlagError> flag_errors(const ConfigSettings& settings) {
-  std::map<std::string_view, std::vector<std::string_view>> passed_by;
+// Returns one error for each unknown or invalid flag, however many containers pass it.
+std::vector<FlagError> find_flag_errors(const ConfigSettings& settings) {
+  std::map<std::string_view, std::vector<std::string_view>> containers_by_flag;
   for (const TempoContainer& container : settings.containers)
     for (const std::string_view name : find_unknown_flags(container.arguments, settings.version))
-      if (!container.has_own_image) passed_by[name].emplace_back(container.name);
-  std::vector<FlagError> errors = value_errors(settings);
-  for (const auto& [name, containers] : passed_by) {
-    const auto shown = '-' + std::string(name.substr(0, name.find(' ')));
+      if (!container.has_own_image) containers_by_flag[name].emplace_back(container.name);
+  std::vector<FlagError> errors = find_invalid_flag_values(settings);
+  for (const auto& [name, containers] : containers_by_flag) {
+    const auto dashed_name = '-' + std::string(name.substr(0, name.find(' ')));
     errors.push_back(
-        {shown,
-         {"unknown flag " + quoted_excerpt(shown + (name.find(' ') == name.npos ? "" : " ...")) +
-              " in " + summarize_names(containers) + ": Tempo would not start",
-          advice_on(flag_named(name), settings.version)}});
+        {dashed_name,
+         {"unknown flag " +
+              quoted_excerpt(dashed_name + (name.find(' ') == name.npos ? "" : " ...")) + " in " +
+              summarize_names(containers) + ": Tempo would not start",
+          unknown_flag_hint(find_tempo_flag(name), settings.version)}});
   }
   return errors;
 }
 
-// The stray word is shown only if it is a boolean, because it may be a misplaced credential.
-std::optional<FlagError> stray_word_error(const PassedFlag& before,
-                                          const std::vector<std::string>& ignored,
+// Describes the effect of a non-flag word after the flag `previous`, or returns nullopt if it has
+// none. The word is quoted only if it is a boolean, because it may be a misplaced credential.
+std::optional<FlagError> stray_word_error(const PassedFlag& previous,
+                                          const std::vector<std::string>& ignored_flags,
                                           const TempoContainer& container) {
-  const bool is_value_of_switch =
-      before.value_from == ValueFrom::bare_switch && can_read(FlagType::boolean, before.stray_word);
-  const std::string flag = '-' + std::string(before.name);
+  const bool is_value_of_switch = previous.value_from == ValueFrom::bare_switch &&
+                                  is_valid_flag_value(FlagType::boolean, previous.stray_word);
+  const std::string flag = '-' + std::string(previous.name);
   const std::string hint =
       is_value_of_switch
-          ? "write " + flag + '=' + std::string(before.stray_word) + " as one argument"
+          ? "write " + flag + '=' + std::string(previous.stray_word) + " as one argument"
           : "remove that argument, or write it as -NAME=VALUE";
-  const std::string place =
-      before.name.empty() ? "its first argument" : "the argument after " + flag;
-  if (!ignored.empty())
-    return FlagError{ignored.front(),
-                     {"Tempo ignores " + first_few(ignored, 3) + " in " + container.name +
-                          ": it stops reading flags at " + place + ", which is not a flag",
+  const std::string location =
+      previous.name.empty() ? "its first argument" : "the argument after " + flag;
+  if (!ignored_flags.empty())
+    return FlagError{ignored_flags.front(),
+                     {"Tempo ignores " + first_few(ignored_flags, 3) + " in " + container.name +
+                          ": it stops reading flags at " + location + ", which is not a flag",
                       hint}};
-  const PassedFlag meant{.name = before.name, .value = before.stray_word};
-  if (!is_value_of_switch || meant.is_on()) return std::nullopt;
+  const PassedFlag intended{.name = previous.name, .value = previous.stray_word};
+  if (!is_value_of_switch || intended.is_on()) return std::nullopt;
   return FlagError{flag,
                    {"Tempo turns " + flag + " on in " + container.name +
                         ": a switch ignores the argument after it",
                     hint}};
 }
 
-// Where Tempo does not start because of a flag, what follows that flag is not reported.
-std::vector<FlagError> ignored_arguments(const TempoContainer& container, Version version) {
+// Finds the flags that Tempo silently ignores. The search ends at a flag that prevents the start.
+std::vector<FlagError> find_ignored_arguments(const TempoContainer& container, Version version) {
   std::vector<FlagError> errors;
   std::vector<std::string> after_stray_word;
   PassedFlag last_parsed;
   for (const PassedFlag& flag : parse_tempo_flags(container.arguments)) {
-    const bool is_defined = flag_named(flag.name).versions.contains(version);
+    const bool is_defined = find_tempo_flag(flag.name).versions.contains(version);
     if (flag.parsing == Parsing::parsed) {
       if (!is_defined || has_invalid_value(flag, version)) return errors;
       last_parsed = flag;
     }
     if (flag.takes_effect() || !is_defined) continue;
-    const std::string shown = '-' + std::string(flag.name);
+    const std::string dashed_name = '-' + std::string(flag.name);
     if (flag.parsing == Parsing::after_stray_word)
-      after_stray_word.push_back(shown);
+      after_stray_word.push_back(dashed_name);
     else
-      errors.push_back({shown,
-                        {"Tempo ignores " + in_quotes(shown) + " in " + container.name +
+      errors.push_back({dashed_name,
+                        {"Tempo ignores " + in_quotes(dashed_name) + " in " + container.name +
                              ": it is taken for the value of -" + std::string(last_parsed.name),
-                         advice_on_value(last_parsed)}});
+                         invalid_value_hint(last_parsed)}});
   }
   if (auto error = stray_word_error(last_parsed, after_stray_word, container))
     errors.push_back(*std::move(error));
   return errors;
 }
 
-// Compose passes its `command` to the image's entrypoint, but Kubernetes runs it in the
-// entrypoint's place.
-std::optional<Message> flag_as_command(const ConfigSettings& settings) {
+// Returns a message if a container's `command` starts with a flag. Compose passes `command` to the
+// image's entrypoint, but in Kubernetes it replaces the entrypoint.
+std::optional<Message> describe_flag_as_command(const ConfigSettings& settings) {
   AffectedContainers affected;
   for (const TempoContainer& container : settings.containers)
     if (container.has_flag_as_command) affected.add(container);
@@ -261,20 +267,21 @@ std::vector<std::string_view> find_unknown_flags(const std::vector<std::string>&
   std::vector<std::string_view> names;
   for (const PassedFlag& flag : parse_tempo_flags(words))
     if (flag.parsing == Parsing::parsed &&
-        flag_named(flag.name).versions.holds_for(version) == VersionSet::Holds::never)
+        find_tempo_flag(flag.name).versions.holds_for(version) == VersionSet::Holds::never)
       names.push_back(flag.name);
   return names;
 }
 
 void check_flags(const StartReport& report) {
-  for (const auto& [flag, message] : flag_errors(report.reading().settings()))
+  for (const auto& [flag, message] : find_flag_errors(report.reading().settings()))
     report_at(code::manifest_unknown_flag, flag, message, report);
-  if (const auto message = flag_as_command(report.reading().settings()))
+  if (const auto message = describe_flag_as_command(report.reading().settings()))
     report_at(code::manifest_flag_as_command, "command", *message, report);
   std::set<std::string> reported;
   for (const TempoContainer& container : report.reading().settings().containers) {
     if (container.has_own_image) continue;
-    for (const auto& [flag, message] : ignored_arguments(container, report.reading().version()))
+    for (const auto& [flag, message] :
+         find_ignored_arguments(container, report.reading().version()))
       if (reported.insert(flag).second)
         report_at(code::manifest_swallowed_flag, flag, message, report);
   }
@@ -283,7 +290,7 @@ void check_flags(const StartReport& report) {
 FileResult judge_flags(const ConfigSettings& settings) {
   Report report(settings.max_diagnostics);
   report.allow_for_later(settings);
-  for (const FlagError& error : flag_errors(settings))
+  for (const FlagError& error : find_flag_errors(settings))
     report.add(code::manifest_unknown_flag, {}, Path{.name = error.flag},
                [&] { return error.message; });
   FileResult result;

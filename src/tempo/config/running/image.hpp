@@ -1,5 +1,5 @@
-// What Grafana's image of each release has beside Tempo: programs, a user and its directories.
-// Knows nothing of tempo.yaml.
+// Describes the contents of Grafana's Tempo image for each release: its programs, its user, and
+// that user's directories.
 #pragma once
 
 #include <string>
@@ -10,22 +10,22 @@
 
 namespace tempo_admission::tempo {
 
-// Directories are written from the root, with one slash at their end.
+// All directories in this file are absolute, and end with one slash.
 inline constexpr std::string_view tempo_home_directory = "/var/tempo/";
 
-// True only if each image that `version` may stand for lacks it. `program` is a path, or a name
-// that is looked up in PATH.
+// Returns true only if the image of every patch release that `version` covers lacks `program`,
+// which is a path or a name to look up in PATH.
 [[nodiscard]] bool image_lacks(std::string_view program, Version version);
 
-// The number of the container's user; empty if that is root, or is not known.
+// Returns the container's numeric user ID, or an empty string if the user is root or unknown.
 [[nodiscard]] std::string unprivileged_user_of(const TempoContainer& container, Version version);
 
-// The directory of the image that the user may write, and that is or contains this one; empty if
-// there is none.
+// Returns the image's directory that `user` may write and that is or contains `directory`. Returns
+// an empty string if there is none.
 [[nodiscard]] std::string_view find_writable_ancestor(std::string_view directory,
                                                       std::string_view user, Version version);
 
-// Whether the user can reach what is mounted below `tempo_home_directory`.
+// Returns whether the user can reach volumes that are mounted below `tempo_home_directory`.
 [[nodiscard]] bool may_enter_home(std::string_view user, Version version);
 
 }  // namespace tempo_admission::tempo

@@ -16,23 +16,24 @@
 namespace tempo_admission::tempo {
 namespace {
 
-bool any_may_set(std::span<const TempoContainer> containers, std::string_view flag) {
-  return std::ranges::any_of(containers,
-                             [&](const TempoContainer& one) { return one.may_set(flag); });
+bool any_container_may_set(std::span<const TempoContainer> containers, std::string_view flag) {
+  return std::ranges::any_of(
+      containers, [&](const TempoContainer& container) { return container.may_set(flag); });
 }
 
-std::optional<std::int64_t> http_port_of(const RawScalarLookup& written,
-                                         std::optional<Version> version) {
-  if (const auto text = written(http_port_path)) return parse_port_number(*text);
+std::optional<std::int64_t> configured_http_port(const RawScalarLookup& raw_scalar_at,
+                                                 std::optional<Version> version) {
+  if (const auto text = raw_scalar_at(http_port_path)) return parse_port_number(*text);
   const auto* field = version ? find_config_field(http_port_path, *version) : nullptr;
   return field == nullptr ? std::nullopt : parse_port_number(field->default_value);
 }
 
-std::optional<std::int64_t> otlp_port_of(const RawScalarLookup& written, std::string_view protocol,
-                                         std::int64_t default_port) {
+std::optional<std::int64_t> configured_otlp_port(const RawScalarLookup& raw_scalar_at,
+                                                 std::string_view protocol,
+                                                 std::int64_t default_port) {
   const auto block = "distributor.receivers.otlp.protocols." + std::string(protocol);
-  if (!written(block)) return std::nullopt;
-  const std::string endpoint = written(block + ".endpoint").value_or("");
+  if (!raw_scalar_at(block)) return std::nullopt;
+  const std::string endpoint = raw_scalar_at(block + ".endpoint").value_or("");
   return endpoint.empty() ? default_port
                           : parse_port_number(endpoint.substr(endpoint.rfind(':') + 1));
 }
@@ -46,12 +47,13 @@ std::optional<std::int64_t> parse_port_number(std::string_view text) {
   return port;
 }
 
-ClientPorts client_ports(const RawScalarLookup& written, std::span<const TempoContainer> containers,
+ClientPorts client_ports(const RawScalarLookup& raw_scalar_at,
+                         std::span<const TempoContainer> containers,
                          std::optional<Version> version) {
-  const bool has_flag = any_may_set(containers, http_port_flag);
-  return {.http = has_flag ? std::nullopt : http_port_of(written, version),
-          .otlp_grpc = otlp_port_of(written, "grpc", default_otlp_grpc_port),
-          .otlp_http = otlp_port_of(written, "http", default_otlp_http_port)};
+  const bool has_flag = any_container_may_set(containers, http_port_flag);
+  return {.http = has_flag ? std::nullopt : configured_http_port(raw_scalar_at, version),
+          .otlp_grpc = configured_otlp_port(raw_scalar_at, "grpc", default_otlp_grpc_port),
+          .otlp_http = configured_otlp_port(raw_scalar_at, "http", default_otlp_http_port)};
 }
 
 bool is_usual_http_port(std::int64_t port) {
@@ -59,11 +61,12 @@ bool is_usual_http_port(std::int64_t port) {
 }
 
 std::optional<std::int64_t> fixed_http_port(const TempoContainer& container) {
-  constexpr std::int64_t of_charts = 3200;
+  constexpr std::int64_t chart_http_port = 3200;
   for (const ExposedPort& port : container.ports)
     if (port.is_of_chart && is_usual_http_port(port.number)) return port.number;
-  const bool is_targeted = std::ranges::count(container.ports, of_charts, &ExposedPort::number) > 0;
-  return is_targeted ? std::optional(of_charts) : std::nullopt;
+  const bool is_targeted =
+      std::ranges::count(container.ports, chart_http_port, &ExposedPort::number) > 0;
+  return is_targeted ? std::optional(chart_http_port) : std::nullopt;
 }
 
 }  // namespace tempo_admission::tempo

@@ -14,25 +14,25 @@ namespace tempo_admission::tempo {
 namespace {
 
 std::optional<std::int64_t> count_live_stores(std::span<const TempoContainer> containers) {
-  std::optional<std::int64_t> most;
+  std::optional<std::int64_t> max_replicas;
   for (const TempoContainer& container : containers) {
     if (container.value_of("target") != "live-store") continue;
     if (!container.replicas) return std::nullopt;
-    most = std::max(most, container.replicas);
+    max_replicas = std::max(max_replicas, container.replicas);
   }
-  return most;
+  return max_replicas;
 }
 
 }  // namespace
 
 std::optional<Diagnostic> check_fewer_live_stores(std::span<const TempoContainer> before,
                                                   std::span<const TempoContainer> after) {
-  const auto old = count_live_stores(before);
-  const auto now = count_live_stores(after);
-  if (!old || !now || *now >= *old) return std::nullopt;
+  const auto old_count = count_live_stores(before);
+  const auto new_count = count_live_stores(after);
+  if (!old_count || !new_count || *new_count >= *old_count) return std::nullopt;
   return diagnostic(
       code::config_kafka_partitions, {},
-      "live-stores go from " + std::to_string(*old) + " to " + std::to_string(*now) +
+      "live-stores go from " + std::to_string(*old_count) + " to " + std::to_string(*new_count) +
           ", but active partitions still get traces",
       "queries fail too, so first follow the steps of check --explain config/kafka-partitions");
 }

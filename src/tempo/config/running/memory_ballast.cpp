@@ -1,5 +1,6 @@
-// Tempo 2's ballast is memory that it allocates and never touches. Go counts it as live, and so
-// lets as much garbage gather before it collects. That garbage does use the container's memory.
+// Tempo 2's ballast is memory that it allocates and never touches. Go counts it as live heap, and
+// so lets an equal amount of garbage accumulate before it collects. Unlike the ballast, that
+// garbage does use the container's memory.
 #include <string_view>
 #include <vector>
 
@@ -21,14 +22,14 @@ double ballast_bytes_of(const TempoContainer& container) {
 }
 
 // With either variable, Go may collect before the garbage reaches the limit.
-bool tunes_collector(const TempoContainer& container) {
+bool tunes_garbage_collector(const TempoContainer& container) {
   return container.environment.contains("GOMEMLIMIT") || container.environment.contains("GOGC");
 }
 
 }  // namespace
 
 bool ballast_fills_memory_limit(const TempoContainer& container) {
-  return container.memory_limit_bytes && !tunes_collector(container) &&
+  return container.memory_limit_bytes && !tunes_garbage_collector(container) &&
          ballast_bytes_of(container) >= *container.memory_limit_bytes;
 }
 

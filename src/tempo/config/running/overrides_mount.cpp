@@ -1,4 +1,4 @@
-// A file of overrides that neither Tempo's image nor a volume has.
+// Reports an overrides file that neither Tempo's image nor any volume provides.
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -16,10 +16,10 @@ namespace {
 
 bool may_be_mounted(std::string_view file, const TempoContainer& container) {
   if (!container.has_released_image || !container.mount_paths) return true;
-  const std::string wanted = normalize_directory(file, container.directory);
+  const std::string normalized_path = normalize_directory(file, container.directory);
   return std::ranges::any_of(*container.mount_paths, [&](const std::string& mount) {
     return mount.find_first_of("${") != mount.npos ||
-           wanted.starts_with(normalize_directory(mount));
+           normalized_path.starts_with(normalize_directory(mount));
   });
 }
 
@@ -32,10 +32,10 @@ void check_overrides_mount(const StartReport& report) {
   if (file.empty() || file.find_first_of("${") != file.npos || file == "/dev/null") return;
   std::vector<std::string_view> names;
   for (const TempoContainer& container : reading.settings().containers) {
-    const bool reads_it =
+    const bool reads_file =
         (modules_of(target_of(container, reading), reading.version()) & module::overrides) != 0 &&
         !container.may_set("config.per-user-override-config");
-    if (reads_it && !may_be_mounted(file, container)) names.emplace_back(container.name);
+    if (reads_file && !may_be_mounted(file, container)) names.emplace_back(container.name);
   }
   if (names.empty()) return;
   report_at(code::manifest_unmounted_overrides, field,

@@ -11,12 +11,13 @@
 
 namespace tempo_admission::tempo {
 
-// Reports each cause once, because the components of a release share their probes.
+// Reports each cause only once, because the components of a Helm release share their probes.
 void check_probed_servers(const StartReport& report);
 
-// Words a probe that Tempo does not answer. `fault` continues "the probe of the container".
+// Builds the message for a failing probe. `problem` completes the sentence "the PROBE of CONTAINER
+// ...".
 [[nodiscard]] Message build_probe_message(const ProbedPort& port, const TempoContainer& container,
-                                          const std::string& fault, Detail detail);
+                                          const std::string& problem, Detail detail);
 
 [[nodiscard]] inline bool is_loopback_host(std::string_view host) {
   return host == "localhost" || host == "[::1]" || host == "::1" || host.starts_with("127.");

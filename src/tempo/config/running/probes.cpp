@@ -1,4 +1,4 @@
-// Health checks, probes and hooks that need a program or a flag which the container's image lacks.
+// Reports health checks, probes and hooks that need a program or a flag that the image lacks.
 #include <algorithm>
 #include <map>
 #include <sstream>
@@ -22,15 +22,16 @@
 namespace tempo_admission::tempo {
 namespace {
 
-constexpr std::string_view port_of_health_flag = "3200";  // cmd/tempo/health.go
+constexpr std::string_view default_health_port = "3200";  // Source: cmd/tempo/health.go
 
-// A program that is looked up in PATH may be in a mount at any "bin".
+// Returns whether a volume may provide `program`. A name without a path may be in any mounted "bin"
+// directory.
 bool may_be_mounted(const std::string& program, const TempoContainer& container) {
   const bool is_name = program.find('/') == std::string::npos;
   if (is_name && container.environment.contains("PATH")) return true;
-  return std::ranges::any_of(container.file_systems, [&](const FileSystem& one) {
-    if (is_name) return (one.path + '/').find("bin/") != std::string::npos;
-    return one.path != "/" && (!program.starts_with('/') || program.starts_with(one.path));
+  return std::ranges::any_of(container.file_systems, [&](const FileSystem& mount) {
+    if (is_name) return (mount.path + '/').find("bin/") != std::string::npos;
+    return mount.path != "/" && (!program.starts_with('/') || program.starts_with(mount.path));
   });
 }
 
@@ -38,7 +39,8 @@ bool is_shell(std::string_view program) {
   return is_one_of(program.substr(program.rfind('/') + 1), {"sh", "ash", "bash"});
 }
 
-// The words of the script of `sh -c`. Empty unless the script fails when its first command does.
+// Splits the script of `sh -c SCRIPT` into words. Returns no words unless a failure of its first
+// command makes the whole script fail.
 std::vector<std::string> first_command_of_script(const std::vector<std::string>& words) {
   if (words.size() < 3 || !is_shell(words[0]) || words[1] != "-c") return {};
   const std::string& script = words[2];
@@ -52,14 +54,14 @@ std::vector<std::string> first_command_of_script(const std::vector<std::string>&
   return command;
 }
 
-// Where Tempo answers HTTP; empty if a variable decides.
-std::string http_port_in(const TempoContainer& container, const ConfigReading& reading) {
+// Returns Tempo's HTTP port as a string, which is empty if the port depends on a variable.
+std::string http_port_string(const TempoContainer& container, const ConfigReading& reading) {
   const auto port = effective_port(container, http_port_flag, http_port_path, reading);
   return port ? std::to_string(*port) : std::string();
 }
 
-// What works with this version's image.
-std::string advice_on(const Probe& probe, const std::string& port, Version version) {
+// Suggests a replacement for the probe that works with this version's image.
+std::string probe_replacement_hint(const Probe& probe, const std::string& port, Version version) {
   const auto url = "http://localhost:" + (port.empty() ? "PORT" : port) + "/ready";
   if (probe.key.find("lifecycle") != std::string::npos)
     return "remove the hook; to wait, write sleep: {seconds: N} in place of exec";
@@ -68,35 +70,35 @@ std::string advice_on(const Probe& probe, const std::string& port, Version versi
            "} in place of exec";
   if (version >= Version::v3_0)
     return "write test: [CMD, /tempo, -health" +
-           (port == port_of_health_flag ? "" : ", \"-health.url=" + url + '"') + ']';
+           (port == default_health_port ? "" : ", \"-health.url=" + url + '"') + ']';
   if (!image_lacks("wget", version))
     return "write test: [CMD, wget, -q, --spider, \"" + url + "\"]";
   return "remove the healthcheck and each 'condition: service_healthy' that needs it; poll /ready "
          "from another service instead";
 }
 
-// What the command needs in vain, as the end of a sentence; empty if nothing is known to be
-// missing.
-std::string lack_of(const std::vector<std::string>& words, const TempoContainer& container,
-                    const ConfigReading& reading) {
+// Explains why the command always fails, as the end of a sentence, such as "runs 'curl', which the
+// image of Tempo 3.0.3 lacks". Returns an empty string if no problem is known.
+std::string explain_command_failure(const std::vector<std::string>& words,
+                                    const TempoContainer& container, const ConfigReading& reading) {
   if (words.empty() || words[0].find_first_of("${=(") != std::string::npos ||
       may_be_mounted(words[0], container))
     return {};
-  const auto tempo = "Tempo " + exact_name(reading.version());
-  // What follows a blank may be a credential.
+  const auto tempo_release = "Tempo " + exact_name(reading.version());
+  // Quote only up to the first space, because the rest may be a credential.
   if (image_lacks(words[0], reading.version()))
     return "runs " + quoted_excerpt(words[0].substr(0, words[0].find(' '))) +
-           (is_shell(words[0]) ? ", a shell that" : ", which") + " the image of " + tempo +
+           (is_shell(words[0]) ? ", a shell that" : ", which") + " the image of " + tempo_release +
            " lacks";
   if (!words[0].ends_with("/tempo"))
-    return lack_of(first_command_of_script(words), container, reading);
+    return explain_command_failure(first_command_of_script(words), container, reading);
   if (const auto flags = find_unknown_flags(words, reading.version()); !flags.empty())
     return "passes " + quoted_excerpt('-' + std::string(flags[0].substr(0, flags[0].find(' ')))) +
-           ", a flag that " + tempo + " lacks";
-  const TempoContainer check{.name = {}, .arguments = words};
-  const auto port = http_port_in(container, reading);
-  if (!check.enables("health") || check.may_set("health.url") || port.empty() ||
-      port == port_of_health_flag)
+           ", a flag that " + tempo_release + " lacks";
+  const TempoContainer health_command{.name = {}, .arguments = words};
+  const auto port = http_port_string(container, reading);
+  if (!health_command.enables("health") || health_command.may_set("health.url") || port.empty() ||
+      port == default_health_port)
     return {};
   return "runs -health, which asks port 3200 and not " + port;
 }
@@ -105,26 +107,29 @@ std::string lack_of(const std::vector<std::string>& words, const TempoContainer&
 
 void check_probes(const StartReport& report) {
   const auto& reading = report.reading();
-  std::map<std::tuple<std::string_view, std::string, std::string>, AffectedContainers> found;
+  std::map<std::tuple<std::string_view, std::string, std::string>, AffectedContainers>
+      containers_by_cause;
   for (const TempoContainer& container : reading.settings().containers) {
     if (!container.has_released_image) continue;
     for (const Probe& probe : container.probes)
-      if (auto lack = lack_of(probe.words, container, reading); !lack.empty())
-        found[{probe.key, lack,
-               advice_on(probe, http_port_in(container, reading), reading.version())}]
+      if (auto problem = explain_command_failure(probe.words, container, reading); !problem.empty())
+        containers_by_cause[{probe.key, problem,
+                             probe_replacement_hint(probe, http_port_string(container, reading),
+                                                    reading.version())}]
             .add(container);
   }
-  for (const auto& [cause, containers] : found) {
-    const auto& [key, lack, hint] = cause;
-    const bool is_of_kubelet = is_one_of(key, {"livenessProbe", "readinessProbe", "startupProbe"});
+  for (const auto& [cause, containers] : containers_by_cause) {
+    const auto& [key, problem, hint] = cause;
+    const bool is_kubelet_probe =
+        is_one_of(key, {"livenessProbe", "readinessProbe", "startupProbe"});
     // The kubelet kills a container whose postStart hook fails.
     const bool prevents_start = key == "lifecycle.postStart";
     report_at(code::manifest_health_check, key,
-              {.message = in_quotes(key) + ' ' + lack + ": it always fails in " +
+              {.message = in_quotes(key) + ' ' + problem + ": it always fails in " +
                           summarize_names(containers.names),
                .hint = hint,
                .detail = prevents_start ? Detail::fails_to_start : Detail::none,
-               .impact = outage_if((is_of_kubelet || prevents_start) && containers.has_pods)},
+               .impact = outage_if((is_kubelet_probe || prevents_start) && containers.has_pods)},
               report);
   }
 }

@@ -17,8 +17,8 @@ namespace {
 
 using enum Shape;
 
-// The releases that have at least this version of the Collector. Patches of 2.9 and 2.10 went
-// straight to that of 3.0.
+// since_N holds the Tempo releases that have at least version 0.N of the Collector. Patch releases
+// of 2.9 and 2.10 upgraded straight to the Collector of Tempo 3.0.
 constexpr VersionSet all = VersionSet::all();
 constexpr VersionSet since_97 = VersionSet::since(Version::v2_5);
 constexpr VersionSet since_116 = VersionSet::since(Version::v2_7);
@@ -31,13 +31,13 @@ constexpr VersionSet since_150 =
 struct Row {
   Shape block;
   Shape shape;
-  std::string_view names;  // between blanks; none: `block` has all fields of `shape`
+  std::string_view names;  // separated by spaces; if empty, `block` includes all fields of `shape`
   VersionSet versions = all;
   std::uint16_t port = 0;
-  std::string_view successor = {};
+  std::string_view removal_hint = {};
 };
 
-// A block that others include precedes them.
+// The rows of a block must come before any row that includes the block.
 constexpr auto rows = std::to_array<Row>({
     {switchable, flag, "enabled", since_150},
     {dialer, duration, "timeout"},
@@ -211,7 +211,7 @@ std::map<Shape, std::vector<ReceiverField>> fields_by_block() {
     for (auto names = row.names; !names.empty();) {
       const auto name = names.substr(0, names.find(' '));
       names.remove_prefix(std::min(name.size() + 1, names.size()));
-      fields.push_back({name, row.shape, row.versions, row.port, row.successor});
+      fields.push_back({name, row.shape, row.versions, row.port, row.removal_hint});
     }
   }
   return blocks;

@@ -1,5 +1,5 @@
-// The fields below distributor.receivers, for every known version. They are those of the
-// OpenTelemetry Collector that the version was built with. Knows nothing of files. Immutable.
+// The table of fields below distributor.receivers, for every known Tempo version. The fields are
+// those of the OpenTelemetry Collector that each version was built with. The table is immutable.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace tempo_admission::tempo {
 
-// What a field takes.
+// The type of a field's value.
 enum class Shape : std::uint8_t {
   text,
   number,
@@ -18,7 +18,7 @@ enum class Shape : std::uint8_t {
   duration,
   list,
   anything,
-  // Blocks of fields.
+  // The remaining shapes are mappings, each with its own set of fields.
   receivers,
   otlp,
   otlp_protocols,
@@ -68,13 +68,13 @@ struct ReceiverField {
   std::string_view name;
   Shape shape = Shape::anything;
   VersionSet versions = VersionSet::all();
-  std::uint16_t port = 0;           // of a server: where it listens by default
-  std::string_view successor = {};  // a hint for the versions after `versions`
+  std::uint16_t port = 0;              // the default port, if the field configures a server
+  std::string_view removal_hint = {};  // the hint for versions that have removed the field
 };
 
-// Of all versions. A name occurs once.
+// Returns the fields that `block` has in any version. Each name occurs once.
 [[nodiscard]] std::span<const ReceiverField> receiver_fields(Shape block);
-// nullptr if no version has it.
+// Returns nullptr if no version has the field.
 [[nodiscard]] const ReceiverField* find_receiver_field(Shape block, std::string_view name);
 
 }  // namespace tempo_admission::tempo

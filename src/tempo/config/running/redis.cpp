@@ -1,5 +1,6 @@
-// A Redis that Tempo starts with and cannot use. Up to 3.0 the number of addresses chooses between
-// one server and a cluster; since 3.1 only `single_node` does (pkg/cache/redis_client.go).
+// Reports Redis settings with which Tempo starts but cannot use the cache. Up to 3.0, the number of
+// addresses selects a single server or a cluster. Since 3.1, only `single_node` does
+// (pkg/cache/redis_client.go).
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -19,26 +20,28 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// A cluster may have one address too, so any sign that the choice was made is enough.
-bool chooses_mode(const BlockFields& redis) {
-  constexpr auto of_clusters =
+// A cluster may have a single address too, so a cluster-only option also counts as a choice of
+// mode.
+bool has_explicit_redis_mode(const BlockFields& redis) {
+  constexpr auto cluster_options =
       std::to_array<std::string_view>({"route_by_latency", "route_randomly", "read_only"});
   return redis.has("single_node") ||
-         std::ranges::any_of(of_clusters, [&](auto name) { return redis.flag(name); });
+         std::ranges::any_of(cluster_options, [&](auto name) { return redis.flag(name); });
 }
 
-void check_mode(const ClientBlock& redis, Report& report) {
+void check_redis_mode(const ClientBlock& redis, Report& report) {
   const auto endpoint = redis.fields.text("endpoint");
-  const auto add = [&](const char* message, const char* hint) {
+  const auto report_endpoint = [&](const char* message, const char* hint) {
     report.add(code::config_redis_mode, position_of(redis.fields.last("endpoint")),
                Path{.name = redis.path}.below("endpoint"), [&] { return Message{message, hint}; });
   };
-  const bool has_several = endpoint.find(',') != std::string_view::npos;
-  if (has_several && redis.fields.flag("single_node"))
-    add("the cache fails: with 'single_node', Tempo takes this list for one address",
-        "remove 'single_node' for a cluster, or write one address");
-  if (!has_several && !endpoint.empty() && !chooses_mode(redis.fields))
-    add("a plain Redis fails without 'single_node': since 3.1, Tempo takes it for a cluster",
+  const bool has_several_addresses = endpoint.find(',') != std::string_view::npos;
+  if (has_several_addresses && redis.fields.flag("single_node"))
+    report_endpoint("the cache fails: with 'single_node', Tempo takes this list for one address",
+                    "remove 'single_node' for a cluster, or write one address");
+  if (!has_several_addresses && !endpoint.empty() && !has_explicit_redis_mode(redis.fields))
+    report_endpoint(
+        "a plain Redis fails without 'single_node': since 3.1, Tempo takes it for a cluster",
         "add single_node: true, or false for a cluster; older versions refuse that field, so "
         "change it together with the image");
 }
@@ -49,7 +52,7 @@ void check_redis(const StartReport& report) {
   const auto& reading = report.reading();
   if (reading.version() < Version::v3_1 || !report.scene().runs(module::store)) return;
   for (const ClientBlock& redis : cache_clients(reading, "redis"))
-    check_mode(redis, reading.report());
+    check_redis_mode(redis, reading.report());
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,4 +1,4 @@
-// Rings that cannot form: their members do not find each other, or are too few.
+// Reports rings that cannot form, because their members cannot find each other or are too few.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -25,33 +25,33 @@ namespace {
 
 constexpr std::string_view join_members = "memberlist.join_members";
 
-// dskit's dns/resolver.go: a lookup of A records gives no port, so the name needs one.
-void check_member(yaml::GoNode member, const Path& path, Impact impact,
-                  const ConfigReading& reading) {
+// A "dns+" address needs an explicit port, because A records have none (dskit's dns/resolver.go).
+void check_join_member(yaml::GoNode member, const Path& path, Impact impact,
+                       const ConfigReading& reading) {
   const auto name = member.as_string();
   if (!name.starts_with("dns+") || name.find_first_of(":,$") != std::string_view::npos) return;
   reading.report().add(code::config_broken_ring, position_of(member), path, [&] {
     const auto port = reading.number("memberlist.bind_port");
     const auto suffix = ':' + std::to_string(port.value_or(7946));
-    Message words{"'dns+' needs a port: the pods do not find each other, and traces are refused",
-                  "add " + suffix + " to the name"};
-    words.impact = impact;
-    if (port) words.fix = {std::string(name), quoted_if_needed(std::string(name) + suffix), true};
-    return words;
+    Message message{"'dns+' needs a port: the pods do not find each other, and traces are refused",
+                    "add " + suffix + " to the name"};
+    message.impact = impact;
+    if (port) message.fix = {std::string(name), quoted_if_needed(std::string(name) + suffix), true};
+    return message;
   });
 }
 
-void check_members(const StartReport& report) {
+void check_join_members(const StartReport& report) {
   const auto& reading = report.reading();
   const auto members = reading.node(join_members);
   const Path path{.name = join_members};
-  const Impact of_only_member = outage_if(knows_all_components(reading));
+  const Impact sole_member_impact = outage_if(knows_all_components(reading));
   if (members && members.kind() == yaml::NodeKind::scalar)
-    return check_member(members, path, of_only_member, reading);
+    return check_join_member(members, path, sole_member_impact, reading);
   if (members && members.size() > 0) {
     for (std::size_t i = 0; i < members.size(); ++i)
-      check_member(members.item(i), path.at(i),
-                   members.size() == 1 ? of_only_member : Impact::ordinary, reading);
+      check_join_member(members.item(i), path.at(i),
+                        members.size() == 1 ? sole_member_impact : Impact::ordinary, reading);
     return;
   }
   const auto store =
@@ -67,8 +67,9 @@ void check_members(const StartReport& report) {
       report);
 }
 
-// A write needs a majority of the replication factor, but only one of two (pkg/ring/ring.go). A
-// single binary has a ring of its own, in which the factor is 1.
+// A write needs a majority of the replication factor, except that one ingester suffices for a
+// factor of 2 (pkg/ring/ring.go). A single binary is skipped, because its private ring has a factor
+// of 1.
 void check_quorum(const StartReport& report) {
   constexpr std::string_view path = "ingester.lifecycler.ring.replication_factor";
   const auto& reading = report.reading();
@@ -76,7 +77,8 @@ void check_quorum(const StartReport& report) {
   if (!factor || reading.flag("ingest.enabled")) return;
   std::int64_t ingesters = 0;
   for (const TempoContainer& container : reading.settings().containers) {
-    if (target_of(container, reading) == "all" || !runs(container, "ingester", reading)) continue;
+    if (target_of(container, reading) == "all" || !runs_target(container, "ingester", reading))
+      continue;
     if (!container.replicas) return;
     ingesters += *container.replicas;
   }
@@ -92,8 +94,8 @@ void check_quorum(const StartReport& report) {
       report);
 }
 
-// The target `all` keeps its rings in memory, whatever the file says (cmd/tempo/main.go).
-void check_single_binary(const StartReport& report) {
+// The target `all` keeps its rings in memory, regardless of tempo.yaml (cmd/tempo/main.go).
+void check_single_binary_replicas(const StartReport& report) {
   const auto& reading = report.reading();
   for (const TempoContainer& container : reading.settings().containers)
     if (target_of(container, reading) == "all" && container.replicas > 1)
@@ -108,10 +110,11 @@ void check_single_binary(const StartReport& report) {
           report);
 }
 
-// The files do not show whether there were more live-stores once, whose partitions still get
-// traces.
-Message block_builders_message(std::int64_t stores, std::int64_t needed, std::int64_t builders) {
-  const std::string counts = std::to_string(stores) + " live-stores need " +
+// The hint never suggests fewer block-builders, because the files do not show whether the
+// partitions of former live-stores still receive traces.
+Message block_builders_message(std::int64_t live_stores, std::int64_t needed,
+                               std::int64_t builders) {
+  const std::string counts = std::to_string(live_stores) + " live-stores need " +
                              std::to_string(needed) + " block-builders, not " +
                              std::to_string(builders);
   if (builders < needed)
@@ -130,70 +133,74 @@ Message block_builders_message(std::int64_t stores, std::int64_t needed, std::in
 
 // Source: Validate in modules/blockbuilder/config.go, since Tempo 2.10.
 void check_builder_has_partitions(const StartReport& report) {
-  constexpr std::string_view per_instance = "block_builder.partitions_per_instance";
+  constexpr std::string_view per_instance_path = "block_builder.partitions_per_instance";
   const auto& reading = report.reading();
   const auto is_builder = [&](const TempoContainer& container) {
     return target_of(container, reading) == "block-builder" && !container.is_scaled_to_zero();
   };
   const auto assigned = reading.node("block_builder.assigned_partitions");
-  if (reading.version() < Version::v2_10 || reading.number(per_instance).value_or(1) > 0 ||
+  if (reading.version() < Version::v2_10 || reading.number(per_instance_path).value_or(1) > 0 ||
       (assigned && (assigned.size() > 0 || has_env_syntax(assigned))) ||
       std::ranges::none_of(reading.settings().containers, is_builder) ||
       may_have_flag("block-builder.partitions-per-instance", reading) ||
       may_have_flag("block-builder.assigned-partitions", reading))
     return;
   report_at(
-      code::config_kafka_partitions, per_instance,
+      code::config_kafka_partitions, per_instance_path,
       Message{.message = "the block-builder has no partitions: it would not start, and no trace "
                          "would reach the storage",
-              .hint = "set " + in_quotes(per_instance) +
+              .hint = "set " + in_quotes(per_instance_path) +
                       " to 1, and run a block-builder for each live-store",
               .detail = Detail::fails_to_start,
               .impact = Impact::outage}
-          .about({per_instance}),
+          .about({per_instance_path}),
       report);
 }
 
-// A live-store reads the partition of its ordinal, so those of several zones count once. A
-// block-builder reads partitions_per_instance of them (modules/blockbuilder/config.go).
+// A live-store reads the Kafka partition that matches its ordinal, so with several zones only the
+// largest counts. A block-builder reads partitions_per_instance partitions
+// (modules/blockbuilder/config.go).
 void check_partitions(const StartReport& report) {
-  constexpr std::string_view of_topic = "ingest.kafka.auto_create_topic_default_partitions";
-  constexpr std::string_view of_builder = "block_builder.partitions_per_instance";
+  constexpr std::string_view topic_partitions_path =
+      "ingest.kafka.auto_create_topic_default_partitions";
+  constexpr std::string_view per_instance_path = "block_builder.partitions_per_instance";
   const auto& reading = report.reading();
-  std::map<std::string_view, std::int64_t> pods;  // by target
+  std::map<std::string_view, std::int64_t> replicas_by_target;
   for (const TempoContainer& container : reading.settings().containers)
-    pods[target_of(container, reading)] =
-        std::max(pods[target_of(container, reading)], container.replicas.value_or(0));
-  const auto stores = pods["live-store"];
-  const auto partitions = reading.number(of_topic).value_or(0);
-  const auto used = std::to_string(stores);
-  if (partitions > 0 && partitions < stores &&
+    replicas_by_target[target_of(container, reading)] =
+        std::max(replicas_by_target[target_of(container, reading)], container.replicas.value_or(0));
+  const auto live_stores = replicas_by_target["live-store"];
+  const auto partitions = reading.number(topic_partitions_path).value_or(0);
+  const auto live_store_count = std::to_string(live_stores);
+  if (partitions > 0 && partitions < live_stores &&
       reading.flag("ingest.kafka.auto_create_topic_enabled"))
-    report_at(
-        code::config_kafka_partitions, of_topic,
-        Message{used + " live-stores need " + used + " partitions, but the topic is created with " +
-                    std::to_string(partitions) + ": traces for the others are refused",
-                "set " + in_quotes(of_topic) + " to " + used +
-                    ", and add partitions to a topic that exists"}
-            .about({of_topic}),
-        report);
-  const auto each = std::min(reading.number(of_builder).value_or(0), stores);
+    report_at(code::config_kafka_partitions, topic_partitions_path,
+              Message{live_store_count + " live-stores need " + live_store_count +
+                          " partitions, but the topic is created with " +
+                          std::to_string(partitions) + ": traces for the others are refused",
+                      "set " + in_quotes(topic_partitions_path) + " to " + live_store_count +
+                          ", and add partitions to a topic that exists"}
+                  .about({topic_partitions_path}),
+              report);
+  const auto partitions_per_builder =
+      std::min(reading.number(per_instance_path).value_or(0), live_stores);
   const auto assigned = reading.node("block_builder.assigned_partitions");
-  const auto builders = pods["block-builder"];
-  if (each <= 0 || builders == 0 || (assigned && assigned.size() > 0) ||
+  const auto builders = replicas_by_target["block-builder"];
+  if (partitions_per_builder <= 0 || builders == 0 || (assigned && assigned.size() > 0) ||
       may_have_flag("block-builder.partitions-per-instance", reading))
     return;
-  if (const auto needed = (stores + each - 1) / each; builders != needed)
-    report_at(code::config_kafka_partitions, of_builder,
-              block_builders_message(stores, needed, builders), report);
+  if (const auto needed = (live_stores + partitions_per_builder - 1) / partitions_per_builder;
+      builders != needed)
+    report_at(code::config_kafka_partitions, per_instance_path,
+              block_builders_message(live_stores, needed, builders), report);
 }
 
 }  // namespace
 
 void check_ring(const StartReport& report) {
-  check_members(report);
+  check_join_members(report);
   check_quorum(report);
-  check_single_binary(report);
+  check_single_binary_replicas(report);
   check_partitions(report);
   check_builder_has_partitions(report);
 }

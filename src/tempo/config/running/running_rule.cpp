@@ -22,9 +22,11 @@
 
 namespace tempo_admission::tempo {
 
-bool runs(const TempoContainer& container, std::string_view target, const ConfigReading& reading) {
-  const auto own = target_of(container, reading);
-  return own.starts_with(target) || own == "all" || own == "scalable-single-binary";
+bool runs_target(const TempoContainer& container, std::string_view target,
+                 const ConfigReading& reading) {
+  const auto container_target = target_of(container, reading);
+  return container_target.starts_with(target) || container_target == "all" ||
+         container_target == "scalable-single-binary";
 }
 
 bool knows_all_components(const ConfigReading& reading) {
@@ -55,8 +57,8 @@ std::string summarize_names(const std::vector<std::string_view>& names) {
          (names.size() > 1 ? " and " + std::to_string(names.size() - 1) + " more" : "");
 }
 
-std::string normalize_directory(std::string_view path, std::string_view from) {
-  return (std::filesystem::path("/") / from / path / "").lexically_normal().string();
+std::string normalize_directory(std::string_view path, std::string_view base_directory) {
+  return (std::filesystem::path("/") / base_directory / path / "").lexically_normal().string();
 }
 
 void report_at(const FindingInfo& code, std::string_view path, const Message& message,
@@ -71,12 +73,13 @@ void check_trace_size(const StartReport& report) {
   for (const char* path :
        {"overrides.defaults.global.max_bytes_per_trace", "overrides.<legacy>.max_bytes_per_trace"})
     if (reading.node(path))
-      if (auto what =
+      if (auto finding =
               check_message_sizes(reading.number(path).value_or(0),
                                   [&](std::string_view field) { return reading.number(field); }))
-        report_at(code::config_message_size, path,
-                  {.message = what->message, .hint = what->hint, .hint_paths = what->hint_paths},
-                  report);
+        report_at(
+            code::config_message_size, path,
+            {.message = finding->message, .hint = finding->hint, .hint_paths = finding->hint_paths},
+            report);
 }
 
 void check_config_running(yaml::GoNode root, const ConfigReading& reading) {

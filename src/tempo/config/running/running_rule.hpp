@@ -1,5 +1,5 @@
-// Rules about a tempo.yaml that Tempo loads, and with which it then does not do its work. Some take
-// the containers that read the file. Knows nothing of Kubernetes objects.
+// Rules for a tempo.yaml that Tempo loads, but with which it then does not work properly. Some
+// rules also inspect the containers that read the file.
 #pragma once
 
 #include <cstdint>
@@ -18,29 +18,30 @@
 
 namespace tempo_admission::tempo {
 
-// Runs every rule. Of a file that Tempo refuses, only receivers, flags, probes, directories and
-// Redis are judged: what seems to be missing may be misspelled.
+// Runs every rule. If Tempo rejects the file, the rules for the generator, rings, storage, trace
+// size and variables are skipped, because a setting that seems missing may just be misspelled.
 void check_config_running(yaml::GoNode root, const ConfigReading& reading);
 
-// A server of a receiver: one protocol of OTLP or Jaeger, or Zipkin.
+// A server that a receiver starts: one protocol of OTLP or Jaeger, or Zipkin.
 struct Listener {
-  std::string path;       // of its block
-  yaml::GoNode key;       // of its block
-  yaml::GoNode endpoint;  // empty if the block has none
+  std::string path;       // the path of its section in tempo.yaml
+  yaml::GoNode key;       // the key of that section; empty for Tempo's default receivers
+  yaml::GoNode endpoint;  // empty if the section has no endpoint
   std::uint16_t default_port = 0;
 };
 
 struct Receivers {
   std::vector<Listener> listeners;
-  bool is_whole = true;  // false: errors or variables may hide other listeners
-  std::vector<Listener> without_protocols = {};  // each with the port of its gRPC protocol
+  bool is_whole = true;  // false if errors or variables may hide other listeners
+  // The receivers that have no protocols. `default_port` is that of their gRPC protocol.
+  std::vector<Listener> without_protocols = {};
   bool reads_kafka = false;
 };
 
-// The hint for one of `without_protocols`.
-[[nodiscard]] std::string missing_protocols_hint(const Listener& empty);
+// Returns the hint for a receiver in `Receivers::without_protocols`.
+[[nodiscard]] std::string missing_protocols_hint(const Listener& receiver);
 
-// Reports what the Collector's decoder refuses below distributor.receivers.
+// Reads distributor.receivers, and reports anything that the Collector's decoder would reject.
 [[nodiscard]] Receivers read_receivers(const ConfigReading& reading);
 
 // The rules, by subject.
@@ -57,27 +58,28 @@ void check_directories(const StartReport& report);
 void check_overrides_mount(const StartReport& report);
 void check_variables(yaml::GoNode root, const ConfigReading& reading);
 
-// True if the container has this target, or one that includes it.
-[[nodiscard]] bool runs(const TempoContainer& container, std::string_view target,
-                        const ConfigReading& reading);
-// True if the containers are a whole Tempo in parts, as far as their targets show: a distributor,
-// and what it writes to. Other files may have the rest of the containers otherwise.
+// Returns whether the container has this target, or a target such as `all` that includes it.
+[[nodiscard]] bool runs_target(const TempoContainer& container, std::string_view target,
+                               const ConfigReading& reading);
+// Returns whether the containers seem to be a complete distributed Tempo: they include a
+// distributor, and an ingester or a live-store. Otherwise, more containers may be defined in other
+// files.
 [[nodiscard]] bool knows_all_components(const ConfigReading& reading);
-// The names of the flags in a command line of Tempo that this version does not define.
+// Returns the names of the flags in a Tempo command line that this version does not define.
 [[nodiscard]] std::vector<std::string_view> find_unknown_flags(
     const std::vector<std::string>& words, Version version);
-// True if some container may have this flag.
+// Returns whether some container may set this flag.
 [[nodiscard]] bool may_have_flag(std::string_view flag, const ConfigReading& reading);
-// Returns the port that the container's flag sets, or else the field at `path`. It is nullopt if a
-// variable decides.
+// Returns the port that the container's flag sets, or else the field at `path`. Returns nullopt if
+// the port depends on a variable.
 [[nodiscard]] std::optional<std::int64_t> effective_port(const TempoContainer& container,
                                                          std::string_view flag,
                                                          std::string_view path,
                                                          const ConfigReading& reading);
-// "Deployment 'a'", "Deployment 'a' and 2 more". There must be a name.
+// Returns "Deployment 'a'" or "Deployment 'a' and 2 more". `names` must not be empty.
 [[nodiscard]] std::string summarize_names(const std::vector<std::string_view>& names);
 
-// Collects the containers that share one finding. It borrows their names.
+// Collects the containers that share one finding. `names` points into the containers.
 struct AffectedContainers {
   std::vector<std::string_view> names;
   bool has_pods = false;  // At least one of them is not scaled to zero.
@@ -88,10 +90,11 @@ struct AffectedContainers {
   }
 };
 
-// From the root, with one slash at its end.
-[[nodiscard]] std::string normalize_directory(std::string_view path, std::string_view from = {});
+// Resolves `path` against `base_directory`, and returns an absolute path with one trailing slash.
+[[nodiscard]] std::string normalize_directory(std::string_view path,
+                                              std::string_view base_directory = {});
 
-// Reports at the field, or where the file would have it.
+// Reports a finding at the field `path`, or where that field would be if the file lacks it.
 void report_at(const FindingInfo& code, std::string_view path, const Message& message,
                const StartReport& report);
 

@@ -1,5 +1,5 @@
-// Settings of the store, and of the user-configurable overrides' own store, that have no default,
-// and a retention that the store does not get.
+// Reports missing settings of the trace storage and of the storage for user-configurable overrides,
+// a bucket name in the S3 endpoint, and a retention that is set where it has no effect.
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -20,14 +20,15 @@
 namespace tempo_admission::tempo {
 namespace {
 
-struct StorageRow {
-  std::string_view backend;  // that needs it
+struct RequiredStorageField {
+  std::string_view backend;  // the backend that requires the field; empty for `backend` itself
   std::string_view field;
   std::string_view hint;
-  bool is_of_traces = true;  // too: then it has a flag, named like its path
+  // If true, storage.trace requires the field too, and has a flag with the same name as its path.
+  bool applies_to_traces = true;
 };
 
-constexpr auto storage_rows = std::to_array<StorageRow>({
+constexpr auto required_storage_fields = std::to_array<RequiredStorageField>({
     {"", "backend",
      "write local, s3, gcs or azure, and configure that backend in the block of the same name"},
     {"local", "local.path", "write a directory, such as /var/tempo/"},
@@ -37,52 +38,55 @@ constexpr auto storage_rows = std::to_array<StorageRow>({
     {"azure", "azure.container_name", "write the name of the container", false},
 });
 
-// A file with neither receivers nor settings of a backend is taken for a part of one.
-bool looks_whole(const ConfigValues& values) {
+// A file with neither receivers nor backend settings is assumed to be a fragment of a tempo.yaml.
+bool looks_like_complete_config(const ConfigValues& values) {
   constexpr std::array blocks = {"distributor.receivers", "storage.trace.local",
                                  "storage.trace.s3",      "storage.trace.gcs",
                                  "storage.trace.azure",   "storage.trace.backend"};
   return std::ranges::any_of(blocks, [&](const char* path) { return values.mentions(path); });
 }
 
-// The rules about starting report a backend that the file leaves empty, and an empty block.
-bool is_missing(const StorageRow& row, const std::string& block, const ConfigReading& reading) {
+// Returns false for an explicitly empty backend or section, which the startup rules already report.
+bool is_storage_field_missing(const RequiredStorageField& row, const std::string& block,
+                              const ConfigReading& reading) {
   const auto path = block + std::string(row.field);
   if (reading.text(block + "backend") != row.backend || !reading.text(path).empty()) return false;
-  const auto from = reading.values().at(path).from;
+  const auto origin = reading.values().at(path).from;
   if (row.backend.empty() || path == "storage.trace.local.path")
-    return from == ConfigValue::From::default_value;
+    return origin == ConfigValue::From::default_value;
   return block == "storage.trace." ||
          reading.values().at(block + std::string(row.backend)).from != ConfigValue::From::zero;
 }
 
-std::string hint_of(const StorageRow& row, std::string_view directory) {
+std::string storage_field_hint(const RequiredStorageField& row, std::string_view directory) {
   return std::string(row.hint).append(row.hint.ends_with('/') ? directory : "");
 }
 
-// modules/overrides/userconfigurable/client/client.go: it has no flags.
+// No flags can set these fields. Source: modules/overrides/userconfigurable/client/client.go.
 void check_overrides_storage(const StartReport& report) {
   const auto& reading = report.reading();
   if (!report.scene().runs(module::overrides) || !report.scene().has_user_overrides()) return;
   const auto block = reading.in_form("overrides.user_configurable_overrides.client.");
-  for (const StorageRow& row : storage_rows)
-    if (is_missing(row, block, reading))
+  for (const RequiredStorageField& row : required_storage_fields)
+    if (is_storage_field_missing(row, block, reading))
       report_at(code::config_empty_value, block + std::string(row.field),
                 {"'user_configurable_overrides' has no 'client." + std::string(row.field) +
                      "': Tempo would not start; the value is not inherited from 'storage.trace'",
-                 hint_of(row, "overrides")},
+                 storage_field_hint(row, "overrides")},
                 report);
 }
 
-// The client adds the bucket to the host or to the path (minio/minio issue 18427).
+// The S3 client adds the bucket to the host or the path by itself, so the endpoint must not contain
+// it (minio/minio issue 18427).
 void check_s3_endpoint(const StartReport& report) {
   constexpr std::string_view path = "storage.trace.s3.endpoint";
   const auto& reading = report.reading();
   const std::string_view host = reading.text(path);
-  const std::string start = std::string(reading.text("storage.trace.s3.bucket")) + ".s3";
-  const bool is_of_bucket = (host.starts_with(start + '.') || host.starts_with(start + '-')) &&
-                            host.find(".amazonaws.com") != host.npos;
-  if (!is_of_bucket || reading.text("storage.trace.backend") != "s3" ||
+  const std::string bucket_prefix = std::string(reading.text("storage.trace.s3.bucket")) + ".s3";
+  const bool starts_with_bucket =
+      (host.starts_with(bucket_prefix + '.') || host.starts_with(bucket_prefix + '-')) &&
+      host.find(".amazonaws.com") != host.npos;
+  if (!starts_with_bucket || reading.text("storage.trace.backend") != "s3" ||
       may_have_flag(path, reading))
     return;
   report_at(
@@ -92,37 +96,44 @@ void check_s3_endpoint(const StartReport& report) {
       report);
 }
 
-constexpr std::string_view of_worker = "backend_worker.compaction.block_retention";
+constexpr std::string_view worker_retention_path = "backend_worker.compaction.block_retention";
 
-// A variable, a flag and a default of the overrides each win over what the file shows there.
-bool has_other_retention(const ConfigReading& reading) {
+// Returns whether a variable, a flag or overrides.defaults may override the worker's retention.
+bool may_override_worker_retention(const ConfigReading& reading) {
   for (const auto* const path :
        {"overrides.defaults.compaction.block_retention", "overrides.<legacy>.block_retention"})
     if (reading.node(path) && reading.duration(path) != 0) return true;
-  return has_env_syntax(reading.node(of_worker)) ||
+  return has_env_syntax(reading.node(worker_retention_path)) ||
          may_have_flag("backend-worker.compaction.block-retention", reading);
 }
 
-// tempodb/retention.go runs in the worker, with the worker's settings.
-void check_retention(const StartReport& report) {
-  constexpr std::string_view of_scheduler =
+// Reports a retention on the scheduler, which has no effect: tempodb/retention.go runs in the
+// worker, with the worker's settings.
+void check_scheduler_retention(const StartReport& report) {
+  constexpr std::string_view scheduler_retention_path =
       "backend_scheduler.provider.compaction.compaction.block_retention";
   constexpr std::int64_t hour = 3'600'000'000'000;
   const auto& reading = report.reading();
-  if (!reading.node(of_scheduler) || !report.scene().runs(module::backend_worker)) return;
-  const auto wanted = reading.duration(of_scheduler);  // none of a variable
-  const auto kept = reading.duration(of_worker);
-  // Beside the worker's own value, the default of Tempo or of the chart is not the user's wish.
-  const bool is_wish =
-      !reading.node(of_worker) || (wanted > kept && wanted != 336 * hour && wanted != 48 * hour);
-  if (!kept || wanted == kept || !is_wish || has_other_retention(reading)) return;
-  report_at(code::config_scheduler_retention, of_scheduler,
-            Message{"traces are deleted after " + duration_text(*kept) +
+  if (!reading.node(scheduler_retention_path) || !report.scene().runs(module::backend_worker))
+    return;
+  const auto scheduler_value =
+      reading.duration(scheduler_retention_path);  // nullopt for a variable
+  const auto worker_value = reading.duration(worker_retention_path);
+  // If the worker has its own value, only a longer retention on the scheduler counts as intended,
+  // and not if it is Tempo's default (336h) or the chart's (48h).
+  const bool is_intended = !reading.node(worker_retention_path) ||
+                           (scheduler_value > worker_value && scheduler_value != 336 * hour &&
+                            scheduler_value != 48 * hour);
+  if (!worker_value || scheduler_value == worker_value || !is_intended ||
+      may_override_worker_retention(reading))
+    return;
+  report_at(code::config_scheduler_retention, scheduler_retention_path,
+            Message{"traces are deleted after " + duration_text(*worker_value) +
                         ": the retention of the scheduler has no effect, and " +
-                        in_quotes(of_worker) + " decides",
-                    "set " + in_quotes(of_worker) + " to " +
-                        (wanted ? duration_text(*wanted) : "the same value")}
-                .about({of_worker}),
+                        in_quotes(worker_retention_path) + " decides",
+                    "set " + in_quotes(worker_retention_path) + " to " +
+                        (scheduler_value ? duration_text(*scheduler_value) : "the same value")}
+                .about({worker_retention_path}),
             report);
 }
 
@@ -130,21 +141,22 @@ void check_retention(const StartReport& report) {
 
 void check_storage(const StartReport& report) {
   check_overrides_storage(report);
-  check_retention(report);
+  check_scheduler_retention(report);
   check_s3_endpoint(report);
   const auto& reading = report.reading();
   const std::string block = "storage.trace.";
   if (!report.scene().runs(module::store) || may_have_flag(block + "backend", reading)) return;
   const bool knows_flags = !reading.settings().containers.empty();
-  if (!knows_flags && !looks_whole(reading.values())) return;
-  for (const StorageRow& row : storage_rows) {
+  if (!knows_flags && !looks_like_complete_config(reading.values())) return;
+  for (const RequiredStorageField& row : required_storage_fields) {
     const auto path = block + std::string(row.field);
-    if (!row.is_of_traces || !is_missing(row, block, reading) || may_have_flag(path, reading))
+    if (!row.applies_to_traces || !is_storage_field_missing(row, block, reading) ||
+        may_have_flag(path, reading))
       continue;
     report_at(knows_flags ? code::config_empty_value : code::config_incomplete_storage, path,
               {in_quotes(path) + " is not set: Tempo would not start" +
                    (knows_flags ? "" : ", unless a flag sets it"),
-               hint_of(row, "blocks")},
+               storage_field_hint(row, "blocks")},
               report);
   }
 }

@@ -1,4 +1,4 @@
-// References to environment variables in a file that some container reads as it is written.
+// Reports ${VARIABLE} references in a tempo.yaml that some container reads without expanding them.
 #include <cstddef>
 #include <string_view>
 #include <vector>
@@ -17,46 +17,49 @@
 namespace tempo_admission::tempo {
 namespace {
 
-bool names_variable(std::string_view text) {
+bool has_variable_reference(std::string_view text) {
   const auto at = text.find("${");
   return at != std::string_view::npos && at + 2 < text.size() &&
          (is_letter(text[at + 2]) || text[at + 2] == '_');
 }
 
-// Aliases are not followed, so each node is seen once. No field is deeper than `levels`.
-void report_variables(yaml::GoNode node, const Path& path, int levels, const Message& words,
-                      Report& report) {
-  // The replacement of a relabel rule names the groups of its regex in the same way.
-  if (node.is_alias() || levels == 0 || path.name == "replacement") return;
-  if (node.kind() == yaml::NodeKind::scalar && names_variable(node.as_string()))
-    report.add(code::config_unexpanded_env, position_of(node), path, [&] { return words; });
+// Aliases are not followed, so each node is visited once. `levels_left` bounds the recursion.
+void report_unexpanded_variables(yaml::GoNode node, const Path& path, int levels_left,
+                                 const Message& message, Report& report) {
+  // The `replacement` of a relabel rule uses the same syntax to refer to the groups of its regex.
+  if (node.is_alias() || levels_left == 0 || path.name == "replacement") return;
+  if (node.kind() == yaml::NodeKind::scalar && has_variable_reference(node.as_string()))
+    report.add(code::config_unexpanded_env, position_of(node), path, [&] { return message; });
   for (std::size_t i = 0; i < node.size(); ++i) {
     if (node.kind() == yaml::NodeKind::sequence) {
-      report_variables(node.item(i), path.at(i), levels - 1, words, report);
+      report_unexpanded_variables(node.item(i), path.at(i), levels_left - 1, message, report);
       continue;
     }
     const auto entry = node.entry(i);
-    report_variables(entry.value, path.below(entry.key.as_string()), levels - 1, words, report);
+    report_unexpanded_variables(entry.value, path.below(entry.key.as_string()), levels_left - 1,
+                                message, report);
   }
 }
 
 }  // namespace
 
 void check_variables(yaml::GoNode root, const ConfigReading& reading) {
-  constexpr int deepest_field = 12;
+  constexpr int max_field_depth = 12;
   std::vector<std::string_view> names;
   for (const TempoContainer& container : reading.settings().containers)
     if (!container.enables("config.expand-env")) names.emplace_back(container.name);
-  // Whoever says that Tempo expands, although no container does, knows more than the manifests.
+  // If the caller says that Tempo expands variables although no container has the flag, trust the
+  // caller over the manifests.
   const bool is_overruled =
       reading.settings().expand_env && names.size() == reading.settings().containers.size();
   if (names.empty() || is_overruled) return;
-  const auto who = summarize_names(names);
-  report_variables(root, {}, deepest_field,
-                   {"${...} is not expanded by " + who + ": Tempo uses the text as it is written",
-                    "run each container with -config.expand-env=true; if Flux replaces it, check "
-                    "what flux build prints"},
-                   reading.report());
+  const auto container_names = summarize_names(names);
+  report_unexpanded_variables(
+      root, {}, max_field_depth,
+      {"${...} is not expanded by " + container_names + ": Tempo uses the text as it is written",
+       "run each container with -config.expand-env=true; if Flux replaces it, check "
+       "what flux build prints"},
+      reading.report());
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,5 +1,5 @@
-// Addresses that the server cannot listen on. Source: dskit's server/server.go, which passes each
-// with its port to net.JoinHostPort.
+// Reports addresses that the server cannot listen on. Source: dskit's server/server.go, which
+// passes each address with its port to net.JoinHostPort.
 #include <string_view>
 
 #include "tempo/config/config_values.hpp"

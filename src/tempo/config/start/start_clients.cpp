@@ -1,5 +1,6 @@
-// Clients of Kafka and Redis that Tempo cannot make. Sources: Validate() of pkg/ingest/config.go,
-// which a distributor that writes to Kafka asks, and NewRedisClient() of pkg/cache.
+// Reports settings with which Tempo fails to create its Kafka or Redis client. Sources: Validate()
+// in pkg/ingest/config.go, which a distributor that writes to Kafka calls, and NewRedisClient() in
+// pkg/cache.
 #include <algorithm>
 #include <array>
 #include <string>
@@ -22,12 +23,12 @@
 namespace tempo_admission::tempo {
 namespace {
 
-constexpr const char* how_to_give_credentials =
+constexpr const char* sasl_credentials_hint =
     "set both, or remove the line; the flag -ingest.sasl-password can take the password from a "
     "Secret";
 
-// A client, the module that makes it, and the versions that check what is asked of it.
-struct CheckedClient {
+// Checks one client's settings. `modules` create the client, and `versions` validate its settings.
+struct ClientChecker {
   const ClientBlock& block;
   Modules modules;
   VersionSet versions;
@@ -36,37 +37,39 @@ struct CheckedClient {
   [[nodiscard]] bool has_flag_for(std::string_view name) const {
     return is_left_to_flag(block.path + '.' + std::string(name), report.reading());
   }
-  [[nodiscard]] bool may_have(std::string_view name) const {
+  [[nodiscard]] bool may_be_set(std::string_view name) const {
     return !block.fields.text(name).empty() || has_flag_for(name);
   }
 
-  // A variable may be empty or not, so a field that has one is not reported.
-  void refuse(std::string_view name, const std::string& why, const std::string& hint) const {
+  // Skips a field that contains a variable, because the variable may or may not be empty.
+  void report_conflict(std::string_view name, const std::string& problem,
+                       const std::string& hint) const {
     const auto node = block.fields.last(name);
     if (!node || has_env_syntax(node)) return;
     report.add_for(
         versions, code::config_contradiction, block.path + '.' + std::string(name),
         {ConfigValue::From::file, node, {}},
-        {why + ": the " + std::string(report.scene().name_of(modules)) + " would not start", hint});
+        {problem + ": the " + std::string(report.scene().name_of(modules)) + " would not start",
+         hint});
   }
 
-  void check_pair(std::string_view first, std::string_view second) const {
+  void check_set_together(std::string_view first, std::string_view second) const {
     if (block.fields.given({first, second}) != 1 || has_flag_for(first) || has_flag_for(second))
       return;
-    refuse(block.fields.text(first).empty() ? second : first,
-           in_quotes(first) + " and " + in_quotes(second) + " must be set together",
-           "write both, or remove the line");
+    report_conflict(block.fields.text(first).empty() ? second : first,
+                    in_quotes(first) + " and " + in_quotes(second) + " must be set together",
+                    "write both, or remove the line");
   }
 
-  // GetTLSConfig() of dskit.
+  // Source: GetTLSConfig() in dskit.
   void check_tls() const {
     if (!block.fields.flag("tls_enabled") || has_flag_for("tls_enabled")) return;
-    check_pair("tls_cert_path", "tls_key_path");
+    check_set_together("tls_cert_path", "tls_key_path");
     check_tls_names(block, modules, versions, report);
   }
 };
 
-// A mechanism that takes its credentials from exactly one of these fields.
+// A SASL mechanism that takes its credentials from exactly one of `fields`.
 struct SaslSources {
   std::string_view mechanism;
   std::array<std::string_view, 3> fields;
@@ -79,35 +82,37 @@ constexpr auto sasl_sources = std::to_array<SaslSources>({
      {"sasl_msk_iam_access_key", "sasl_msk_iam_file_path", "sasl_msk_iam_http_socket_path"}},
 });
 
-void check_sasl(const CheckedClient& kafka) {
+void check_sasl(const ClientChecker& kafka) {
   constexpr std::string_view field = "sasl_mechanism";
   const BlockFields& fields = kafka.block.fields;
   if (kafka.has_flag_for(field)) return;
   const auto mechanism = fields.text(field);
   if (mechanism.starts_with("SCRAM-") &&
-      !(kafka.may_have("sasl_username") && kafka.may_have("sasl_password")))
-    kafka.refuse(field, "SCRAM needs 'sasl_username' and 'sasl_password'", how_to_give_credentials);
+      !(kafka.may_be_set("sasl_username") && kafka.may_be_set("sasl_password")))
+    kafka.report_conflict(field, "SCRAM needs 'sasl_username' and 'sasl_password'",
+                          sasl_credentials_hint);
   if (mechanism == "AWS_MSK_IAM")
-    kafka.check_pair("sasl_msk_iam_access_key", "sasl_msk_iam_secret_key");
+    kafka.check_set_together("sasl_msk_iam_access_key", "sasl_msk_iam_secret_key");
   const auto* const row = std::ranges::find(sasl_sources, mechanism, &SaslSources::mechanism);
   if (row == sasl_sources.end()) return;
-  const auto is_given = [&](std::string_view name) { return kafka.may_have(name); };
+  const auto may_be_set = [&](std::string_view name) { return kafka.may_be_set(name); };
   const auto is_literal = [&](std::string_view name) {
-    return is_given(name) && !kafka.has_flag_for(name) && !has_env_syntax(fields.last(name));
+    return may_be_set(name) && !kafka.has_flag_for(name) && !has_env_syntax(fields.last(name));
   };
-  if (std::ranges::none_of(row->fields, is_given) ||
+  if (std::ranges::none_of(row->fields, may_be_set) ||
       std::ranges::count_if(row->fields, is_literal) > 1)
-    kafka.refuse(field, std::string(mechanism) + " needs exactly one source of credentials",
-                 "write one of " + joined(row->fields));
+    kafka.report_conflict(field,
+                          std::string(mechanism) + " needs exactly one source of credentials",
+                          "write one of " + joined(row->fields));
 }
 
-void report_first_written(std::string_view first, std::string_view second, const Message& words,
-                          StartReport& report) {
-  if (const auto at = report.first_written(first, second); !at.empty())
-    report.add(code::config_contradiction, at, report.written(at), words);
+void report_at_either_field(std::string_view first, std::string_view second, const Message& message,
+                            StartReport& report) {
+  if (const auto path = report.first_written(first, second); !path.empty())
+    report.add(code::config_contradiction, path, report.written(path), message);
 }
 
-// PLAIN is the only mechanism up to 3.0.
+// PLAIN is the only SASL mechanism up to Tempo 3.0.
 void check_plain_sasl(StartReport& report) {
   constexpr std::string_view user = "ingest.kafka.sasl_username";
   constexpr std::string_view password = "ingest.kafka.sasl_password";
@@ -116,35 +121,35 @@ void check_plain_sasl(StartReport& report) {
   if (!is_one_of(reading.text(mechanism), {"", "PLAIN"}) || is_left_to_flag(mechanism, reading) ||
       reading.text(user).empty() == reading.text(password).empty())
     return;
-  report_first_written(
+  report_at_either_field(
       user, password,
       {"'sasl_username' and 'sasl_password' must be set together: the distributor would not start",
-       how_to_give_credentials},
+       sasl_credentials_hint},
       report);
 }
 
-void check_lags(StartReport& report) {
+void check_consumer_lags(StartReport& report) {
   constexpr std::string_view target_lag = "ingest.kafka.target_consumer_lag_at_startup";
   constexpr std::string_view max_lag = "ingest.kafka.max_consumer_lag_at_startup";
   const auto target = report.reading().duration(target_lag);
-  const auto most = report.reading().duration(max_lag);
-  if (!target || !most || (*target <= *most && (*target == 0) == (*most == 0))) return;
-  report_first_written(max_lag, target_lag,
-                       {"'max_consumer_lag_at_startup' (" + duration_text(*most) +
-                            ") does not fit 'target_consumer_lag_at_startup' (" +
-                            duration_text(*target) + "): the distributor would not start",
-                        "write a maximum that is not below the target, or 0s for both"},
-                       report);
+  const auto maximum = report.reading().duration(max_lag);
+  if (!target || !maximum || (*target <= *maximum && (*target == 0) == (*maximum == 0))) return;
+  report_at_either_field(max_lag, target_lag,
+                         {"'max_consumer_lag_at_startup' (" + duration_text(*maximum) +
+                              ") does not fit 'target_consumer_lag_at_startup' (" +
+                              duration_text(*target) + "): the distributor would not start",
+                          "write a maximum that is not below the target, or 0s for both"},
+                         report);
 }
 
 void check_kafka(StartReport& report) {
   check_plain_sasl(report);
-  check_lags(report);
+  check_consumer_lags(report);
   constexpr std::string_view path = "ingest.kafka";
   const auto node = report.reading().node(path);
   if (!node) return;
   const ClientBlock block{std::string(path), BlockFields(node)};
-  const CheckedClient kafka{block, module::distributor, since_3_1, report};
+  const ClientChecker kafka{block, module::distributor, since_3_1, report};
   check_sasl(kafka);
   kafka.check_tls();
 }
@@ -157,7 +162,7 @@ void check_start_clients(StartReport& report) {
   if (!scene.runs(module::store) || !since_3_1.contains(report.reading().version())) return;
   // The release notes of 3.1 confirm this check, and no older version has the fields.
   for (const ClientBlock& redis : cache_clients(report.reading(), "redis"))
-    CheckedClient{redis, module::store, VersionSet::all(), report}.check_tls();
+    ClientChecker{redis, module::store, VersionSet::all(), report}.check_tls();
 }
 
 }  // namespace tempo_admission::tempo

@@ -13,9 +13,10 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// These are apart from field_flags, by which a policy's limit on a field also binds its flag.
-// Forbidding a password in the file must not forbid the flag that takes it from a Secret.
-constexpr auto flags_for_starting = std::to_array<FieldFlag>({
+// These are kept out of `field_flags`, because a policy's limit on a field in that table also
+// applies to its flag. For example, forbidding a password in the file must not forbid the flag that
+// takes it from a Secret.
+constexpr auto startup_field_flags = std::to_array<FieldFlag>({
     {"querier.frontend_worker.frontend_address", "querier.frontend-address", module::querier},
     {"server.http_listen_port", "server.http-listen-port", module::server},
     {"server.grpc_listen_port", "server.grpc-listen-port", module::server},
@@ -34,29 +35,29 @@ constexpr auto flags_for_starting = std::to_array<FieldFlag>({
      module::live_store},
 });
 
-bool is_set_by_all_users(const FieldFlag& row, const ConfigReading& reading) {
-  bool has_user = false;
+bool is_flag_set_wherever_used(const FieldFlag& row, const ConfigReading& reading) {
+  bool is_used = false;
   for (const TempoContainer& container : reading.settings().containers) {
     if ((modules_of(target_of(container, reading), reading.version()) & row.used_by) == 0) continue;
     if (!container.may_set(row.flag) && !container.may_set(row.flag_in_2_8)) return false;
-    has_user = true;
+    is_used = true;
   }
-  return has_user;
+  return is_used;
 }
 
 }  // namespace
 
 bool is_left_to_flag(std::string_view field, const ConfigReading& reading) {
   if (reading.settings().containers.empty()) return false;
-  // Kafka's fields have flags of the same names, and the rules ask only what a distributor checks.
+  // Kafka's fields have flags with matching names. The rules cover only the distributor's checks.
   if (constexpr std::string_view kafka = "ingest.kafka."; field.starts_with(kafka)) {
     std::string flag = "ingest." + std::string(field.substr(kafka.size()));
     std::ranges::replace(flag, '_', '-');
-    return is_set_by_all_users({field, flag, module::distributor}, reading);
+    return is_flag_set_wherever_used({field, flag, module::distributor}, reading);
   }
-  const FieldFlag* row = std::ranges::find(flags_for_starting, field, &FieldFlag::field);
-  if (row == flags_for_starting.end()) row = find_field_flag(field);
-  return row != nullptr && is_set_by_all_users(*row, reading);
+  const FieldFlag* row = std::ranges::find(startup_field_flags, field, &FieldFlag::field);
+  if (row == startup_field_flags.end()) row = find_field_flag(field);
+  return row != nullptr && is_flag_set_wherever_used(*row, reading);
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,4 +1,5 @@
-// The settings of tempo.yaml that a flag replaces, so that the file says nothing about a start.
+// Finds the tempo.yaml fields that a flag overrides. Their values in the file do not show whether
+// Tempo starts.
 #pragma once
 
 #include <string_view>
@@ -7,8 +8,8 @@
 
 namespace tempo_admission::tempo {
 
-// True if every known container that uses the field sets its flag, or may set it. A file that is
-// judged alone has no containers, so nothing in it is left to a flag.
+// Returns true if every known container that uses the field sets its flag, or may set it. Returns
+// false if there is no such container, as when a file is checked on its own.
 [[nodiscard]] bool is_left_to_flag(std::string_view field, const ConfigReading& reading);
 
 }  // namespace tempo_admission::tempo
