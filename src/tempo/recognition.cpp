@@ -17,13 +17,13 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// A key of tempo.yaml that the files of Loki and Mimir lack. An empty `key` is the block itself.
-struct ConfigMark {
+// A tempo.yaml key that Loki and Mimir lack. With an empty `key`, the top-level `block` suffices.
+struct DistinctiveKey {
   std::string_view block;
   std::string_view key;
-  int weight;  // 1 if the values of the chart tempo-distributed have it too
+  int weight;  // 1 if the tempo-distributed chart's values have the key too, else 2
 };
-constexpr auto config_marks = std::to_array<ConfigMark>({
+constexpr auto distinctive_keys = std::to_array<DistinctiveKey>({
     {"storage", "trace", 1},
     {"overrides", "defaults", 1},
     {"overrides", "per_tenant_override_config", 1},
@@ -39,8 +39,8 @@ constexpr auto config_marks = std::to_array<ConfigMark>({
     {"stream_over_http_enabled", "", 2},
 });
 
-// Top-level keys of Loki, Mimir, Grafana and its agents, and then of Helm values. Keys in camel
-// case need no entry.
+// Top-level keys of Loki, Mimir, Grafana and its agents, followed by those of Helm values. Keys in
+// camel case are recognized without being listed.
 constexpr std::array<std::string_view, 26> foreign_blocks = {"blocks_storage",
                                                              "common",
                                                              "configs",
@@ -67,94 +67,97 @@ constexpr std::array<std::string_view, 26> foreign_blocks = {"blocks_storage",
                                                              "persistence",
                                                              "tempo",
                                                              "traces"};
-// What Helm values have below the name of a component.
+// Keys that Helm values have below the name of a component.
 constexpr auto workload_keys = std::to_array<std::string_view>(
     {"autoscaling", "config", "persistence", "replicas", "resources", "service", "tolerations"});
-// Limits of a tenant that Loki or Mimir have under the same name as Tempo.
+// Tenant limits that have the same name in Loki or Mimir as in Tempo.
 constexpr auto shared_limits = std::to_array<std::string_view>(
     {"ingestion_artificial_delay", "ingestion_rate_strategy", "ingestion_tenant_shard_size"});
 
-// No key of Tempo has a capital letter.
-bool is_foreign_key(std::span<const std::string_view> foreign, std::string_view key) {
-  return is_one_of(key, foreign) || std::ranges::any_of(key, is_upper);
+// A key with a capital letter is foreign too, because Tempo has no such key.
+bool is_foreign_key(std::span<const std::string_view> foreign_keys, std::string_view key) {
+  return is_one_of(key, foreign_keys) || std::ranges::any_of(key, is_upper);
 }
 
-// Counts the keys that speak for and against each kind of file.
+// Counts the keys that are evidence for or against each kind of file.
 class KeyTally {
  public:
-  // `depth` is 0 at the top level, where `block` is the key itself.
+  // Counts `key`, which is `depth` levels below the top-level key `block`. At depth 0, they are
+  // equal.
   void count(std::string_view block, std::size_t depth, std::string_view key) {
-    if (depth == 0) count_block(key);
+    if (depth == 0) count_top_level_key(key);
     if (is_one_slip(block, "overrides"))
       count_in_overrides(depth, key);
     else if (depth == 1 && is_known_block_)
-      foreign_ += is_foreign_key(workload_keys, key);
+      foreign_keys_ += is_foreign_key(workload_keys, key);
     if (depth > 1) return;
-    for (const auto& mark : config_marks)
-      if (mark.block == block && mark.key == (depth == 0 ? "" : key)) marks_ += mark.weight;
+    for (const auto& distinctive : distinctive_keys)
+      if (distinctive.block == block && distinctive.key == (depth == 0 ? "" : key))
+        tempo_key_score_ += distinctive.weight;
   }
 
   [[nodiscard]] Recognition result(Recognition::Kind expected) const {
     using enum Recognition::Kind;
     if (has_overrides_ && known_blocks_ == 1) {
-      if (foreign_ > 0 || foreign_limits_ > own_limits_) return {};
-      return {settings_ > 0 && tenants_ == 0 ? expected : overrides, own_limits_ > 0};
+      if (foreign_keys_ > 0 || foreign_limits_ > tempo_limits_) return {};
+      return {overrides_settings_ > 0 && tenants_ == 0 ? expected : overrides, tempo_limits_ > 0};
     }
     // One key that was pasted from the wrong example does not make it another product's file.
-    if (marks_ > 2 * foreign_) return {config, true};
-    return {foreign_ == 0 && known_blocks_ > unknown_blocks_ ? config : other, false};
+    if (tempo_key_score_ > 2 * foreign_keys_) return {config, true};
+    return {foreign_keys_ == 0 && known_blocks_ > unknown_blocks_ ? config : other, false};
   }
 
  private:
-  // The fields of `overrides` in tempo.yaml that are not limits.
-  static bool is_setting(std::string_view key) {
+  // Returns whether `key` is a field of `overrides` in tempo.yaml that is not a limit.
+  static bool is_overrides_setting(std::string_view key) {
     return key == "defaults" || key.starts_with("per_tenant_override_") ||
            key == "user_configurable_overrides" || key == "enable_legacy_overrides";
   }
 
-  // In whatever section, since that may be misspelled. Other products have no limits this deep.
+  // The limit's section is ignored, because it may be misspelled. Other products do not nest their
+  // limits this deeply.
   static bool is_scoped_limit(std::string_view key) {
     return key == "rate_limit_bytes" || key == "burst_size_bytes" || key == "block_retention" ||
            key == "max_traces_per_user" || key == "max_bytes_per_trace";
   }
 
   void count_in_overrides(std::size_t depth, std::string_view key) {
-    if (depth == 1) ++(is_setting(key) ? settings_ : tenants_);
+    if (depth == 1) ++(is_overrides_setting(key) ? overrides_settings_ : tenants_);
     if (depth == 2) count_limit(key);
-    if (depth == 3 && is_scoped_limit(key)) ++own_limits_;
+    if (depth == 3 && is_scoped_limit(key)) ++tempo_limits_;
   }
 
-  void count_block(std::string_view key) {
+  void count_top_level_key(std::string_view key) {
     if (is_one_slip(key, "overrides")) key = "overrides";
     is_known_block_ = config_fields().root().find_any(key) != nullptr;
     if (key == "overrides" && has_overrides_) return;
     ++(is_known_block_ ? known_blocks_ : unknown_blocks_);
     has_overrides_ = has_overrides_ || key == "overrides";
-    foreign_ += is_foreign_key(foreign_blocks, key);
+    foreign_keys_ += is_foreign_key(foreign_blocks, key);
   }
 
   void count_limit(std::string_view key) {
     constexpr auto sections = std::to_array<std::string_view>(
         {"ingestion", "compaction", "metrics_generator", "cost_attribution"});
     if (Fields::of(*overrides_fields().root().first()).find_any(key) != nullptr)
-      own_limits_ += !is_one_of(key, shared_limits);
+      tempo_limits_ += !is_one_of(key, shared_limits);
     else if (find_foreign_field(key) != nullptr)
       ++foreign_limits_;
     else
-      own_limits_ +=
-          std::ranges::any_of(sections, [key](auto one) { return is_one_slip(key, one); });
+      tempo_limits_ +=
+          std::ranges::any_of(sections, [key](auto section) { return is_one_slip(key, section); });
   }
 
-  int marks_ = 0;
-  int foreign_ = 0;
+  int tempo_key_score_ = 0;
+  int foreign_keys_ = 0;
   int known_blocks_ = 0;
   int unknown_blocks_ = 0;
-  int settings_ = 0;
+  int overrides_settings_ = 0;
   int tenants_ = 0;
-  int own_limits_ = 0;
+  int tempo_limits_ = 0;
   int foreign_limits_ = 0;
   bool has_overrides_ = false;
-  bool is_known_block_ = false;  // the last top-level key
+  bool is_known_block_ = false;  // whether tempo.yaml has the most recent top-level key
 };
 
 // Follows the nesting of keys by indentation and by braces, one line at a time.
@@ -164,9 +167,9 @@ class KeyOutline {
     const auto column = line.find_first_not_of(" \t");
     if (column == line.npos) return;
     // A brace that is never closed must not hide the rest of the file.
-    if (column == 0 && is_letter(line.front())) braces_ = 0;
+    if (column == 0 && is_letter(line.front())) open_braces_ = 0;
     line.remove_prefix(column);
-    if (braces_ == 0 && !read_block_key(line, column)) return;
+    if (open_braces_ == 0 && !read_block_key(line, column)) return;
     while (!line.empty() && line.front() != '#') read_flow_token(line);
   }
 
@@ -175,11 +178,13 @@ class KeyOutline {
 
  private:
   struct Key {
-    std::size_t level;  // the column, or beyond all columns the number of open braces
+    // Orders keys by nesting. It grows with the column, and keys in braces rank above all columns.
+    std::size_t level;
     std::string_view name;
   };
 
-  // Removes a plain or quoted word from a text that is not empty, and returns it without quotes.
+  // Removes the first plain or quoted word from the non-empty `text`, and returns it without
+  // quotes.
   static std::string_view take_word(std::string_view& text) {
     const bool is_quoted = text.front() == '"' || text.front() == '\'';
     const auto end = is_quoted ? text.find(text.front(), 1) : text.find_first_of(" \r:,{}[]", 1);
@@ -188,20 +193,20 @@ class KeyOutline {
     return word;
   }
 
-  // Returns true if the rest of the line is in braces.
+  // Consumes a block-style key, if any. Returns true if the rest of the line is a flow mapping.
   bool read_block_key(std::string_view& line, std::size_t column) {
     if (line.starts_with('#') || line.starts_with("{{")) return false;
     if (line.starts_with('{')) return true;
     const auto word = take_word(line);
-    // The keys of a list's items are nested in its dash, even if the list is not indented.
-    if (word == "-") enter({2 * column + 1, word});
+    // A dash counts as a nesting level, even if the list is not indented.
+    if (word == "-") push_key({2 * column + 1, word});
     // A blank may precede the colon, and a tenant's name may contain blanks.
     const bool is_tenant = word != "-" && !path_.empty() && path_[0].name == "overrides" &&
                            column > path_[0].level / 2;
     line.remove_prefix(
         std::min(line.size(), is_tenant ? line.find_first_of(":#") : line.find_first_not_of(' ')));
     if (!line.starts_with(':')) return false;
-    enter({2 * column, word});
+    push_key({2 * column, word});
     line.remove_prefix(std::min(line.size(), line.find_first_not_of(' ', 1)));
     if (line.starts_with('&')) line.remove_prefix(std::min(line.size(), line.find('{')));
     return line.starts_with('{');
@@ -211,22 +216,23 @@ class KeyOutline {
     const char first = line.front();
     if (std::string_view(" \r:,{}[]").find(first) == line.npos) {
       const auto word = take_word(line);
-      if (braces_ > 0 && line.starts_with(':')) enter({2 * max_recognition_bytes + braces_, word});
+      if (open_braces_ > 0 && line.starts_with(':'))
+        push_key({2 * max_recognition_bytes + open_braces_, word});
       return;
     }
-    if (first == '{') ++braces_;
-    if (first == '}' && braces_ > 0) --braces_;
+    if (first == '{') ++open_braces_;
+    if (first == '}' && open_braces_ > 0) --open_braces_;
     line.remove_prefix(1);
   }
 
-  void enter(Key key) {
+  void push_key(Key key) {
     while (!path_.empty() && path_.back().level >= key.level) path_.pop_back();
     path_.push_back(key);
     tally_.count(path_.front().name, path_.size() - 1, key.name);
   }
 
   std::vector<Key> path_;
-  std::size_t braces_ = 0;
+  std::size_t open_braces_ = 0;
   KeyTally tally_;
 };
 
@@ -235,16 +241,16 @@ class KeyOutline {
 Recognition recognize(std::string_view text, Recognition::Kind expected) {
   if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
   KeyOutline outline;
-  std::size_t left = max_recognition_bytes;
-  while (!text.empty() && left > 0 && !(text.starts_with("---") && outline.has_keys())) {
+  std::size_t bytes_left = max_recognition_bytes;
+  while (!text.empty() && bytes_left > 0 && !(text.starts_with("---") && outline.has_keys())) {
     auto line = std::string_view(
         text.begin(), std::ranges::find_if(text, [](char c) { return c == '\n' || c == '\r'; }));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
     if (const auto first = line.find_first_not_of(" \t"); first == line.npos || line[first] == '#')
       continue;
-    line = line.substr(line.starts_with("--- ") ? 4 : 0, left);
+    line = line.substr(line.starts_with("--- ") ? 4 : 0, bytes_left);
     outline.read(line);
-    left -= line.size();
+    bytes_left -= line.size();
   }
   return outline.tally().result(expected);
 }

@@ -1,5 +1,5 @@
-// What a change of a declaration means for who may do what. Pure. The functions also take objects
-// with errors, and repeat nothing that looks like a secret.
+// Describes how a change to the declared tenants affects access. The functions are pure, accept
+// declarations with errors, and never print a value that looks like a secret.
 #pragma once
 
 #include <chrono>
@@ -12,7 +12,7 @@
 
 namespace tempo_admission::tempo {
 
-// The rank of a change in a record that may be cut: the lowest comes first.
+// The sort order of changes. The most important come first, because the list may be truncated.
 enum class AccessRank : std::uint8_t { widening, addition, restriction, rotation, renewal };
 
 struct AccessChange {
@@ -20,14 +20,15 @@ struct AccessChange {
   std::string line;  // "changed token ci: -status=active +status=inactive"
 };
 
-// Returns a line for each object that changes, ordered by rank. A line that would exceed
-// `line_bytes` goes on in another one with the same beginning.
+// Returns a line for each changed object, ordered by rank. A line that would exceed `line_bytes`
+// continues in another line with the same prefix.
 [[nodiscard]] std::vector<AccessChange> access_changes(const DeclaredObjects& before,
                                                        const DeclaredObjects& after,
                                                        std::size_t line_bytes = std::string::npos);
 
-// Returns a line for each token that `after` no longer declares, and that keeps working with the
-// admin API. The chart's templates/_token_changes.tpl must agree with this function.
+// Returns a message for each token that `after` no longer declares, but that still works because
+// the admin API does not revoke it. The chart's templates/_token_changes.tpl must agree with this
+// function.
 [[nodiscard]] std::vector<std::string> describe_unrevoked_tokens(const DeclaredObjects& before,
                                                                  const DeclaredObjects& after,
                                                                  std::chrono::sys_seconds now);
@@ -37,8 +38,8 @@ struct ClientRestart {
   std::string message;
 };
 
-// Returns the tokens whose former login at the gateway will not do all that the token may do. The
-// chart's templates/_logins.tpl must agree with this function.
+// Returns the tokens whose clients must restart, because their old gateway credentials no longer
+// grant the token's full access. The chart's templates/_logins.tpl must agree with this function.
 [[nodiscard]] std::vector<ClientRestart> find_required_client_restarts(
     const DeclaredObjects& before, const DeclaredObjects& after, std::chrono::sys_seconds now);
 

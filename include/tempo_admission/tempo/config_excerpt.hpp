@@ -1,4 +1,4 @@
-// A few fields of a tempo.yaml, for those who have not decoded all of it.
+// Holds a few fields of a tempo.yaml, for callers that have not decoded the whole file.
 #pragma once
 
 #include <array>
@@ -13,7 +13,7 @@
 
 namespace tempo_admission::tempo {
 
-// What EffectiveConfig::multitenancy() reads.
+// The fields that EffectiveConfig::multitenancy() reads.
 inline constexpr std::array<std::string_view, 2> multitenancy_fields = {"auth_enabled",
                                                                         "multitenancy_enabled"};
 
@@ -24,7 +24,7 @@ class ConfigExcerpt {
         {std::string(field), {.value = std::move(value), .text = {}, .position = {}}});
   }
 
-  // The result borrows the excerpt and the containers.
+  // This excerpt and `containers` must outlive the result.
   [[nodiscard]] EffectiveConfig effective_config(std::span<const TempoContainer> containers) const {
     return EffectiveConfig({.layers = {{.fields = fields_}}, .containers = containers});
   }

@@ -1,5 +1,5 @@
-// What a valid declaration of tenants asks for, as plain values. Knows nothing of where it was
-// written or of how it is provisioned.
+// The tenants, access policies and tokens of a valid declaration, as plain values without source
+// positions.
 #pragma once
 
 #include <map>
@@ -9,8 +9,8 @@
 
 namespace tempo_admission::tempo {
 
-// Every name is valid, and every reference but the tenant "*" names a declared object. A string
-// that was not written is empty.
+// Every name is valid, and every reference except the tenant "*" refers to a declared object. An
+// omitted string field is empty.
 struct DeclaredObjects {
   struct Tenant {
     std::string display_name;
@@ -23,7 +23,7 @@ struct DeclaredObjects {
   struct Realm {
     std::string tenant;
     std::string cluster;
-    std::set<std::string> selectors;  // of its label policies
+    std::set<std::string> selectors;  // the selectors of the realm's label policies
 
     friend bool operator==(const Realm&, const Realm&) = default;
   };
@@ -41,13 +41,13 @@ struct DeclaredObjects {
     std::string access_policy;
     std::string expiration;  // RFC 3339
     std::string secret_namespace;
-    int generation = 1;                // of its value, which each rotation raises
-    std::string old_value_until = {};  // RFC 3339; only after a rotation
+    int generation = 1;                // Each rotation of the token's value increases this.
+    std::string old_value_until = {};  // RFC 3339; set only after a rotation
 
     friend bool operator==(const Token&, const Token&) = default;
   };
 
-  // Each by its name.
+  // The maps are keyed by the object's name.
   std::map<std::string, Tenant> tenants;
   std::map<std::string, AccessPolicy> access_policies;
   std::map<std::string, Token> tokens;

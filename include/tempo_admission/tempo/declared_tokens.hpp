@@ -1,5 +1,5 @@
-// Which tenants a declared token reaches, when it ends, and how messages name it. Pure. All
-// functions also take objects with errors.
+// Helpers for declared tokens: their tenants, their expiry, and their description in messages. The
+// functions are pure, and accept declarations with errors.
 #pragma once
 
 #include <chrono>
@@ -13,26 +13,28 @@
 
 namespace tempo_admission::tempo {
 
-// Returns the access policy's tenants that are not inactive; none if it is inactive or undeclared.
+// Returns the access policy's tenants, except the inactive ones. Returns an empty set if the access
+// policy is inactive or undeclared.
 [[nodiscard]] std::set<std::string> active_tenants(const DeclaredObjects& declared,
                                                    const std::string& access_policy);
 
 enum class Expiry : std::uint8_t { distant, soon, passed };
 
-// An expiration that is empty or invalid is distant.
+// Classifies an RFC 3339 expiration time. An empty or invalid one counts as `distant`.
 [[nodiscard]] Expiry expiry_at(std::chrono::sys_seconds now, std::string_view expiration);
 
-// Returns "token 'ci'".
+// Returns "token 'ci'", or "the token" if `name` is empty.
 [[nodiscard]] std::string describe_token(std::string_view name);
 
-// Returns " (tenants 'a', 'b')" for the end of a message, or "" without tenants. Names beyond about
-// 200 bytes are only counted.
+// Returns " (tenants 'a', 'b')" for the end of a message, or "" without tenants. After about 200
+// bytes, the list ends with "and N more".
 [[nodiscard]] std::string format_tenants_suffix(const std::set<std::string>& tenants);
 
-// Returns whether the finding's message names a token and its tenants, and so needs no position.
+// Returns whether the message already identifies a token and its tenants, and so needs no position.
 [[nodiscard]] bool names_its_token(const Diagnostic& finding);
 
-// Takes two such findings that differ only in their token, and makes the first speak for both.
-void merge_token_into_message(Diagnostic& finding, const Diagnostic& twin);
+// Appends "; the same holds for token 'NAME'" to the message of `finding`. `duplicate` must be the
+// same finding for another token.
+void merge_token_into_message(Diagnostic& finding, const Diagnostic& duplicate);
 
 }  // namespace tempo_admission::tempo

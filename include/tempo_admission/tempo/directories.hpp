@@ -1,4 +1,4 @@
-// Whether the files that Tempo writes outlive its container.
+// Determines whether the files that Tempo writes outlive its container.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,5 @@
-// What one Tempo runs with. Only this class knows that a flag wins over tempo.yaml and the file
-// over a default, and what a tenant inherits. Knows nothing of where the files are from.
+// Computes the settings that a Tempo installation runs with. Only this class knows the precedence
+// (a flag overrides tempo.yaml, which overrides a default) and which limits a tenant inherits.
 #pragma once
 
 #include <functional>
@@ -23,12 +23,12 @@
 
 namespace tempo_admission::tempo {
 
-// A tempo.yaml, or a part of one, with the members of its ConfigContents. Borrows all of it.
+// A non-owning view of a tempo.yaml, or of a part of one. The spans come from its ConfigContents.
 struct ConfigLayer {
   std::span<const Field> fields = {};
   std::span<const Field> zeroed = {};
   std::span<const Field> placeholders = {};
-  const Text* text = nullptr;  // null: the user has written all of it, and it is whole
+  const Text* text = nullptr;  // null means a complete file that the user wrote entirely
 };
 
 [[nodiscard]] inline ConfigLayer make_config_layer(const ConfigContents& contents,
@@ -36,24 +36,25 @@ struct ConfigLayer {
   return {contents.fields, contents.zeroed, contents.placeholders, text};
 }
 
-// All that is known of one Tempo. Borrows what it refers to.
+// Everything that is known about one Tempo installation. It does not own the data it points to.
 struct ConfigSources {
   Version version = default_version;
-  bool has_known_defaults = true;        // false: the release may have others than `version`
-  std::vector<ConfigLayer> layers = {};  // a later one wins
-  std::span<const TempoContainer> containers = {};  // empty: no flag is known
-  const OverridesJudgement* overrides = nullptr;    // null: that file is not at hand
-  // Its name, if only the path in tempo.yaml can say whether Tempo reads it; else empty.
+  bool has_known_defaults = true;  // false if the release's defaults may differ from `version`'s
+  std::vector<ConfigLayer> layers = {};             // A later layer overrides an earlier one.
+  std::span<const TempoContainer> containers = {};  // empty if the flags are unknown
+  const OverridesJudgement* overrides = nullptr;    // null if the overrides file is not available
+  // The overrides file's name, which is compared with the path in tempo.yaml to see whether Tempo
+  // reads the file. Empty if no such comparison is needed.
   std::string_view overrides_name = {};
   std::string_view missing_config_reason = "tempo.yaml is not known";
-  // Why something that was not read may set a field which the user has not written; empty if
-  // nothing can.
+  // For a field that the user has not set, returns why some unread input may still set it. Returns
+  // an empty string if no input can.
   std::function<std::string_view(std::string_view field)> doubt_about = {};
 };
 
 inline constexpr std::string_view overrides_path_field = "overrides.per_tenant_override_config";
 
-// A result borrows from the sources, and from the `field` that was asked for.
+// A returned `Setting` points into the sources, and into the `field` argument of the call.
 class EffectiveConfig {
  public:
   explicit EffectiveConfig(ConfigSources sources) : sources_(std::move(sources)) {}
@@ -61,55 +62,59 @@ class EffectiveConfig {
   [[nodiscard]] Version version() const { return sources_.version; }
   [[nodiscard]] bool has_config() const { return !sources_.layers.empty(); }
 
-  // A field of tempo.yaml. Of the containers that use the field, the first with its flag decides.
+  // Returns the effective value of a tempo.yaml field. If several containers use the field and set
+  // its flag, the first one wins.
   [[nodiscard]] Setting value(std::string_view field) const;
-  // The field's flag in each container that has it, and uses the field.
+  // Returns the value of the field's flag from each container that sets it and uses the field.
   [[nodiscard]] std::vector<Setting> flag_settings_for(std::string_view field) const;
-  // A limit ("ingestion.rate_limit_bytes") of a tenant with this block, or with none. For how long
-  // traces stay, ask retentions().
+  // Returns a limit, such as "ingestion.rate_limit_bytes", for the tenant with the entry `block`,
+  // which is null for a tenant without an entry. For the retention, use retentions() instead.
   [[nodiscard]] Setting limit(const Tenant* block, std::string_view field) const;
-  // Whether a block that omits this limit gets the value of overrides.defaults.
+  // Returns whether a tenant's entry that omits this limit inherits it from overrides.defaults.
   [[nodiscard]] bool inherits_default(std::string_view field) const;
-  // Whether this limit is the same for all tenants, whatever their blocks say.
+  // Returns whether Tempo applies this limit to all tenants alike, and ignores their entries.
   [[nodiscard]] static bool ignores_tenant_overrides(std::string_view field);
-  // Whether Tempo's API for overrides can replace this limit.
+  // Returns whether Tempo's user-configurable overrides API can replace this limit.
   [[nodiscard]] static bool is_user_configurable(std::string_view limit);
   [[nodiscard]] Retentions retentions() const;
 
-  // Whether some process runs one of these. Without containers, the file's target decides.
-  [[nodiscard]] bool runs(Modules any) const;
+  // Returns whether some process runs at least one of `modules`. If no containers are known, the
+  // `target` in tempo.yaml decides.
+  [[nodiscard]] bool runs(Modules modules) const;
   [[nodiscard]] bool is_single_binary() const;
   [[nodiscard]] Setting multitenancy() const;
-  // Whether every process of Tempo 3 loads tenants in the flat format.
+  // Returns whether every process enables legacy overrides, which Tempo 3 needs to load tenants in
+  // the flat format.
   [[nodiscard]] bool allows_flat_tenants() const;
-  // Whether a variable in place of an argument may become any flag. The other answers ignore that.
+  // Returns whether some argument is a variable, which may expand to any flag. The other methods
+  // ignore that possibility.
   [[nodiscard]] bool has_unknown_flags() const;
 
  private:
-  // The containers, or one without flags if none is known.
+  // Returns the containers, or one placeholder without flags if none is known.
   [[nodiscard]] std::span<const TempoContainer> processes() const;
   [[nodiscard]] Modules modules_of_process(const TempoContainer& process) const;
   [[nodiscard]] Setting value_in_process(const TempoContainer& process,
                                          std::string_view field) const;
   [[nodiscard]] std::string_view doubt_about(std::string_view field) const;
 
-  // Each of these three is nullopt if its source does not set the field.
+  // Each of these three returns nullopt if its source does not set the field.
   [[nodiscard]] std::optional<Setting> setting_from_flag(const TempoContainer& process,
                                                          std::string_view field) const;
   [[nodiscard]] std::optional<Setting> setting_from_file(std::string_view field) const;
   [[nodiscard]] std::optional<Setting> setting_from_tenant(const Tenant& block,
                                                            std::string_view field) const;
-  // What `written` becomes in a file by the pod's literal variables; nullopt unless all processes
-  // that use the field get the same value.
-  [[nodiscard]] std::optional<Setting> setting_from_literal_variables(const std::string* written,
+  // Expands the variables in `raw_value` with the literal values from the pod spec. Returns nullopt
+  // unless all processes that use the field get the same value.
+  [[nodiscard]] std::optional<Setting> setting_from_literal_variables(const std::string* raw_value,
                                                                       std::string_view field,
                                                                       Position position) const;
   [[nodiscard]] Setting setting_from_file_or_default(std::string_view field) const;
 
   [[nodiscard]] Setting config_value_as_limit(const std::string& field) const;
   [[nodiscard]] bool workers_apply_retention() const;
-  void add_process_retention(Retentions& all) const;
-  void add_tenant_retentions(Retentions& all) const;
+  void add_process_retention(Retentions& result) const;
+  void add_tenant_retentions(Retentions& result) const;
   [[nodiscard]] std::string_view explain_unknown_tenants(const Setting& path) const;
 
   ConfigSources sources_;

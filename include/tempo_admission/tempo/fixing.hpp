@@ -1,4 +1,4 @@
-// What callers that fix files need of findings. Knows nothing of how edits are applied.
+// Helpers for callers that fix files with the edits that findings suggest.
 #pragma once
 
 #include <cstddef>
@@ -7,14 +7,15 @@
 
 namespace tempo_admission::tempo {
 
-// As max_diagnostics: every finding is listed.
+// A value for `max_diagnostics` that is large enough to list every finding.
 inline constexpr std::size_t no_findings_cap = 1'000'000;
 
-// For a finding about a Tempo whose version is not known here: the file may be right as it is.
-inline void withhold_edits(Diagnostic& what) {
-  if (what.edits.empty()) return;
-  what.edits.clear();
-  what.no_edits_because = "this version of Tempo is not known here, so an edit may break the file";
+// Drops the suggested edits. Call it if Tempo's version is unknown, as the file may be correct.
+inline void withhold_edits(Diagnostic& diagnostic) {
+  if (diagnostic.edits.empty()) return;
+  diagnostic.edits.clear();
+  diagnostic.no_edits_because =
+      "this version of Tempo is not known here, so an edit may break the file";
 }
 
 }  // namespace tempo_admission::tempo

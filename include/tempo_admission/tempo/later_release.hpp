@@ -1,5 +1,4 @@
-// What is said of a release that is, or may be, later than the records. Knows nothing of who has
-// named it.
+// Describes a Tempo release that is, or may be, newer than the versions that this program knows.
 #pragma once
 
 #include <optional>
@@ -9,8 +8,8 @@
 
 namespace tempo_admission::tempo {
 
-// That it is newer, and what follows: "newer than any known patch; checking as 3.0.3, and ...".
-// nullopt for every other release.
+// Returns a remark such as "newer than any known patch; checking as 3.0.3, so new fields ...", or
+// nullopt if the release is not newer.
 [[nodiscard]] std::optional<std::string> remark_if_later(const ParsedVersion& release);
 
 }  // namespace tempo_admission::tempo

@@ -1,5 +1,5 @@
-// Where Tempo listens for its clients. Knows nothing of how
-// tempo.yaml is read, so that a file which is not judged gets the same answers.
+// Determines the ports on which Tempo listens for clients. It reads tempo.yaml through a callback,
+// so it also works for a file that has not been decoded and checked.
 #pragma once
 
 #include <cstdint>
@@ -19,11 +19,11 @@ inline constexpr std::uint16_t default_otlp_http_port = 4318;
 inline constexpr std::string_view http_port_path = "server.http_listen_port";
 inline constexpr std::string_view http_port_flag = "server.http-listen-port";
 
-// The scalar at a path of tempo.yaml, as it is written. It is empty for a null or a block, and
+// Returns the raw scalar at a path of tempo.yaml. The result is empty for a null or a mapping, and
 // nullopt if the file does not have the key.
 using RawScalarLookup = std::function<std::optional<std::string>(std::string_view path)>;
 
-// A port is nullopt if nothing listens, or if a flag or a variable decides it.
+// A port is nullopt if nothing listens, or if it depends on a flag or a variable.
 struct ClientPorts {
   std::optional<std::int64_t> http = {};
   std::optional<std::int64_t> otlp_grpc = {};
@@ -33,16 +33,16 @@ struct ClientPorts {
 // Returns nullopt unless the text is a number from 0 to 65535.
 [[nodiscard]] std::optional<std::int64_t> parse_port_number(std::string_view text);
 
-// Without a version, the default of the HTTP port is not known.
-[[nodiscard]] ClientPorts client_ports(const RawScalarLookup& written,
+// If `version` is nullopt and the file does not set the HTTP port, that port is unknown.
+[[nodiscard]] ClientPorts client_ports(const RawScalarLookup& raw_scalar_at,
                                        std::span<const TempoContainer> containers,
                                        std::optional<Version> version);
 
 // Returns whether Tempo or one of its charts has had this HTTP port by default.
 [[nodiscard]] bool is_usual_http_port(std::int64_t port);
 
-// The port on which Tempo, its probes and its Services can agree. No value moves the Services of a
-// chart, and a rendered chart is known by their port 3200.
+// Returns the HTTP port that Tempo and its probes should use because a Helm chart hard-codes it in
+// its Services, or nullopt. A Service that targets port 3200 is assumed to come from a chart.
 [[nodiscard]] std::optional<std::int64_t> fixed_http_port(const TempoContainer& container);
 
 }  // namespace tempo_admission::tempo

@@ -1,5 +1,5 @@
-// Scaling the live-stores of Tempo 3 down. Sources, in 3.0.3: partition-ring.md of its manual, and
-// modules/distributor/distributor.go, which writes to every active partition.
+// Warns about scaling down the live-stores of Tempo 3. Sources, in 3.0.3: partition-ring.md of its
+// manual, and modules/distributor/distributor.go, which writes to every active partition.
 #pragma once
 
 #include <optional>
@@ -10,8 +10,8 @@
 
 namespace tempo_admission::tempo {
 
-// A warning if `after` runs fewer live-stores than `before`. Those of several zones count once.
-// Nothing is said where something else decides the replicas.
+// Returns a warning if `after` runs fewer live-stores than `before`. With several zones, the
+// largest zone counts. Returns nullopt if a replica count is unknown.
 [[nodiscard]] std::optional<Diagnostic> check_fewer_live_stores(
     std::span<const TempoContainer> before, std::span<const TempoContainer> after);
 

@@ -1,4 +1,4 @@
-// Whether the memory ballast of Tempo 2 endangers a container.
+// Detects a Tempo 2 memory ballast that is at least as large as the container's memory limit.
 #pragma once
 
 #include "tempo_admission/base/tempo_container.hpp"

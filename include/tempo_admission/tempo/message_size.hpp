@@ -1,4 +1,4 @@
-// The settings of tempo.yaml that bound the size of a trace on its way to a reader. Pure.
+// Checks that the gRPC message sizes in tempo.yaml allow the largest accepted trace to be read.
 #pragma once
 
 #include <cstdint>
@@ -15,24 +15,25 @@ namespace tempo_admission::tempo {
 
 inline constexpr std::int64_t default_trace_bytes = 5'000'000;
 
-// `size_of` returns the number in such a field, or nullopt. Tempo's default limit is never
-// reported.
+// Returns a diagnostic if a gRPC message size is below the trace size limit `trace_bytes`.
+// `size_of` takes a field's path and returns its number, or nullopt. A limit up to Tempo's default
+// is never reported.
 [[nodiscard]] std::optional<Diagnostic> check_message_sizes(std::int64_t trace_bytes,
                                                             const auto& size_of) {
   if (trace_bytes <= default_trace_bytes) return std::nullopt;
-  Diagnostic what =
+  Diagnostic finding =
       diagnostic(code::config_message_size, {},
                  "a trace of " + std::to_string(trace_bytes) +
                      " bytes is accepted, but is above the gRPC message size and cannot be read");
-  std::vector<std::string> quoted;
+  std::vector<std::string> quoted_fields;
   for (const std::string_view field :
        {"server.grpc_server_max_recv_msg_size", "server.grpc_server_max_send_msg_size",
         "querier.frontend_worker.grpc_client_config.max_send_msg_size"})
     if (size_of(field).value_or(trace_bytes) < trace_bytes)
-      quoted.push_back(in_quotes(what.hint_paths.emplace_back(field)));
-  if (quoted.empty()) return std::nullopt;
-  what.hint = "raise " + joined(quoted) + " above that limit";
-  return what;
+      quoted_fields.push_back(in_quotes(finding.hint_paths.emplace_back(field)));
+  if (quoted_fields.empty()) return std::nullopt;
+  finding.hint = "raise " + joined(quoted_fields) + " above that limit";
+  return finding;
 }
 
 }  // namespace tempo_admission::tempo

@@ -7,7 +7,7 @@
 
 namespace tempo_admission::tempo {
 
-// A set of modules, a bit for each.
+// A set of modules, as a bit mask.
 using Modules = std::uint16_t;
 
 namespace module {
@@ -26,8 +26,9 @@ inline constexpr Modules backend_worker = 1U << 11U;
 inline constexpr Modules block_builder = 1U << 12U;
 }  // namespace module
 
-// A target that the version lacks has the modules of its successor, or else its own: who plans an
-// upgrade wants to know what else would end it.
+// Returns the modules that the target `name` starts. A target that `version` lacks still gets
+// modules (the single binary's, if that replaced it), so that a user who plans an upgrade sees the
+// other startup errors too.
 [[nodiscard]] Modules modules_of(std::string_view name, Version version);
 
 }  // namespace tempo_admission::tempo

@@ -1,4 +1,4 @@
-// Which versions of Tempo have a setting of tempo.yaml, and where the later ones read it. Pure.
+// Looks up which versions of Tempo have a tempo.yaml field, and where newer versions moved it.
 #pragma once
 
 #include <string>
@@ -9,16 +9,16 @@
 
 namespace tempo_admission::tempo {
 
-// The releases that have this field or section, without those that load it and then ignore it.
+// Returns the releases that have this field or section, except those that load but ignore it.
 [[nodiscard]] VersionSet versions_with(std::string_view path);
 
-// Returns whether the version has this field, and takes a value of this kind for it.
+// Returns whether the version has this field, and accepts a YAML node of this kind for it.
 [[nodiscard]] bool field_accepts_kind(std::string_view path, yaml::NodeKind kind, Version version);
 
-// The fields that took the place of this one when Tempo removed it; empty if none did.
+// Returns the fields that replaced the field at `path` when Tempo removed it; empty if none did.
 [[nodiscard]] std::vector<std::string> later_places_of(std::string_view path);
 
-// The fields whose place this one took.
+// Returns the older fields that the field at `path` replaced.
 [[nodiscard]] std::vector<std::string> earlier_places_of(std::string_view path);
 
 }  // namespace tempo_admission::tempo

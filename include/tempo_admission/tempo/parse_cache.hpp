@@ -1,4 +1,5 @@
-// The files that one review has parsed, so that it parses none twice, however many Tempos read it.
+// Caches the files that one review has parsed, so that a file shared by several Tempo processes is
+// parsed only once.
 #pragma once
 
 #include <algorithm>
@@ -12,8 +13,8 @@ namespace tempo_admission::tempo {
 struct ConfigDocument;
 struct OverridesDocument;
 
-// A file is parsed within the limits and the effort of its first reader. Results that point into a
-// file point into the cache. Not thread-safe.
+// A file is parsed with the limits and the budget of the first caller that needs it. The cache must
+// outlive any result that points into a file. Not thread-safe.
 class ParseCache {
  public:
   struct File {
@@ -23,14 +24,15 @@ class ParseCache {
     std::shared_ptr<OverridesDocument> as_overrides = {};
   };
 
-  // -config.expand-env makes another file of a text with a reference, an escape or a zero byte.
+  // Finds or creates the cache entry for `text`. With -config.expand-env, a file gets a separate
+  // entry if expansion may change it, that is, if it has a '$', a backslash or a zero byte.
   [[nodiscard]] File& file_of(std::string_view text, bool expands_env) {
-    const auto has = [text](char c) { return text.find(c) != std::string_view::npos; };
-    const bool is_expanded = expands_env && (has('$') || has('\\') || has('\0'));
-    const auto known = std::ranges::find_if(files_, [&](const File& one) {
-      return one.is_expanded == is_expanded && one.text == text;
+    const auto contains = [text](char c) { return text.find(c) != std::string_view::npos; };
+    const bool is_expanded = expands_env && (contains('$') || contains('\\') || contains('\0'));
+    const auto found = std::ranges::find_if(files_, [&](const File& file) {
+      return file.is_expanded == is_expanded && file.text == text;
     });
-    return known != files_.end() ? *known
+    return found != files_.end() ? *found
                                  : files_.emplace_back(File{std::string(text), is_expanded});
   }
 

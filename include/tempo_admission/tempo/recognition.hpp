@@ -1,5 +1,5 @@
-// Which of Tempo's files a text is, by the names of its outer keys. Knows nothing of file names,
-// labels, or whether Tempo loads the file. Pure: any thread may call this.
+// Recognizes a tempo.yaml or an overrides file by its outer keys. It does not consider file names,
+// labels, or whether Tempo can load the file. Pure, so any thread may call it.
 #pragma once
 
 #include <cstddef>
@@ -13,19 +13,18 @@ inline constexpr std::size_t max_recognition_bytes = 64U << 10;
 struct Recognition {
   enum class Kind : std::uint8_t { other, config, overrides };
 
-  // `other`: files of Loki, Mimir and Grafana, manifests, values of Tempo's charts, and the rest.
+  // `other` covers everything else, such as Loki or Mimir files, manifests and Helm values.
   Kind kind = Kind::other;
-  // The text has keys that no other product has. If not, it only has the form of such a file, like
-  // `server: {}` or a tenant without limits, and its name or its place must decide.
+  // True if the file has keys that only Tempo has. Otherwise only its structure fits, as with
+  // `server: {}` or a tenant without limits, and the caller must decide by its name or location.
   bool is_evident = false;
 
   friend bool operator==(const Recognition&, const Recognition&) = default;
 };
 
-// Reads the first document without parsing it, so a file with a syntax error is recognized too.
-// Takes linear time, and looks at no more than `max_recognition_bytes` of UTF-8 besides lines of
-// comments.
-// `overrides.defaults` alone has the form of both kinds, and is taken for the `expected` one.
+// Scans the first YAML document without parsing it, so a file with a syntax error is recognized
+// too. Takes linear time, and reads at most `max_recognition_bytes` of UTF-8, not counting comment
+// lines. A file with only `overrides.defaults` fits both kinds, and gets the `expected` kind.
 [[nodiscard]] Recognition recognize(std::string_view text,
                                     Recognition::Kind expected = Recognition::Kind::config);
 

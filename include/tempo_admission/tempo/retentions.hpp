@@ -1,4 +1,4 @@
-// How long a Tempo keeps the traces of each tenant.
+// How long a Tempo installation keeps the traces of each tenant.
 #pragma once
 
 #include <cstdint>
@@ -13,33 +13,39 @@ namespace tempo_admission::tempo {
 
 inline constexpr std::int64_t infinite_retention = std::numeric_limits<std::int64_t>::max();
 
-// A tenant's block, or the defaults. Tempo takes one block for a tenant, and inherits nothing.
+// A tenant's entry in the overrides, or the defaults. Tempo uses exactly one of them for a tenant,
+// so an entry inherits nothing from the defaults.
 struct TenantBlock {
   std::string_view tenant = {};
   Position position = {};
-  std::optional<Setting> retention = {};  // nullopt: that of the process applies
+  std::optional<Setting> retention = {};  // nullopt if `Retentions::of_process` applies
 };
 
-// Borrows the names of the tenants.
+// The retention settings of one installation. The tenants' names point into the parsed overrides.
 struct Retentions {
-  Setting of_process;          // 0 deletes every block
-  Setting compactor_disabled;  // the process deletes nothing
-  // What the file sets for the other one of compactor and workers, which Tempo 2.8 to 2.10 both
-  // load.
+  // The compactor's or the workers' block_retention. A value of 0 deletes every block.
+  Setting of_process;
+  Setting compactor_disabled;  // If this is on, no traces are deleted.
+  // Tempo 2.8 to 2.10 load the settings of both the compactor and the backend workers. This is the
+  // retention that the file sets for whichever of the two is not in use.
   std::optional<Setting> idle_module_retention;
-  bool may_idle_module_run = false;  // no flag is known, and the file may be meant for that module
+  // True if the flags are unknown, so that the module of `idle_module_retention` may run after all.
+  bool may_idle_module_run = false;
   TenantBlock defaults;
-  std::vector<TenantBlock> blocks;  // by name
+  std::vector<TenantBlock> blocks;  // sorted by tenant name
   Setting overrides_path;
-  Setting unknown_tenants;  // it is known if there are no others
+  // `unknown_tenants.missing` says why `blocks` may be incomplete. It is empty if `blocks` is
+  // complete.
+  Setting unknown_tenants;
 
-  // False if `blocks` may lack some, as when the overrides file is not at hand or a ${VARIABLE}
-  // adds tenants.
+  // Returns false if `blocks` may be incomplete, for example because the overrides file is not
+  // available or a ${VARIABLE} adds tenants.
   [[nodiscard]] bool has_all_entries() const { return unknown_tenants.is_known(); }
-  // Null if the tenant has none of its own.
+  // Returns null if the tenant has no entry.
   [[nodiscard]] const TenantBlock* find_tenant_block(std::string_view tenant) const;
-  // For a tenant with this block of its own, or without one.
-  [[nodiscard]] const Setting& retention_for_block(const TenantBlock* own) const;
+  // Returns the retention of the tenant with the entry `tenant_block`. For null, the "*" entry or
+  // the defaults apply.
+  [[nodiscard]] const Setting& retention_for_block(const TenantBlock* tenant_block) const;
   [[nodiscard]] const Setting& retention_of(std::string_view tenant) const {
     return retention_for_block(find_tenant_block(tenant));
   }

@@ -1,4 +1,4 @@
-// A value that takes effect in a Tempo, with its origin, or the reason why it is not known.
+// The effective value of a Tempo setting with its origin, or the reason why the value is unknown.
 #pragma once
 
 #include <cstdint>
@@ -15,24 +15,24 @@ namespace tempo_admission::tempo {
 inline constexpr const char* unreadable_value = "Tempo cannot read the value";
 
 struct Setting {
-  // `unset` is Go's zero value, which a tenant's block has for a field that it omits.
+  // `unset` means Go's zero value, which a tenant's entry gets for a field that it omits.
   enum class Origin : std::uint8_t { unset, builtin, file, flag, tenant };
 
-  // These two are for comparisons. If the value is not known, two settings still have the same
-  // `text` only while they have the same value.
-  std::string text = {};     // never shown: it may come from a credential
-  std::int64_t number = 0;   // nanoseconds of a retention, or 1 for a switch that is on
-  std::string missing = {};  // why the value is not known; empty if it is
+  // `text` and `number` are for comparisons. Even if their values are unknown, two settings have
+  // equal `text` only if their values are equal.
+  std::string text = {};     // Never print this, because it may contain a credential.
+  std::int64_t number = 0;   // a retention in nanoseconds, or 1 for a boolean that is true
+  std::string missing = {};  // why the value is unknown; empty if it is known
 
   Origin origin = Origin::unset;
-  bool has_variable = false;     // which is why it is not known
-  bool is_from_literal = false;  // it has a variable, but the pod spells out its value
-  // As Tempo holds it, or as it is written if it has a variable; nullopt for Go's zero value.
+  bool has_variable = false;     // The value is unknown because it contains a variable.
+  bool is_from_literal = false;  // A variable was expanded with a literal from the pod spec.
+  // The decoded value, or the raw string if it contains a variable; nullopt for Go's zero value.
   std::optional<decltype(FieldValue::value)> value = {};
-  std::string_view field = {};  // its path in tempo.yaml; empty in a tenant's block
-  std::string_view flag = {};   // that sets it, and wins over the file
+  std::string_view field = {};  // the path in tempo.yaml; empty for a tenant's entry
+  std::string_view flag = {};   // the flag that sets the value, if any
   Position position = {};       // unknown if the file does not set it
-  const Text* layer = nullptr;  // the text that sets it, if the caller has named one
+  const Text* layer = nullptr;  // the file that sets the value, if the caller supplied it
 
   [[nodiscard]] bool is_known() const { return missing.empty(); }
   [[nodiscard]] bool is_on() const { return is_known() && number != 0; }
@@ -40,7 +40,7 @@ struct Setting {
   [[nodiscard]] bool is_same(const Setting& other) const {
     return number == other.number && text == other.text && is_known() == other.is_known();
   }
-  // Null unless the value is a string, with or without variables.
+  // Returns the value if it is a string, with any variables unexpanded, and null otherwise.
   [[nodiscard]] const std::string* as_written() const {
     return value ? std::get_if<std::string>(&*value) : nullptr;
   }

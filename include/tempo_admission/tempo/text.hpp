@@ -1,4 +1,4 @@
-// A file of a Tempo installation, and who has written which part of it.
+// A file of a Tempo installation, and which of its parts come from the user and which from a chart.
 #pragma once
 
 #include <array>
@@ -15,7 +15,7 @@ namespace tempo_admission::tempo {
 
 enum class TextFormat : std::uint8_t { overrides, declared_tenants, config };
 
-// By TextFormat, in logs and metrics.
+// The names that logs and metrics use, indexed by TextFormat.
 inline constexpr std::array<std::string_view, 3> text_format_names{"overrides", "tenants",
                                                                    "config"};
 [[nodiscard]] constexpr std::string_view to_string(TextFormat format) {
@@ -26,15 +26,15 @@ inline constexpr std::array<std::string_view, 3> text_format_names{"overrides", 
 struct Text {
   TextFormat format = TextFormat::config;
   std::string bytes = {};
-  bool is_secret = false;  // nothing may be copied from it
-  bool is_whole = true;    // false: the file may have more settings than these
-  // Where the user has written its parts; a chart has written what this does not map.
+  bool is_secret = false;  // If true, the contents must never be quoted or copied.
+  bool is_whole = true;    // false if the real file may have more settings than `bytes`
+  // Maps positions in `bytes` to the user's file. A chart generated the parts that are not mapped.
   std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
-  bool is_written = false;  // the user has written all of it, wherever that is
-  // The Tempo that is installed by the release of the chart which writes this text.
+  bool is_written = false;  // The user wrote all of the file, even the unmapped parts.
+  // If a chart rendered this file, the version of Tempo that this release of the chart installs.
   std::optional<Version> chart_tempo_version = {};
 
-  // Where the user has written what stands at this position; unknown if the user has not.
+  // Maps a position in `bytes` to the user's file. Returns an unknown position if it is not mapped.
   [[nodiscard]] Position position_in_users_file(Position position) const {
     if (!origin || !position.known()) return {};
     return origin->in_file(position).value_or(Position());

@@ -1,39 +1,42 @@
-// What the reading of a file for one version shows about the other versions. Knows nothing of the
-// file: whoever acts on the version asks through this.
+// Records, while a file is checked for one Tempo version, which other versions would give the same
+// result. Code that depends on the version must test it through these methods.
 #pragma once
 
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
 
-// Each question returns whether `version`, which reads the file, is in the set. Ask last, when the
-// answer matters: each one may cost the caller another reading of the file.
+// Each bool method returns whether `set` contains `version`, the version being checked. Call them
+// as the last part of a condition, because each call may force another check of the file for other
+// versions.
 struct VersionNotes {
   VersionSet same_findings = VersionSet::all();
-  VersionSet same_verdict = VersionSet::all();        // they load the file exactly if this one does
-  VersionSet knowing_all_fields = VersionSet::all();  // the others refuse a field of the file
-  bool has_disputed_stop = false;  // something stops this version, and would not stop another
+  // The versions that load the file exactly when the checked version does.
+  VersionSet same_verdict = VersionSet::all();
+  // The versions that know every field of the file. All others reject it.
+  VersionSet knowing_all_fields = VersionSet::all();
+  bool has_disputed_stop = false;  // An error stops this version, but would not stop every version.
 
-  // The answer decides on a finding.
+  // Use this if the result determines whether a finding is reported.
   bool is_among(Version version, VersionSet set) {
     same_findings = same_findings & (set.contains(version) ? set : ~set);
     return set.contains(version);
   }
-  // The answer may also decide whether Tempo loads the file.
+  // Use this if the result may also determine whether Tempo loads the file.
   bool decides(Version version, VersionSet set) {
     same_verdict = same_verdict & (set.contains(version) ? set : ~set);
     return is_among(version, set);
   }
-  // The caller has found something that stops exactly the versions of the set.
+  // Use this for an error that stops exactly the versions in `set`.
   bool stops(Version version, VersionSet set) {
     has_disputed_stop = has_disputed_stop || (set.contains(version) && set != VersionSet::all());
     return decides(version, set);
   }
-  // The file has a field that only these versions know.
-  void note_field(Version version, VersionSet having) {
-    if (having == VersionSet::all()) return;
-    knowing_all_fields = knowing_all_fields & having;
-    stops(version, ~having);
+  // Records that the file has a field that only `versions_with_field` know.
+  void note_field(Version version, VersionSet versions_with_field) {
+    if (versions_with_field == VersionSet::all()) return;
+    knowing_all_fields = knowing_all_fields & versions_with_field;
+    stops(version, ~versions_with_field);
   }
 };
 

@@ -1,4 +1,4 @@
-// Compares two declarations for the record of who may do what.
+// Compares two declarations of tenants, and lists the changes in access.
 #include "tempo_admission/tempo/access_changes.hpp"
 
 #include <algorithm>
@@ -20,31 +20,31 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// What an object says about access, as fields with their values. A field may have several.
-// A field that is not written has the empty value.
-using Term = std::pair<std::string_view, std::string>;
-using Terms = std::set<Term>;
+// A field of an object that affects access, with its value. A field may occur with several values.
+// An omitted field has an empty value.
+using AccessAttribute = std::pair<std::string_view, std::string>;
+using AccessAttributes = std::set<AccessAttribute>;
 
 std::string status_of(const auto& object) {
   return object.is_active ? "active" : "inactive";
 }
 
-Terms terms_of(const DeclaredObjects::Tenant& tenant) {
+AccessAttributes access_attributes_of(const DeclaredObjects::Tenant& tenant) {
   return {{"status", status_of(tenant)},
           {"cluster", tenant.cluster},
           {"secretNamespace", tenant.secret_namespace}};
 }
 
-Terms terms_of(const DeclaredObjects::AccessPolicy& policy) {
-  Terms terms{{"status", status_of(policy)}};
-  for (const std::string& scope : policy.scopes) terms.emplace("scope", scope);
+AccessAttributes access_attributes_of(const DeclaredObjects::AccessPolicy& policy) {
+  AccessAttributes attributes{{"status", status_of(policy)}};
+  for (const std::string& scope : policy.scopes) attributes.emplace("scope", scope);
   for (const auto& [tenant, cluster, selectors] : policy.realms)
-    terms.emplace("tenant",
-                  tenant + (cluster.empty() ? "" : '@' + cluster) + joined(selectors, ""));
-  return terms;
+    attributes.emplace("tenant",
+                       tenant + (cluster.empty() ? "" : '@' + cluster) + joined(selectors, ""));
+  return attributes;
 }
 
-Terms terms_of(const DeclaredObjects::Token& token) {
+AccessAttributes access_attributes_of(const DeclaredObjects::Token& token) {
   return {{"status", status_of(token)},
           {"access_policy", token.access_policy},
           {"expiration", token.expiration},
@@ -53,26 +53,29 @@ Terms terms_of(const DeclaredObjects::Token& token) {
           {"oldValueUntil", token.old_value_until}};
 }
 
-// Every other field has one value, and its new value has the rank.
-AccessRank rank_of_lost(const Term& term) {
-  return is_one_of(term.first, {"tenant", "scope"}) ? AccessRank::restriction : AccessRank::renewal;
+// Removing a tenant or a scope restricts access. Any other field has a single value, so its new
+// value determines the rank, and the removal gets the least important one.
+AccessRank rank_removed_attribute(const AccessAttribute& attribute) {
+  return is_one_of(attribute.first, {"tenant", "scope"}) ? AccessRank::restriction
+                                                         : AccessRank::renewal;
 }
 
-AccessRank rank_of_gained(const Term& term, const Terms& before) {
-  const auto& [field, value] = term;
+AccessRank rank_added_attribute(const AccessAttribute& attribute, const AccessAttributes& before) {
+  const auto& [field, value] = attribute;
   if (field == "status" && value == "inactive") return AccessRank::restriction;
   if (is_one_of(field, {"generation", "oldValueUntil"})) return AccessRank::rotation;
   if (field != "expiration") return AccessRank::widening;
   constexpr auto never = std::chrono::sys_seconds::max();
-  const auto end = parse_rfc3339(value).value_or(never);
-  const auto former_end = parse_rfc3339(before.lower_bound({field, ""})->second).value_or(never);
-  if (end == never) return AccessRank::widening;
-  return end < former_end ? AccessRank::restriction : AccessRank::renewal;
+  const auto new_expiration = parse_rfc3339(value).value_or(never);
+  const auto old_expiration =
+      parse_rfc3339(before.lower_bound({field, ""})->second).value_or(never);
+  if (new_expiration == never) return AccessRank::widening;
+  return new_expiration < old_expiration ? AccessRank::restriction : AccessRank::renewal;
 }
 
-class AccessRecord {
+class AccessChangeCollector {
  public:
-  explicit AccessRecord(std::size_t line_bytes) : line_bytes_(line_bytes) {}
+  explicit AccessChangeCollector(std::size_t line_bytes) : line_bytes_(line_bytes) {}
 
   template <class Object>
   void compare(const std::string& kind, const std::map<std::string, Object>& before,
@@ -80,14 +83,15 @@ class AccessRecord {
     for (const auto& [name, object] : after) {
       const auto old = before.find(name);
       if (old == before.end())
-        note_added(subject(kind, name), terms_of(object));
+        record_added(describe_object(kind, name), access_attributes_of(object));
       else if (old->second != object)
-        note_changed(subject(kind, name), terms_of(old->second), terms_of(object));
+        record_changed(describe_object(kind, name), access_attributes_of(old->second),
+                       access_attributes_of(object));
     }
     for (const auto& [name, object] : before)
       if (!after.contains(name))
         changes_.push_back(
-            {.rank = AccessRank::restriction, .line = "removed " + subject(kind, name)});
+            {.rank = AccessRank::restriction, .line = "removed " + describe_object(kind, name)});
   }
 
   std::vector<AccessChange> take() && {
@@ -100,51 +104,56 @@ class AccessRecord {
     return text.size() <= line_bytes_ / 2 && may_repeat(text);
   }
 
-  // A realm keeps its tenant, even if its cluster or its selectors cannot be shown. With a colon,
-  // the part before "@" may be the login of a URL.
-  [[nodiscard]] std::string shown(const Term& term) const {
-    const auto& [field, value] = term;
+  // Redacts a value that may be secret or is too long. A realm's tenant is kept even then, unless
+  // it has a colon: the part before "@" may then be the credentials of a URL.
+  [[nodiscard]] std::string format_value(const AccessAttribute& attribute) const {
+    const auto& [field, value] = attribute;
     if (may_show(value)) return value;
     const std::string tenant = value.substr(0, value.find_first_of("@{"));
-    const bool is_name = field == "tenant" && tenant.find(':') == std::string::npos;
-    return (is_name && may_show(tenant) ? tenant : "") + "<redacted>";
+    const bool is_tenant_name = field == "tenant" && tenant.find(':') == std::string::npos;
+    return (is_tenant_name && may_show(tenant) ? tenant : "") + "<redacted>";
   }
 
-  [[nodiscard]] std::string subject(const std::string& kind, const std::string& name) const {
+  [[nodiscard]] std::string describe_object(const std::string& kind,
+                                            const std::string& name) const {
     return kind + ' ' + (may_show(name) ? name : "<redacted>");
   }
 
-  void note_added(const std::string& object, const Terms& terms) {
-    beginning_ = "added " + object + ':';
+  void record_added(const std::string& object, const AccessAttributes& attributes) {
+    line_prefix_ = "added " + object + ':';
     begin_line();
-    for (const Term& term : terms) append(" ", term, AccessRank::addition);
+    for (const AccessAttribute& attribute : attributes)
+      append(" ", attribute, AccessRank::addition);
   }
 
-  void note_changed(const std::string& object, const Terms& before, const Terms& after) {
+  void record_changed(const std::string& object, const AccessAttributes& before,
+                      const AccessAttributes& after) {
     if (before == after) return;
-    beginning_ = "changed " + object + ':';
+    line_prefix_ = "changed " + object + ':';
     begin_line();
-    for (const Term& term : before)
-      if (!after.contains(term)) append(" -", term, rank_of_lost(term));
-    for (const Term& term : after)
-      if (!before.contains(term)) append(" +", term, rank_of_gained(term, before));
+    for (const AccessAttribute& attribute : before)
+      if (!after.contains(attribute)) append(" -", attribute, rank_removed_attribute(attribute));
+    for (const AccessAttribute& attribute : after)
+      if (!before.contains(attribute))
+        append(" +", attribute, rank_added_attribute(attribute, before));
   }
 
-  void begin_line() { changes_.push_back({.rank = AccessRank::renewal, .line = beginning_}); }
+  void begin_line() { changes_.push_back({.rank = AccessRank::renewal, .line = line_prefix_}); }
 
-  // A line has the lowest rank of its terms.
-  void append(const char* sign, const Term& term, AccessRank rank) {
-    if (!term.second.empty()) {
-      const std::string text = sign + std::string(term.first) + '=' + shown(term);
-      const std::size_t used = changes_.back().line.size();
-      if (used > beginning_.size() && used + text.size() > line_bytes_) begin_line();
+  // A line gets the most important (lowest) rank among its attributes.
+  void append(const char* sign, const AccessAttribute& attribute, AccessRank rank) {
+    if (!attribute.second.empty()) {
+      const std::string text = sign + std::string(attribute.first) + '=' + format_value(attribute);
+      const std::size_t line_length = changes_.back().line.size();
+      if (line_length > line_prefix_.size() && line_length + text.size() > line_bytes_)
+        begin_line();
       changes_.back().line += text;
     }
     changes_.back().rank = std::min(changes_.back().rank, rank);
   }
 
   std::size_t line_bytes_;
-  std::string beginning_;  // of the current object's lines
+  std::string line_prefix_;  // starts each line of the current object
   std::vector<AccessChange> changes_;
 };
 
@@ -152,17 +161,17 @@ class AccessRecord {
 
 std::vector<AccessChange> access_changes(const DeclaredObjects& before,
                                          const DeclaredObjects& after, std::size_t line_bytes) {
-  AccessRecord record(line_bytes);
-  record.compare("token", before.tokens, after.tokens);
-  record.compare("access policy", before.access_policies, after.access_policies);
-  record.compare("tenant", before.tenants, after.tenants);
-  return std::move(record).take();
+  AccessChangeCollector collector(line_bytes);
+  collector.compare("token", before.tokens, after.tokens);
+  collector.compare("access policy", before.access_policies, after.access_policies);
+  collector.compare("tenant", before.tenants, after.tenants);
+  return std::move(collector).take();
 }
 
 std::vector<std::string> describe_unrevoked_tokens(const DeclaredObjects& before,
                                                    const DeclaredObjects& after,
                                                    std::chrono::sys_seconds now) {
-  // A removed tenant or access policy stays on the server as it was.
+  // A tenant or access policy that was removed from the declaration remains on the server.
   DeclaredObjects on_server = after;
   on_server.tenants.insert(before.tenants.begin(), before.tenants.end());
   on_server.access_policies.insert(before.access_policies.begin(), before.access_policies.end());

@@ -1,5 +1,5 @@
-// Finds the clients that must read their token's Secret again. At the gateway, a user name holds
-// the tenants and scopes of its token.
+// Finds the clients that must read their token's Secret again. At the gateway, the user name
+// encodes the token's tenants and scopes, so it changes with them.
 #include <algorithm>
 #include <chrono>
 #include <set>
@@ -16,7 +16,7 @@ namespace tempo_admission::tempo {
 namespace {
 
 struct GatewayLogin {
-  std::set<std::string> tenants;  // none if the token does not work
+  std::set<std::string> tenants;  // empty if the token does not work
   std::set<std::string> scopes;
   int generation = 1;
 };
@@ -33,22 +33,25 @@ GatewayLogin login_of(const DeclaredObjects& declared, const std::string& name,
           .generation = token.generation};
 }
 
-bool allows_all_of(const GatewayLogin& login, const GatewayLogin& other) {
+bool includes_access_of(const GatewayLogin& login, const GatewayLogin& other) {
   return std::ranges::includes(login.tenants, other.tenants) &&
          std::ranges::includes(login.scopes, other.scopes);
 }
 
-// Returns "" if a restart changes nothing. A user name that holds more than its token has works
-// only in requests for one tenant, and every write is such a request.
-std::string_view why_restart(const GatewayLogin& held, const GatewayLogin& wanted) {
-  if (wanted.tenants.empty()) return {};
+// Returns why clients that use `old_login` must restart, or "" if they need not. An old user name
+// with more access than the token now has still works for single-tenant requests, which include all
+// writes.
+std::string_view explain_restart(const GatewayLogin& old_login, const GatewayLogin& new_login) {
+  if (new_login.tenants.empty()) return {};
   const bool keeps_a_tenant = std::ranges::any_of(
-      held.tenants, [&](const std::string& tenant) { return wanted.tenants.contains(tenant); });
-  if (!keeps_a_tenant || wanted.generation > held.generation) return "it gets a new password";
-  if (!allows_all_of(wanted, held) && held.tenants.size() > 1 &&
-      wanted.scopes.contains("traces:read"))
+      old_login.tenants,
+      [&](const std::string& tenant) { return new_login.tenants.contains(tenant); });
+  if (!keeps_a_tenant || new_login.generation > old_login.generation)
+    return "it gets a new password";
+  if (!includes_access_of(new_login, old_login) && old_login.tenants.size() > 1 &&
+      new_login.scopes.contains("traces:read"))
     return "queries with its old user name get 401";
-  return allows_all_of(held, wanted) ? "" : "its old user name lacks the new access";
+  return includes_access_of(old_login, new_login) ? "" : "its old user name lacks the new access";
 }
 
 }  // namespace
@@ -59,12 +62,12 @@ std::vector<ClientRestart> find_required_client_restarts(const DeclaredObjects& 
   std::vector<ClientRestart> restarts;
   for (const auto& [name, token] : after.tokens) {
     if (!before.tokens.contains(name)) continue;
-    const auto reason = why_restart(login_of(before, name, now), login_of(after, name, now));
+    const auto reason = explain_restart(login_of(before, name, now), login_of(after, name, now));
     if (reason.empty()) continue;
-    const std::string shown = may_repeat(name) ? name : "<redacted>";
+    const std::string display_name = may_repeat(name) ? name : "<redacted>";
     restarts.push_back(
-        {.token = shown,
-         .message = "restart the clients of token " + shown + ": " + std::string(reason)});
+        {.token = display_name,
+         .message = "restart the clients of token " + display_name + ": " + std::string(reason)});
   }
   return restarts;
 }

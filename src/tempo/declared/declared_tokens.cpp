@@ -28,9 +28,9 @@ std::set<std::string> active_tenants(const DeclaredObjects& declared,
 }
 
 Expiry expiry_at(std::chrono::sys_seconds now, std::string_view expiration) {
-  constexpr std::chrono::days notice{14};
+  constexpr std::chrono::days warning_period{14};
   const auto time = parse_rfc3339(expiration);
-  if (!time || *time - now > notice) return Expiry::distant;
+  if (!time || *time - now > warning_period) return Expiry::distant;
   return *time > now ? Expiry::soon : Expiry::passed;
 }
 
@@ -42,13 +42,13 @@ std::string format_tenants_suffix(const std::set<std::string>& tenants) {
   constexpr std::size_t max_bytes = 200;
   if (tenants.empty()) return {};
   std::string names;
-  std::size_t unnamed = tenants.size();
+  std::size_t omitted_count = tenants.size();
   for (const std::string& tenant : tenants) {
     if (names.size() > max_bytes) break;
     names += (names.empty() ? "" : ", ") + quoted_or_redacted(tenant);
-    --unnamed;
+    --omitted_count;
   }
-  if (unnamed > 0) names += " and " + std::to_string(unnamed) + " more";
+  if (omitted_count > 0) names += " and " + std::to_string(omitted_count) + " more";
   return (tenants.size() == 1 ? " (tenant " : " (tenants ") + names + ')';
 }
 
@@ -61,12 +61,12 @@ bool names_its_token(const Diagnostic& finding) {
                     code::declared_system_namespace.code});
 }
 
-void merge_token_into_message(Diagnostic& finding, const Diagnostic& twin) {
-  constexpr std::string_view start = "token '";
-  const std::size_t begin = twin.message.find(start);
-  if (begin == std::string::npos || finding.message == twin.message) return;
-  const std::size_t end = twin.message.find('\'', begin + start.size()) + 1;
-  finding.message += "; the same holds for " + twin.message.substr(begin, end - begin);
+void merge_token_into_message(Diagnostic& finding, const Diagnostic& duplicate) {
+  constexpr std::string_view token_prefix = "token '";
+  const std::size_t begin = duplicate.message.find(token_prefix);
+  if (begin == std::string::npos || finding.message == duplicate.message) return;
+  const std::size_t end = duplicate.message.find('\'', begin + token_prefix.size()) + 1;
+  finding.message += "; the same holds for " + duplicate.message.substr(begin, end - begin);
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,4 +1,5 @@
-// The one list of what the gateway refuses or warns of, for `check`, the webhook and `provision`.
+// Reports declarations that the gateway cannot enforce or that cause problems with it. `check`, the
+// webhook and `provision` all use these rules.
 #include <cstddef>
 #include <map>
 #include <string>
@@ -14,36 +15,41 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// In base64 and with the password, such a user name fits nginx's default of 8 KiB for a header.
+// A user name of this size, with its password and in base64, fits nginx's default header limit of 8
+// KiB.
 constexpr std::size_t max_user_tenants_bytes = 4096;
 // The width of the column basic_auth_user in Grafana's table of data sources. Source:
 // pkg/services/sqlstore/migrations/datasource_mig.go.
 constexpr std::size_t max_grafana_user_bytes = 255;
 
 void check_enforceable(const DeclaredAccessPolicy& policy, DeclaredReport& report) {
-  const auto refuse = [&](const LocatedText& at, const char* message, const char* hint) {
+  const auto report_unenforceable = [&](const LocatedText& scalar, const char* message,
+                                        const char* hint) {
     report.add(code::declared_unenforceable,
-               at.location.about(policy.name ? policy.name->text : ""), message, hint);
+               scalar.location.about(policy.name ? policy.name->text : ""), message, hint);
   };
   for (const auto& scope : policy.scopes)
     if (scope.text == "admin")
-      refuse(scope, "the gateway cannot enforce the scope admin",
-             "use traces:read or traces:write");
+      report_unenforceable(scope, "the gateway cannot enforce the scope admin",
+                           "use traces:read or traces:write");
   std::size_t bytes = 0;
   for (const auto& realm : policy.realms) {
     if (!realm.selectors.empty())
-      refuse(realm.selectors.front(), "the gateway cannot enforce label policies",
-             "remove label_policies, and keep what must stay apart in separate tenants");
+      report_unenforceable(
+          realm.selectors.front(), "the gateway cannot enforce label policies",
+          "remove label_policies, and keep what must stay apart in separate tenants");
     if (!realm.tenant) continue;
     if (realm.tenant->text == "*")
-      refuse(*realm.tenant, "the gateway cannot enforce the tenant \"*\"", "list the tenants");
+      report_unenforceable(*realm.tenant, "the gateway cannot enforce the tenant \"*\"",
+                           "list the tenants");
     bytes += realm.tenant->text.size() + 1;
   }
   if (policy.name && bytes > max_user_tenants_bytes)
-    refuse(*policy.name,
-           "this access policy has too many tenants: their names form a token's user name, which "
-           "is limited to 4096 bytes",
-           "split it into access policies with fewer tenants");
+    report_unenforceable(
+        *policy.name,
+        "this access policy has too many tenants: their names form a token's user name, which "
+        "is limited to 4096 bytes",
+        "split it into access policies with fewer tenants");
 }
 
 // Returns the length of "TENANT|TENANT.SCOPE.", as src/provision/password_file.cpp writes it.
@@ -57,30 +63,32 @@ std::size_t user_prefix_bytes(const DeclaredObjects& objects, const std::string&
 }
 
 void check_user_name(const DeclaredToken& token,
-                     const std::map<std::string_view, std::size_t>& prefix_bytes, TokenWords& words,
-                     DeclaredReport& report) {
+                     const std::map<std::string_view, std::size_t>& prefix_bytes,
+                     TokenWords& token_words, DeclaredReport& report) {
   if (!token.name || !token.access_policy) return;
   const auto prefix = prefix_bytes.find(token.access_policy->text);
   if (prefix == prefix_bytes.end()) return;
   const std::string rotation =
       token.generation > 1 ? "-v" + std::to_string(token.generation) + '-' : "";
   const std::size_t bytes = prefix->second + token.name->text.size() + rotation.size();
-  if (bytes <= max_grafana_user_bytes || words.is_revoked(token)) return;
-  report.add(code::declared_long_name, token.name->location,
-             words.sentence(token, "is too long for a Grafana data source: its user name has " +
-                                       std::to_string(bytes) + " characters, and 255 fit"),
-             "split its access policy into several with fewer tenants, each with its own token");
+  if (bytes <= max_grafana_user_bytes || token_words.is_revoked(token)) return;
+  report.add(
+      code::declared_long_name, token.name->location,
+      token_words.sentence(token, "is too long for a Grafana data source: its user name has " +
+                                      std::to_string(bytes) + " characters, and 255 fit"),
+      "split its access policy into several with fewer tenants, each with its own token");
 }
 
-// No data source uses a token that cannot read.
+// Checks only the tokens that can read traces, because Grafana data sources use no others.
 void check_user_names(const Declaration& declaration, const DeclaredObjects& objects,
                       DeclaredReport& report) {
   std::map<std::string_view, std::size_t> prefix_bytes;
   for (const auto& [name, policy] : objects.access_policies)
     if (policy.scopes.contains("traces:read"))
       prefix_bytes[name] = user_prefix_bytes(objects, name);
-  TokenWords words(objects);
-  for (const auto& token : declaration.tokens) check_user_name(token, prefix_bytes, words, report);
+  TokenWords token_words(objects);
+  for (const auto& token : declaration.tokens)
+    check_user_name(token, prefix_bytes, token_words, report);
 }
 
 }  // namespace

@@ -20,28 +20,30 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// These errors say what the operator does not allow, and the declaration still has a meaning.
+// Returns true for an error that makes the declaration unusable. The three exceptions only violate
+// what the administrator allows, and the declaration is still well-defined.
 template <class Finding>
-bool leaves_meaning_unclear(const Finding& finding) {
+bool invalidates_declaration(const Finding& finding) {
   return finding.severity == Severity::error && finding.code != code::declared_admin_scope.code &&
          finding.code != code::declared_wildcard_realm.code &&
          finding.code != code::declared_secret_in_clear.code;
 }
 
-std::string text_or_empty(const std::optional<LocatedText>& written) {
-  return std::string(written ? written->text : "");
+std::string text_or_empty(const std::optional<LocatedText>& scalar) {
+  return std::string(scalar ? scalar->text : "");
 }
 
-template <class Written, class Objects>
-bool means_active(const Written& written, const Objects& earlier) {
-  const auto same = earlier.find(text_or_empty(written.name));
-  return text_or_empty(written.status) != "inactive" &&
-         (same == earlier.end() || same->second.is_active);
+// If a name is declared twice, the object is active only if both declarations are.
+template <class Declared, class Objects>
+bool is_declared_active(const Declared& declared, const Objects& earlier_objects) {
+  const auto duplicate = earlier_objects.find(text_or_empty(declared.name));
+  return text_or_empty(declared.status) != "inactive" &&
+         (duplicate == earlier_objects.end() || duplicate->second.is_active);
 }
 
-std::set<std::string> set_of_texts(const std::vector<LocatedText>& written) {
+std::set<std::string> to_string_set(const std::vector<LocatedText>& scalars) {
   std::set<std::string> texts;
-  for (const auto& each : written) texts.emplace(each.text);
+  for (const auto& scalar : scalars) texts.emplace(scalar.text);
   return texts;
 }
 
@@ -52,24 +54,24 @@ DeclaredObjects objects_in(const Declaration& declaration) {
   for (const auto& tenant : declaration.tenants)
     objects.tenants[text_or_empty(tenant.name)] = {
         .display_name = text_or_empty(tenant.display_name),
-        .is_active = means_active(tenant, objects.tenants),
+        .is_active = is_declared_active(tenant, objects.tenants),
         .cluster = text_or_empty(tenant.cluster),
         .secret_namespace = text_or_empty(tenant.secret_namespace)};
   for (const auto& policy : declaration.access_policies) {
     auto& added = objects.access_policies[text_or_empty(policy.name)];
     added = {.display_name = text_or_empty(policy.display_name),
-             .is_active = means_active(policy, objects.access_policies),
+             .is_active = is_declared_active(policy, objects.access_policies),
              .realms = {},
-             .scopes = set_of_texts(policy.scopes)};
+             .scopes = to_string_set(policy.scopes)};
     for (const auto& realm : policy.realms)
       added.realms.push_back({.tenant = text_or_empty(realm.tenant),
                               .cluster = text_or_empty(realm.cluster),
-                              .selectors = set_of_texts(realm.selectors)});
+                              .selectors = to_string_set(realm.selectors)});
   }
   for (const auto& token : declaration.tokens)
     objects.tokens[text_or_empty(token.name)] = {
         .display_name = text_or_empty(token.display_name),
-        .is_active = means_active(token, objects.tokens),
+        .is_active = is_declared_active(token, objects.tokens),
         .access_policy = text_or_empty(token.access_policy),
         .expiration = text_or_empty(token.expiration),
         .secret_namespace = text_or_empty(token.secret_namespace),
@@ -85,14 +87,14 @@ Result<DeclaredObjects> read_declared_objects(const std::vector<DeclaredTenantsP
   settings.backend = backend;
   settings.yaml = limits;
   const auto judgement = judge_declared_tenants(parts, settings);
-  const auto refusal = [](std::string_view code, const std::string& more) {
+  const auto refusal = [](std::string_view code, const std::string& suffix) {
     return failure("the declaration has the error " + std::string(code) +
-                   ", which must be fixed even if the policy accepts it" + more);
+                   ", which must be fixed even if the policy accepts it" + suffix);
   };
   for (const auto& finding : judgement.diagnostics)
-    if (leaves_meaning_unclear(finding)) return refusal(finding.code, ": " + finding.message);
+    if (invalidates_declaration(finding)) return refusal(finding.code, ": " + finding.message);
   for (const auto& finding : judgement.unlisted)
-    if (leaves_meaning_unclear(finding)) return refusal(finding.code, "");
+    if (invalidates_declaration(finding)) return refusal(finding.code, "");
   return judgement.written;
 }
 

@@ -1,4 +1,4 @@
-// Which tenant each item of a declaration belongs to.
+// Determines the tenant that each item of a declaration belongs to.
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -9,7 +9,7 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// Empty unless all realms name the same tenant.
+// Returns an empty string unless all realms of the access policy refer to the same tenant.
 std::string_view only_tenant_of(const DeclaredAccessPolicy& policy) {
   const auto tenant_of = [](const DeclaredRealm& realm) {
     return realm.tenant ? realm.tenant->text : std::string_view();

@@ -1,4 +1,4 @@
-// Names the tokens of one declaration in its findings.
+// Builds the messages of findings about declared tokens.
 #pragma once
 
 #include <map>
@@ -11,20 +11,23 @@
 
 namespace tempo_admission::tempo {
 
-// Follows each access policy once, however many tokens it has. It borrows the declaration.
+// Caches the tenants of each access policy, which many tokens may share. `declared` must outlive
+// it.
 class TokenWords {
  public:
   explicit TokenWords(const DeclaredObjects& declared) : declared_(declared) {}
 
-  // Returns "token 'ci' PREDICATE (tenant 'shop')". A warning that is too long loses its end.
+  // Returns "token 'ci' PREDICATE (tenant 'shop')". The tenants come last, because a long warning
+  // is truncated.
   [[nodiscard]] std::string sentence(const DeclaredToken& token, const std::string& predicate) {
-    return describe_token(token.name ? token.name->text : "") + ' ' + predicate + remark_on(token);
+    return describe_token(token.name ? token.name->text : "") + ' ' + predicate +
+           tenants_suffix(token);
   }
 
   // Returns whether the token, its access policy or all its tenants are inactive.
   [[nodiscard]] bool is_revoked(const DeclaredToken& token) {
     if (token.status && token.status->text == "inactive") return true;
-    return declared_.access_policies.contains(policy_of(token)) && remark_on(token).empty();
+    return declared_.access_policies.contains(policy_of(token)) && tenants_suffix(token).empty();
   }
 
  private:
@@ -32,14 +35,14 @@ class TokenWords {
     return std::string(token.access_policy ? token.access_policy->text : std::string_view());
   }
 
-  const std::string& remark_on(const DeclaredToken& token) {
-    const auto [known, is_new] = remarks_.try_emplace(policy_of(token));
-    if (is_new) known->second = format_tenants_suffix(active_tenants(declared_, known->first));
-    return known->second;
+  const std::string& tenants_suffix(const DeclaredToken& token) {
+    const auto [cached, is_new] = tenants_suffixes_.try_emplace(policy_of(token));
+    if (is_new) cached->second = format_tenants_suffix(active_tenants(declared_, cached->first));
+    return cached->second;
   }
 
   const DeclaredObjects& declared_;
-  std::map<std::string, std::string> remarks_;  // by access policy
+  std::map<std::string, std::string> tenants_suffixes_;  // by access policy
 };
 
 }  // namespace tempo_admission::tempo

@@ -40,8 +40,9 @@ std::optional<Setting> setting_in_layer(const ConfigLayer& layer, std::string_vi
   return std::nullopt;
 }
 
-// The string that a tenant has for the field, even if the field takes none; null without one.
-const std::string* written_in(const Tenant& block, std::string_view field) {
+// Returns the tenant's string value for the field, even if the field expects another type. Returns
+// null if there is no string.
+const std::string* find_raw_string(const Tenant& block, std::string_view field) {
   for (const auto* fields : {&block.fields, &block.placeholders})
     if (const auto found = std::ranges::find(*fields, field, &Field::path); found != fields->end())
       return std::get_if<std::string>(&found->value.value);
@@ -53,8 +54,8 @@ bool is_boolean_field(std::string_view field) {
   return zero && std::holds_alternative<bool>(zero->value);
 }
 
-// The modules whose value of a field counts if the processes differ.
-Modules users_of(std::string_view field) {
+// Returns the modules that use the field. If processes disagree, only their values matter.
+Modules modules_using_field(std::string_view field) {
   if (field.starts_with("overrides.defaults.compaction."))
     return module::compactor | module::backend_worker;
   const FieldFlag* row = find_field_flag(field);
@@ -63,11 +64,14 @@ Modules users_of(std::string_view field) {
 
 }  // namespace
 
+// Returns why a field that the user has not visibly set may still have another value, or "".
 std::string_view EffectiveConfig::doubt_about(std::string_view field) const {
   if (sources_.doubt_about)
-    if (const std::string_view doubt = sources_.doubt_about(field); !doubt.empty()) return doubt;
+    if (const std::string_view reason = sources_.doubt_about(field); !reason.empty()) return reason;
   if (!has_config()) return sources_.missing_config_reason;
-  const auto is_whole = [](const ConfigLayer& one) { return !one.text || one.text->is_whole; };
+  const auto is_whole = [](const ConfigLayer& layer) {
+    return !layer.text || layer.text->is_whole;
+  };
   return std::ranges::any_of(sources_.layers, is_whole) ? "" : "only a part of tempo.yaml is known";
 }
 
@@ -81,24 +85,25 @@ std::optional<Setting> EffectiveConfig::setting_from_flag(const TempoContainer& 
   std::string_view text = flag->value;
   if (is_boolean_field(field) && text.find('$') == std::string_view::npos)
     text = flag->is_on() ? "true" : "false";
-  const std::string filled = expand_argument_variables(text, process).value_or(std::string(text));
-  Setting setting = setting_from_argument(field, filled, sources_.containers);
-  setting.is_from_literal = filled != text;
+  const std::string expanded = expand_argument_variables(text, process).value_or(std::string(text));
+  Setting setting = setting_from_argument(field, expanded, sources_.containers);
+  setting.is_from_literal = expanded != text;
   setting.origin = Setting::Origin::flag;
   setting.field = field;
   setting.flag = flag->name;
   return setting;
 }
 
-std::optional<Setting> EffectiveConfig::setting_from_literal_variables(const std::string* written,
+std::optional<Setting> EffectiveConfig::setting_from_literal_variables(const std::string* raw_value,
                                                                        std::string_view field,
                                                                        Position position) const {
-  if (written == nullptr || written->find('$') == std::string::npos) return std::nullopt;
-  const Modules users = sources_.containers.size() > 1 ? users_of(field) : module::server;
+  if (raw_value == nullptr || raw_value->find('$') == std::string::npos) return std::nullopt;
+  const Modules using_modules =
+      sources_.containers.size() > 1 ? modules_using_field(field) : module::server;
   std::set<std::string> values;
   for (const TempoContainer& process : sources_.containers)
-    if (users == module::server || (modules_of_process(process) & users) != 0)
-      values.insert(expand_config_variables(*written, process).value_or(""));
+    if (using_modules == module::server || (modules_of_process(process) & using_modules) != 0)
+      values.insert(expand_config_variables(*raw_value, process).value_or(""));
   if (values.size() != 1 || values.contains("") || !doubt_about(field).empty()) return std::nullopt;
   Setting setting = setting_from_argument(field, *values.begin(), {});
   if (!setting.is_known()) return std::nullopt;
@@ -114,7 +119,7 @@ std::optional<Setting> EffectiveConfig::setting_from_file(std::string_view field
     if (setting->has_variable)
       setting = setting_from_literal_variables(setting->as_written(), field, setting->position)
                     .value_or(*setting);
-    // What a chart writes by itself gives way to values that are not known.
+    // A value that only the chart supplied may be overridden by Helm values that were not read.
     if (setting->is_known() && !is_written_by_user(*layer, setting->position))
       setting->missing = doubt_about(field);
     setting->origin = Setting::Origin::file;
@@ -127,15 +132,15 @@ std::optional<Setting> EffectiveConfig::setting_from_file(std::string_view field
 
 std::optional<Setting> EffectiveConfig::setting_from_tenant(const Tenant& block,
                                                             std::string_view field) const {
-  const Field* own = block.field(field);
-  auto setting = own != nullptr
-                     ? setting_from_value(own->value, sources_.containers)
+  const Field* tenant_field = block.field(field);
+  auto setting = tenant_field != nullptr
+                     ? setting_from_value(tenant_field->value, sources_.containers)
                      : setting_from_placeholders(block.placeholders, field, sources_.containers);
   if (setting && setting->has_variable)
-    setting =
-        setting_from_literal_variables(
-            written_in(block, field), "overrides.defaults." + std::string(field), setting->position)
-            .value_or(*setting);
+    setting = setting_from_literal_variables(find_raw_string(block, field),
+                                             "overrides.defaults." + std::string(field),
+                                             setting->position)
+                  .value_or(*setting);
   if (!setting && is_one_of(field, block.unread_fields))
     setting = Setting{.missing = unreadable_value, .position = block.position};
   if (setting) setting->origin = Setting::Origin::tenant;
@@ -143,7 +148,7 @@ std::optional<Setting> EffectiveConfig::setting_from_tenant(const Tenant& block,
 }
 
 Setting EffectiveConfig::setting_from_file_or_default(std::string_view field) const {
-  if (auto written = setting_from_file(field)) return *std::move(written);
+  if (auto from_file = setting_from_file(field)) return *std::move(from_file);
   const auto builtin = has_config() ? config_default(field, version()) : std::nullopt;
   Setting setting = builtin ? setting_from_value(builtin->value, {}) : Setting();
   setting.missing = doubt_about(field);
@@ -179,7 +184,7 @@ std::span<const TempoContainer> EffectiveConfig::processes() const {
   return sources_.containers.empty() ? std::span(&without_flags, 1) : sources_.containers;
 }
 
-// A target that a variable gives is taken for the single binary, so that no flag is overlooked.
+// A target that comes from a variable is treated as the single binary, so that no flag is missed.
 Modules EffectiveConfig::modules_of_process(const TempoContainer& process) const {
   const Setting target = value_in_process(process, "target");
   const std::string* name = target.as_written();
@@ -189,9 +194,9 @@ Modules EffectiveConfig::modules_of_process(const TempoContainer& process) const
   return modules_of(*name, version());
 }
 
-bool EffectiveConfig::runs(Modules any) const {
+bool EffectiveConfig::runs(Modules modules) const {
   return std::ranges::any_of(processes(), [&](const TempoContainer& process) {
-    return (modules_of_process(process) & any) != 0;
+    return (modules_of_process(process) & modules) != 0;
   });
 }
 
@@ -201,7 +206,7 @@ bool EffectiveConfig::is_single_binary() const {
   });
 }
 
-// `auth_enabled` is its old name, and either turns it on.
+// `auth_enabled` is the old name of `multitenancy_enabled`, and either one enables multitenancy.
 Setting EffectiveConfig::multitenancy() const {
   Setting old = value("auth_enabled");
   if (old.is_on()) return old;

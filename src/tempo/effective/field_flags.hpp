@@ -1,5 +1,5 @@
-// The flags that set fields of tempo.yaml. Source: the functions RegisterFlagsAndApplyDefaults of
-// Tempo; tempo_flags.inc says which release has which name.
+// The flags that set fields of tempo.yaml. Source: Tempo's RegisterFlagsAndApplyDefaults functions.
+// tempo_flags.inc lists the releases that have each flag.
 #pragma once
 
 #include <algorithm>
@@ -12,8 +12,8 @@ namespace tempo_admission::tempo {
 struct FieldFlag {
   std::string_view field;
   std::string_view flag = field;
-  Modules used_by = module::server;   // the flag has no effect in a process without these
-  std::string_view flag_in_2_8 = {};  // its name in Tempo 2.8 to 2.10, if that is another one
+  Modules used_by = module::server;   // The flag has no effect without one of these modules.
+  std::string_view flag_in_2_8 = {};  // the flag's name in Tempo 2.8 to 2.10, if different
 };
 
 inline constexpr auto field_flags = std::to_array<FieldFlag>({
@@ -67,7 +67,7 @@ inline constexpr auto field_flags = std::to_array<FieldFlag>({
      "metrics-generator.native-histogram-min-reset-duration"},
 });
 
-// Null if no flag sets the field.
+// Returns null if no flag sets the field.
 [[nodiscard]] constexpr const FieldFlag* find_field_flag(std::string_view field) {
   const auto row = std::ranges::find(field_flags, field, &FieldFlag::field);
   return row == field_flags.end() ? nullptr : &*row;

@@ -1,4 +1,4 @@
-// What a tenant gets for a limit. Sources: runtime_config_overrides.go and
+// Computes a tenant's effective limits. Sources: runtime_config_overrides.go and
 // user_configurable_overrides.go in modules/overrides of Tempo, and the callers of their getters.
 #include <algorithm>
 #include <array>
@@ -18,14 +18,14 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// The field of tempo.yaml that takes effect where a limit is missing or zero.
+// The tempo.yaml field that Tempo falls back to if a limit is missing or zero.
 struct LimitFallback {
-  std::string_view limit;  // a part of its path
-  std::string_view field;  // an asterisk stands for the limit's path
+  std::string_view limit;  // a substring of the limit's path
+  std::string_view field;  // A trailing asterisk is replaced with the limit's path.
   Version since = Version::v2_4;
 };
-constexpr std::string_view in_defaults = "overrides.defaults.*";
-// The first row counts whose field the version has.
+constexpr std::string_view defaults_field_pattern = "overrides.defaults.*";
+// The first matching row whose field exists in the Tempo version applies.
 constexpr auto limit_fallbacks = std::to_array<LimitFallback>({
     {"compaction_window", "compactor.*"},
     {"compaction_window", "backend_scheduler.provider.compaction.*"},
@@ -35,46 +35,47 @@ constexpr auto limit_fallbacks = std::to_array<LimitFallback>({
     {"max_metrics_duration", "query_frontend.metrics.max_duration"},
     {"collection_interval", "metrics_generator.registry.collection_interval"},
     {"time_range_slack", "metrics_generator.metrics_ingestion_time_range_slack"},
-    {".native_histogram_", in_defaults},
-    {"span_name_sanitization", in_defaults},
-    {"retry_info_enabled", in_defaults, Version::v3_1},
-    {"engine_bytes_tracking", in_defaults, Version::v3_1},
+    {".native_histogram_", defaults_field_pattern},
+    {"span_name_sanitization", defaults_field_pattern},
+    {"retry_info_enabled", defaults_field_pattern, Version::v3_1},
+    {"engine_bytes_tracking", defaults_field_pattern, Version::v3_1},
     {".enable_", "*", Version::v2_8_3},
     {"dimension_mappings", "*", Version::v2_10},
     {"excluded_dimensions", "*", Version::v2_10},
     {".processor.", "*"},
 });
 
-std::string field_for_limit(std::string_view pattern, std::string_view limit) {
+std::string expand_field_pattern(std::string_view pattern, std::string_view limit) {
   std::string field(pattern);
   if (field.ends_with('*')) field.replace(field.size() - 1, 1, limit);
   return field;
 }
 
-// Empty if a missing limit is Go's zero value.
-std::string fallback_of_limit(std::string_view limit, const EffectiveConfig& config) {
+// Returns the field that a missing limit falls back to, or "" if the limit gets Go's zero value.
+std::string find_fallback_field(std::string_view limit, const EffectiveConfig& config) {
   for (const LimitFallback& row : limit_fallbacks) {
     if (limit.find(row.limit) == limit.npos) continue;
     if (!VersionSet::since(row.since).contains(config.version())) break;
-    const bool is_of_idle_compactor =
+    const bool is_unused_compactor_field =
         row.field.starts_with("compactor") && config.runs(module::backend_worker);
-    std::string field = field_for_limit(row.field, limit);
-    if (!is_of_idle_compactor && is_config_field(field, config.version())) return field;
+    std::string field = expand_field_pattern(row.field, limit);
+    if (!is_unused_compactor_field && is_config_field(field, config.version())) return field;
   }
   return {};
 }
 
-// All switches but one are pointers, for which Tempo can tell `false` from a missing value.
+// Tempo treats a zero value as missing. Boolean limits are the exception: all but one of them are
+// pointers, so Tempo can distinguish `false` from a missing value.
 bool counts_as_missing(const Setting& setting, std::string_view limit) {
   if (!setting.is_known()) return false;
   if (!setting.value || setting.origin == Setting::Origin::builtin) return true;
   return std::visit(
-      [limit](const auto& held) {
-        using Held = std::decay_t<decltype(held)>;
-        if constexpr (std::is_same_v<Held, bool>)
-          return !held && limit.ends_with("client_server_prefix");
+      [limit](const auto& typed_value) {
+        using ValueType = std::decay_t<decltype(typed_value)>;
+        if constexpr (std::is_same_v<ValueType, bool>)
+          return !typed_value && limit.ends_with("client_server_prefix");
         else
-          return !std::is_same_v<Held, std::vector<std::string>> && held == Held();
+          return !std::is_same_v<ValueType, std::vector<std::string>> && typed_value == ValueType();
       },
       *setting.value);
 }
@@ -82,13 +83,14 @@ bool counts_as_missing(const Setting& setting, std::string_view limit) {
 }  // namespace
 
 Setting EffectiveConfig::config_value_as_limit(const std::string& field) const {
-  // The processors fill these by default, with items that the table of fields does not have.
-  constexpr std::array filled_lists = {"histogram_buckets", "peer_attributes", "host_identifiers"};
+  // The generator's processors have default items for these lists, which the field table lacks.
+  constexpr std::array lists_with_defaults = {"histogram_buckets", "peer_attributes",
+                                              "host_identifiers"};
   Setting setting = value(field);
   setting.field = {};
-  const bool is_filled = field.starts_with("metrics_generator.") &&
-                         is_one_of(names_in_path(field).back(), filled_lists);
-  if (setting.origin == Setting::Origin::builtin && is_filled)
+  const bool has_default_items = field.starts_with("metrics_generator.") &&
+                                 is_one_of(names_in_path(field).back(), lists_with_defaults);
+  if (setting.origin == Setting::Origin::builtin && has_default_items)
     setting.missing = "Tempo's own list is not recorded";
   if (setting.origin == Setting::Origin::flag)
     setting.missing = "a flag sets it, and only for its own component";
@@ -96,11 +98,12 @@ Setting EffectiveConfig::config_value_as_limit(const std::string& field) const {
 }
 
 bool EffectiveConfig::is_user_configurable(std::string_view limit) {
-  constexpr std::array not_of_users = {"generator.max_", ".forwarder.", "ring_size", "_headers",
-                                       "local_blocks"};
-  const auto has = [limit](const char* part) { return limit.find(part) != limit.npos; };
-  return limit == "forwarders" || has("cost_attribution.dimensions") ||
-         (has("metrics_generator") && std::ranges::none_of(not_of_users, has));
+  constexpr std::array non_configurable_parts = {"generator.max_", ".forwarder.", "ring_size",
+                                                 "_headers", "local_blocks"};
+  const auto limit_contains = [limit](const char* part) { return limit.find(part) != limit.npos; };
+  return limit == "forwarders" || limit_contains("cost_attribution.dimensions") ||
+         (limit_contains("metrics_generator") &&
+          std::ranges::none_of(non_configurable_parts, limit_contains));
 }
 
 bool EffectiveConfig::ignores_tenant_overrides(std::string_view field) {
@@ -109,19 +112,19 @@ bool EffectiveConfig::ignores_tenant_overrides(std::string_view field) {
 
 bool EffectiveConfig::inherits_default(std::string_view field) const {
   return ignores_tenant_overrides(field) ||
-         fallback_of_limit(field, *this).starts_with("overrides.defaults.");
+         find_fallback_field(field, *this).starts_with("overrides.defaults.");
 }
 
 Setting EffectiveConfig::limit(const Tenant* block, std::string_view field) const {
   if (has_config() && is_user_configurable(field) &&
       value("overrides.user_configurable_overrides.enabled").may_be_on())
     return {.missing = "users can set it through Tempo's API"};
-  Setting own = block == nullptr || ignores_tenant_overrides(field)
-                    ? config_value_as_limit(field_for_limit(in_defaults, field))
-                    : setting_from_tenant(*block, field).value_or(Setting());
-  if (!counts_as_missing(own, field)) return own;
-  const std::string fallback = fallback_of_limit(field, *this);
-  return fallback.empty() ? own : config_value_as_limit(fallback);
+  Setting setting = block == nullptr || ignores_tenant_overrides(field)
+                        ? config_value_as_limit(expand_field_pattern(defaults_field_pattern, field))
+                        : setting_from_tenant(*block, field).value_or(Setting());
+  if (!counts_as_missing(setting, field)) return setting;
+  const std::string fallback = find_fallback_field(field, *this);
+  return fallback.empty() ? setting : config_value_as_limit(fallback);
 }
 
 }  // namespace tempo_admission::tempo

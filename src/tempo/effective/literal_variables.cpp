@@ -10,38 +10,38 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// Escapes and nested references are not followed.
-std::optional<std::string> with_literals(std::string_view text, std::string_view open, char close,
-                                         const TempoContainer& process) {
+// Returns nullopt for an escaped or nested reference, which is not supported.
+std::optional<std::string> expand_literal_variables(std::string_view text, std::string_view open,
+                                                    char close, const TempoContainer& process) {
   constexpr std::size_t max_bytes = 512;
-  std::string filled;
+  std::string expanded;
   for (auto start = text.find('$'); start != text.npos; start = text.find('$')) {
-    filled += text.substr(0, start);
+    expanded += text.substr(0, start);
     text.remove_prefix(start);
     const auto end = text.find(close);
-    if (!text.starts_with(open) || end == text.npos || filled.size() > max_bytes)
+    if (!text.starts_with(open) || end == text.npos || expanded.size() > max_bytes)
       return std::nullopt;
-    const std::string_view inside = text.substr(open.size(), end - open.size());
-    const auto literal = process.literal_variables.find(inside.substr(0, inside.find(":-")));
-    if (literal == process.literal_variables.end() || inside.find('$') != inside.npos)
+    const std::string_view reference = text.substr(open.size(), end - open.size());
+    const auto literal = process.literal_variables.find(reference.substr(0, reference.find(":-")));
+    if (literal == process.literal_variables.end() || reference.find('$') != reference.npos)
       return std::nullopt;
-    filled += literal->second;
+    expanded += literal->second;
     text.remove_prefix(end + 1);
   }
-  return filled.append(text);
+  return expanded.append(text);
 }
 
 }  // namespace
 
 std::optional<std::string> expand_argument_variables(std::string_view text,
                                                      const TempoContainer& process) {
-  return with_literals(text, "$(", ')', process);
+  return expand_literal_variables(text, "$(", ')', process);
 }
 
 std::optional<std::string> expand_config_variables(std::string_view text,
                                                    const TempoContainer& process) {
-  auto filled = with_literals(text, "${", '}', process);
-  return filled && process.enables("config.expand-env") ? filled : std::nullopt;
+  auto expanded = expand_literal_variables(text, "${", '}', process);
+  return expanded && process.enables("config.expand-env") ? expanded : std::nullopt;
 }
 
 }  // namespace tempo_admission::tempo

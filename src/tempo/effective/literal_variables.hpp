@@ -1,4 +1,4 @@
-// Fills in the variables whose values a container has in its own `env`.
+// Expands the variables for which a container's `env` has a literal value.
 #pragma once
 
 #include <optional>
@@ -9,7 +9,7 @@
 
 namespace tempo_admission::tempo {
 
-// Both return nullopt unless every reference in the text has such a value.
+// Both functions return nullopt unless every variable in `text` has such a value.
 
 // Replaces $(NAME), as the kubelet does in an argument.
 [[nodiscard]] std::optional<std::string> expand_argument_variables(std::string_view text,

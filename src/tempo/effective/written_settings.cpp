@@ -21,14 +21,14 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// "the variable KEEP" for "${KEEP:-720h}" and for "$(KEEP)".
-std::string first_variable_in(std::string_view text) {
+// Returns "the variable KEEP" for "${KEEP:-720h}" and for "$(KEEP)".
+std::string describe_first_variable(std::string_view text) {
   constexpr std::size_t max_name_bytes = 64;
   const auto start = text.find_first_not_of("${(", text.find('$'));
   if (start == text.npos) return "a variable";
   const std::string_view rest = text.substr(start, max_name_bytes);
-  const auto is_in_name = [](char c) { return is_letter_or_digit(c) || c == '_'; };
-  const std::string name(rest.begin(), std::ranges::find_if_not(rest, is_in_name));
+  const auto is_name_character = [](char c) { return is_letter_or_digit(c) || c == '_'; };
+  const std::string name(rest.begin(), std::ranges::find_if_not(rest, is_name_character));
   if (name == operator_storage_variable) return "the storage Secret";
   if (name == operator_duration_variable) return "a duration that is not valid";
   return name.empty() ? "a variable" : "the variable " + name;
@@ -36,41 +36,42 @@ std::string first_variable_in(std::string_view text) {
 
 std::string text_of_value(const tempo::FieldValue& value) {
   return std::visit(
-      [](const auto& held) {
-        using Held = std::decay_t<decltype(held)>;
-        if constexpr (std::is_arithmetic_v<Held>)
-          return std::to_string(held);
-        else if constexpr (std::is_same_v<Held, std::string>)
-          return held;
+      [](const auto& typed_value) {
+        using ValueType = std::decay_t<decltype(typed_value)>;
+        if constexpr (std::is_arithmetic_v<ValueType>)
+          return std::to_string(typed_value);
+        else if constexpr (std::is_same_v<ValueType, std::string>)
+          return typed_value;
         else
-          return joined(held);
+          return joined(typed_value);
       },
       value.value);
 }
 
-// The text takes in the variables that it names, so that it changes with them.
-Setting from_environment(std::string text, Position position, Containers containers) {
-  const bool names_variables = text.find('$') != text.npos;
+// Returns an unknown setting. Its `text` includes the values of the referenced variables, so that
+// it changes when they do.
+Setting setting_from_environment(std::string text, Position position, Containers containers) {
+  const bool has_references = text.find('$') != text.npos;
   std::string values;
-  std::string of_any_name;
+  std::string wildcard_sources;
   for (const TempoContainer& container : containers) {
     for (const auto& [name, value] : container.environment) {
       if (name == "*")
-        of_any_name = value;
-      else if (!names_variables || text.find(name) != text.npos)
+        wildcard_sources = value;
+      else if (!has_references || text.find(name) != text.npos)
         values.append(name).append("=").append(value).append("\n");
     }
     if (!values.empty()) break;
   }
-  std::string missing = "the value comes from " + first_variable_in(text);
-  text += values.empty() || !names_variables ? values + of_any_name : values;
+  std::string missing = "the value comes from " + describe_first_variable(text);
+  text += values.empty() || !has_references ? values + wildcard_sources : values;
   return {.text = std::move(text),
           .missing = std::move(missing),
           .has_variable = true,
           .position = position};
 }
 
-bool is_block_around(std::string_view block, std::string_view field) {
+bool block_contains_field(std::string_view block, std::string_view field) {
   return block.empty() || field == block ||
          (field.starts_with(block) && field[block.size()] == '.');
 }
@@ -80,7 +81,7 @@ bool is_block_around(std::string_view block, std::string_view field) {
 Setting setting_from_value(const FieldValue& value, Containers containers) {
   Setting setting{.position = value.position};
   if (value.has_placeholder)
-    setting = from_environment(text_of_value(value), value.position, containers);
+    setting = setting_from_environment(text_of_value(value), value.position, containers);
   else if (const auto* number = std::get_if<std::int64_t>(&value.value))
     setting.number = std::max<std::int64_t>(*number, 0);
   else if (const auto* is_on = std::get_if<bool>(&value.value))
@@ -96,12 +97,12 @@ std::optional<Setting> setting_from_placeholders(std::span<const Field> placehol
   const Field* first = nullptr;
   std::string texts;
   for (const Field& block : placeholders) {
-    if (!is_block_around(block.path, field)) continue;
+    if (!block_contains_field(block.path, field)) continue;
     if (first == nullptr) first = &block;
     texts += text_of_value(block.value);
   }
   if (first == nullptr) return std::nullopt;
-  return from_environment(std::move(texts), first->value.position, containers);
+  return setting_from_environment(std::move(texts), first->value.position, containers);
 }
 
 Setting setting_from_argument(std::string_view field, std::string_view text,
@@ -111,7 +112,7 @@ Setting setting_from_argument(std::string_view field, std::string_view text,
                              .text = {},
                              .position = {}};
   const auto zero = config_zero(field);
-  // A string in a flag is not YAML.
+  // A string value in a flag is used verbatim, and is not parsed as YAML.
   if (as_string.has_placeholder || (zero && std::holds_alternative<std::string>(zero->value)))
     return setting_from_value(as_string, containers);
   auto value = read_config_text(field, text);

@@ -1,4 +1,4 @@
-// Makes settings of what is written in a file or a flag, with or without variables.
+// Builds a `Setting` from a value in a file or a flag, which may contain variables.
 #pragma once
 
 #include <optional>
@@ -10,12 +10,13 @@
 
 namespace tempo_admission::tempo {
 
-// Their environments tell whether a value with a variable has changed.
+// The containers' environments show whether a value that contains a variable has changed.
 using Containers = std::span<const TempoContainer>;
 
 [[nodiscard]] Setting setting_from_value(const FieldValue& value, Containers containers);
 
-// An unknown setting if a variable stands in place of the field, or of a block around it.
+// Returns an unknown setting if a variable replaces the field or an enclosing section, and nullopt
+// otherwise.
 [[nodiscard]] std::optional<Setting> setting_from_placeholders(std::span<const Field> placeholders,
                                                                std::string_view field,
                                                                Containers containers);

@@ -8,7 +8,7 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// A tag starts a token, so an exclamation mark directly after a letter is only text.
+// A YAML tag must start a token, so an exclamation mark directly after a letter is not a tag.
 bool may_have_yaml_tag(std::string_view text) {
   for (std::size_t at = text.find('!'); at != std::string_view::npos; at = text.find('!', at + 1))
     if (at == 0 || !is_letter(text[at - 1])) return true;

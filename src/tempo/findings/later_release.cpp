@@ -19,7 +19,7 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// "rateLimitBytes" and "rate-limit-bytes" for "rate_limit_bytes".
+// Ignores case, '_' and '-', so that "rateLimitBytes" matches "rate_limit_bytes".
 bool has_same_letters(std::string_view a, std::string_view b) {
   const auto letters = std::views::filter([](char c) { return c != '_' && c != '-'; }) |
                        std::views::transform([](char c) { return to_lower(c); });
@@ -28,7 +28,8 @@ bool has_same_letters(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-// An unknown key has a code about the shape only if may_be_new_field() has ruled a new field out.
+// A finding with `is_about_shape` normally remains an error. An unknown key gets such a code only
+// after may_be_new_field() has ruled out a new field.
 bool may_be_relaxed(const FindingInfo& finding) {
   const std::string_view code = finding.code;
   if (!finding.stops_tempo() || code.starts_with("yaml/") || code.starts_with("env/")) return false;
@@ -42,19 +43,19 @@ bool is_about_new_name(std::string_view code) {
              code::config_ast_transformation.code});
 }
 
-bool is_near_miss(std::string_view written, std::string_view known) {
-  return has_same_letters(written, known) ||
-         (is_one_slip(written, known) && !contrast_hint(written, known));
+bool is_near_miss(std::string_view name, std::string_view known_name) {
+  return has_same_letters(name, known_name) ||
+         (is_one_slip(name, known_name) && !contrast_hint(name, known_name));
 }
 
-bool is_gone(VersionSet having, Version version) {
-  return !having.empty() && (having & VersionSet::since(version)).empty();
+bool is_gone(VersionSet versions_with_field, Version version) {
+  return !versions_with_field.empty() && (versions_with_field & VersionSet::since(version)).empty();
 }
 
 bool may_be_new_field(Objection objection, const TempoProcess& process) {
-  const bool is_doubt =
+  const bool is_weak_objection =
       objection == Objection::near_miss || objection == Objection::misplaced_section;
-  return objection == Objection::none || (is_doubt && process.is_newer);
+  return objection == Objection::none || (is_weak_objection && process.is_newer);
 }
 
 std::optional<std::string> remark_if_later(const ParsedVersion& release) {

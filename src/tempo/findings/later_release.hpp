@@ -1,6 +1,7 @@
-// Which errors stay errors for a release that may accept more than its records say. Knows nothing
-// of files. Records of later versions decide nothing but whether a field came back, so judging for
-// "2.9 or later" shows what this program would have said before it knew 2.10.
+// Decides which errors remain errors for a Tempo release that is newer than this program's tables,
+// and so may accept more. The tables of later versions are used only to see whether a removed field
+// came back. So checking for "2.9 or later" shows what this program would have reported before it
+// knew 2.10.
 #pragma once
 
 #include <cstdint>
@@ -12,36 +13,37 @@
 
 namespace tempo_admission::tempo {
 
-// True for a finding that stops Tempo by a rule which a later release may have relaxed.
+// Returns true if the finding stops Tempo because of a rule that a newer release may have relaxed.
 [[nodiscard]] bool may_be_relaxed(const FindingInfo& finding);
 
-// True for a warning about a name that a later release may have.
+// Returns true for a warning about an unknown name that a newer release may have added.
 [[nodiscard]] bool is_about_new_name(std::string_view code);
 
-// True if `written` is surely a misspelling of `known`. This is far stricter than a hint's "did you
-// mean", which takes one in nine of the fields that Tempo 2.5 to 3.1 added for an older one.
-[[nodiscard]] bool is_near_miss(std::string_view written, std::string_view known);
+// Returns true if `name` is certainly a misspelling of `known_name`. This is far stricter than the
+// "did you mean" hint, which mistakes one in nine of the fields added in Tempo 2.5 to 3.1 for an
+// older field.
+[[nodiscard]] bool is_near_miss(std::string_view name, std::string_view known_name);
 
-// True if only earlier releases have a field. `having` are all that have it.
-[[nodiscard]] bool is_gone(VersionSet having, Version version);
+// Returns true if only releases before `version` have the field.
+[[nodiscard]] bool is_gone(VersionSet versions_with_field, Version version);
 
-// True if the records of its version may lack fields of this Tempo.
+// Returns true if the process may run a release with fields that this program does not know.
 [[nodiscard]] inline bool may_have_more_fields(const TempoProcess& process) {
   return process.is_newer || process.later != Later::no;
 }
 
-// What speaks against an unknown key being a new field.
+// Evidence that an unknown key is a mistake, and not a field of a newer release.
 enum class Objection : std::uint8_t {
-  none,               // new fields often take a name that another block has
-  near_miss,          // of a known field
-  misplaced_limit,    // a limit of tenants stands outside its section
-  misplaced_section,  // the same with a mapping, which may be a new section of that name
-  gone                // a release has removed this path
+  none,               // New fields often reuse a name from another section.
+  near_miss,          // The key is a misspelling of a known field.
+  misplaced_limit,    // The key is a tenant limit outside its section.
+  misplaced_section,  // The same, but the value is a mapping, so it may be a new section.
+  gone                // An earlier release removed this path.
 };
 
-// For such a Tempo: true if the key may be a field of it, and so is only a warning. For a newer
-// minor that holds for a near miss and a misplaced section too, because a false refusal would lock
-// its users out.
+// For a process with may_have_more_fields(), returns whether the unknown key may be a new field,
+// and so gets only a warning. For a newer minor version, this includes a near miss and a misplaced
+// section, because a wrong refusal would lock its users out.
 [[nodiscard]] bool may_be_new_field(Objection objection, const TempoProcess& process);
 
 }  // namespace tempo_admission::tempo

@@ -1,4 +1,4 @@
-// Shows a user's string in a message.
+// Quotes a user's string for a message.
 #pragma once
 
 #include <string>
@@ -6,10 +6,10 @@
 
 namespace tempo_admission::tempo {
 
-// Single-quoted for display; control characters become spaces, long strings are cut.
+// Puts `text` in quotes, replaces control characters with spaces, and truncates a long string.
 [[nodiscard]] std::string quoted_excerpt(std::string_view text);
 
-// The same, or "<redacted>" if the string may be a credential.
+// Like quoted_excerpt(), but returns "<redacted>" if the string may be a credential.
 [[nodiscard]] std::string quoted_or_redacted(std::string_view text);
 
 }  // namespace tempo_admission::tempo

@@ -13,45 +13,47 @@
 namespace tempo_admission::tempo {
 namespace {
 
-constexpr Version oldest_recent = *(std::ranges::find(known_versions, default_version) - 2);
+constexpr Version oldest_recent_version = *(std::ranges::find(known_versions, default_version) - 2);
 
-// What the readings so far have shown.
+// The state of the search: what the checks so far have shown about each version.
 struct VersionSearch {
-  std::vector<Version> pending;  // ascending
-  Version oldest_listed;         // findings of older ones are not listed as a rule
+  std::vector<Version> pending;  // the versions still to check, in ascending order
+  Version oldest_listed;         // Findings of older versions are normally not listed.
   VersionSet loading = {};
   VersionSet refusing = {};
-  bool may_run = false;  // with a version whose findings are listed
+  bool may_run = false;  // Some version whose findings are listed may run the file.
   VersionSet lacking_fields = {};
-  Misfit least_misfit = {};  // of those versions
+  Misfit least_misfit = {};  // the best fit among the listed versions
 
-  // Whether this reading gets further than all before it, of which none runs.
+  // Returns whether `result` fits the file better than all earlier results, none of which runs it.
   [[nodiscard]] bool is_better_fit(const FileResult& result) const {
     if (may_run || !result.tempo_runs) return false;
     return *result.tempo_runs || (result.is_complete && misfit_of(result) < least_misfit);
   }
 
-  // Notes what `result` shows, and returns the versions that it stands for.
-  std::vector<Version> settle(Version version, const FileResult& result) {
+  // Records `result`, and returns the pending versions that have the same findings as `version`.
+  std::vector<Version> record_result(Version version, const FileResult& result) {
     const VersionNotes& notes = result.versions;
-    const VersionSet alike = notes.same_verdict | VersionSet::of(version);
-    if (result.tempo_accepts == true) loading = loading | alike;
-    if (result.tempo_accepts == false) refusing = refusing | alike;
+    const VersionSet same_verdict = notes.same_verdict | VersionSet::of(version);
+    if (result.tempo_accepts == true) loading = loading | same_verdict;
+    if (result.tempo_accepts == false) refusing = refusing | same_verdict;
     if (result.tempo_accepts) refusing = refusing | ~notes.knowing_all_fields;
-    // A field that no version has says nothing about which one fits.
+    // A field that no version knows does not help to choose between versions.
     if (!notes.knowing_all_fields.empty())
       lacking_fields = lacking_fields | ~notes.knowing_all_fields;
-    std::vector<Version> same;
+    std::vector<Version> equivalent_versions;
     std::erase_if(pending, [&](Version other) {
       const bool is_same = other == version || notes.same_findings.contains(other);
-      if (is_same && (other >= oldest_listed || version < oldest_listed)) same.push_back(other);
+      if (is_same && (other >= oldest_listed || version < oldest_listed))
+        equivalent_versions.push_back(other);
       return is_same;
     });
-    return same;
+    return equivalent_versions;
   }
 
-  // Drops the versions that need no reading. Returns the depth for the last one that is left.
-  std::optional<Depth> next(bool is_complete) {
+  // Drops the pending versions that need no check. Returns the depth at which to check the newest
+  // remaining one, or nullopt if none remains.
+  std::optional<Depth> next_depth(bool is_complete) {
     for (; !pending.empty(); pending.pop_back()) {
       if (pending.back() >= oldest_listed) return Depth::findings;
       const bool may_fit_better =
@@ -67,30 +69,31 @@ struct VersionSearch {
 }  // namespace
 
 void search_versions(Version newest, const std::vector<Version>& others, FileResult& result,
-                     const ReadAsVersion& read, const std::function<void()>& on_taken) {
+                     const ReadAsVersion& read, const std::function<void()>& on_merged) {
   if (others.empty()) return;
   const bool may_be_any = others.size() + 1 == known_versions.size();
-  VersionSearch search{others, may_be_any ? oldest_recent : known_versions.front()};
+  VersionSearch search{others, may_be_any ? oldest_recent_version : known_versions.front()};
   search.pending.push_back(newest);
-  const auto possible = search.pending;
-  const auto like_newest = search.settle(newest, result);
+  const auto possible_versions = search.pending;
+  const auto like_newest = search.record_result(newest, result);
   search.may_run = result.tempo_runs != false;
   search.least_misfit = misfit_of(result);
-  std::optional<AnyVersion> findings;  // once two results differ
-  while (const auto depth = search.next(result.is_complete)) {
+  std::optional<AnyVersion> findings;  // created once two results differ
+  while (const auto depth = search.next_depth(result.is_complete)) {
     const Version version = search.pending.back();
     FileResult& older = read(version, *depth);
-    const auto same = search.settle(version, older);
+    const auto equivalent_versions = search.record_result(version, older);
     if (version < search.oldest_listed && !search.is_better_fit(older)) continue;
     search.least_misfit = std::min(search.least_misfit, misfit_of(older));
     search.may_run |= older.tempo_runs != false;
     if (!findings) findings.emplace(like_newest, result);
-    findings->add(same, older);
-    on_taken();
+    findings->add(equivalent_versions, older);
+    on_merged();
   }
   if (findings) findings->finish();
-  for (const Version one : possible)
-    if (search.loading.contains(one)) result.loaded_by = result.loaded_by | VersionSet::of(one);
+  for (const Version version : possible_versions)
+    if (search.loading.contains(version))
+      result.loaded_by = result.loaded_by | VersionSet::of(version);
 }
 
 }  // namespace tempo_admission::tempo

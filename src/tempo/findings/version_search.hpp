@@ -1,5 +1,5 @@
-// Chooses the versions for which a file is read if several may run, as few as tell the whole story.
-// Knows nothing of the file.
+// Checks a file when the Tempo version is uncertain. It skips each version whose result follows
+// from a check that was already made.
 #pragma once
 
 #include <cstdint>
@@ -11,19 +11,21 @@
 
 namespace tempo_admission::tempo {
 
-enum class Depth : std::uint8_t { findings, verdict };  // what a reading must find out
+// Whether a check must list all findings, or only decide whether Tempo loads the file.
+enum class Depth : std::uint8_t { findings, verdict };
 
-// Reads the file for another version. The result must stay valid until the next call.
+// Checks the file for another version. The result must stay valid until the next call.
 using ReadAsVersion = std::function<FileResult&(Version version, Depth depth)>;
 
-// Turns `result`, which is that of `newest`, into the combined one of it and `others`, which are
-// ascending. `on_taken` follows each reading whose findings have become part of it.
+// On entry, `result` is the result for `newest`. On return, it also covers `others`, which must be
+// in ascending order. `on_merged` is called each time that another version's findings are merged.
 //
-// If every known version may run, the findings are those of `default_version`, the two before it
-// and those after it: nobody who writes a file for today's Tempo wants a warning about each field
-// that an old one lacks. An older version has a say if none of these runs the file, and it does.
+// If every known version is possible, only the findings of `default_version`, the two versions
+// before it and all later ones are listed, because a file for a current Tempo should not get a
+// warning about each field that an old one lacks. An older version is included if none of those
+// runs the file, and the older one fits it better.
 void search_versions(
     Version newest, const std::vector<Version>& others, FileResult& result,
-    const ReadAsVersion& read, const std::function<void()>& on_taken = [] {});
+    const ReadAsVersion& read, const std::function<void()>& on_merged = [] {});
 
 }  // namespace tempo_admission::tempo
