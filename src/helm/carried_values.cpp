@@ -29,43 +29,46 @@ namespace {
 
 using yaml::KeyPath;
 
-constexpr const char* not_plain =
+constexpr const char* not_editable_reason =
     "it is inside a base64, quoted or folded string, an alias repeats it, or its style does not "
     "fit the new place";
 
-// Each step reads the document again, and each release in a document has its own steps.
+// These limits bound the work: each edit step parses the whole document again, and each release in
+// the document has its own steps.
 constexpr std::size_t max_steps = 64;
-constexpr std::size_t max_nodes_of_others = 10'000;
+constexpr std::size_t max_unrelated_nodes = 10'000;
 
-// The sections of a tenant, and the starts of its fields in the flat format.
-constexpr auto starts_of_limits = std::to_array<std::string_view>(
+// The section names of a tenant's limits, and the prefixes of its fields in the legacy flat format.
+constexpr auto limit_key_prefixes = std::to_array<std::string_view>(
     {"ingestion", "read", "compaction", "metrics_generator", "global", "storage", "forwarders",
      "cost_attribution", "max_", "block_retention", "parquet_"});
 
-bool starts_like_limit(const Member& member) {
-  return std::ranges::any_of(starts_of_limits,
-                             [&](std::string_view start) { return member.key.starts_with(start); });
+bool has_limit_prefix(const Member& member) {
+  return std::ranges::any_of(
+      limit_key_prefixes, [&](std::string_view prefix) { return member.key.starts_with(prefix); });
 }
 
-// It has a limit, and its own name is not that of a setting.
+// An entry is a tenant if it contains a limit, and its key is not the name of one of Tempo's
+// settings.
 bool is_tenant_entry(const Member& member) {
-  const bool is_own_setting = is_one_of(member.key, starts_of_limits) ||
-                              member.key.starts_with("metrics_generator_") ||
-                              member.key == "defaults" || is_one_slip(member.key, "defaults");
-  return !is_own_setting && std::ranges::any_of(member.value.members, starts_like_limit);
+  const bool is_setting_name = is_one_of(member.key, limit_key_prefixes) ||
+                               member.key.starts_with("metrics_generator_") ||
+                               member.key == "defaults" || is_one_slip(member.key, "defaults");
+  return !is_setting_name && std::ranges::any_of(member.value.members, has_limit_prefix);
 }
 
-KeyPath keys_in(std::string_view path) {
+KeyPath parse_key_path(std::string_view path) {
   const auto names = names_in_path(path);
   return {names.begin(), names.end()};
 }
 
-KeyPath with_key(KeyPath path, std::string key) {
+KeyPath append_key(KeyPath path, std::string key) {
   path.push_back(std::move(key));
   return path;
 }
 
-// Null if there is none. A key may have dots, as a tenant's name does.
+// Returns the value at `path`, or null if there is none. The path is a list because a key, such as
+// a tenant name, may contain dots.
 template <class Tree>
 Tree* value_at_keys(Tree& value, std::span<const std::string> path) {
   if (path.empty()) return &value;
@@ -80,21 +83,22 @@ bool is_unset(const Value* value) {
          (value->kind == NodeKind::mapping && value->members.empty());
 }
 
-bool have_equal_content(const Value& one, const Value& other) {
+bool have_equal_content(const Value& left, const Value& right) {
   const auto same_member = [](const Member& a, const Member& b) {
     return a.key == b.key && have_equal_content(a.value, b.value);
   };
-  return one.scalar == other.scalar &&
-         std::ranges::equal(one.items, other.items, have_equal_content) &&
-         std::ranges::equal(one.members, other.members, same_member);
+  return left.scalar == right.scalar &&
+         std::ranges::equal(left.items, right.items, have_equal_content) &&
+         std::ranges::equal(left.members, right.members, same_member);
 }
 
-// Whether no later layer replaces anything of what one document says.
-bool is_in_force(const Value& own, const Value* merged) {
+// Returns whether all of `document_value` reaches `merged`, that is, no later values layer
+// overrides any part of it.
+bool survives_merge(const Value& document_value, const Value* merged) {
   if (merged == nullptr) return false;
-  if (own.kind != NodeKind::mapping) return own.source == merged->source;
-  return std::ranges::all_of(own.members, [&](const Member& member) {
-    return is_in_force(member.value, find_member(*merged, member.key));
+  if (document_value.kind != NodeKind::mapping) return document_value.source == merged->source;
+  return std::ranges::all_of(document_value.members, [&](const Member& member) {
+    return survives_merge(member.value, find_member(*merged, member.key));
   });
 }
 
@@ -105,167 +109,179 @@ std::size_t count_nodes_in(const Value& value) {
   return count;
 }
 
-// Applies rows to the values that one document has.
-class Carrier {
+// Applies `MovedKey` rows to the values in one YAML document.
+class KeyMover {
  public:
-  // `own` are the values in the document, and `merged` those that the chart gets.
-  Carrier(yaml::MappingEditor& editor, Value own, Value merged)
-      : editor_(editor), own_(std::move(own)), merged_(std::move(merged)) {}
+  // `merged` holds the values that the chart receives from all layers together.
+  KeyMover(yaml::MappingEditor& editor, Value document_values, Value merged)
+      : editor_(editor), document_values_(std::move(document_values)), merged_(std::move(merged)) {}
 
   void apply(const MovedKey& row) {
-    const KeyPath from = keys_in(row.from);
-    if (row.moves != MoveKind::flag && is_unset(value_at_keys(own_, from))) return;
-    switch (row.moves) {
+    const KeyPath from = parse_key_path(row.from);
+    if (row.kind != MoveKind::flag && is_unset(value_at_keys(document_values_, from))) return;
+    switch (row.kind) {
       case MoveKind::value:
-        return carry_value(from, keys_in(row.to));
+        return move_or_merge(from, parse_key_path(row.to));
       case MoveKind::settings:
-        return carry_settings(from, keys_in(row.to));
+        return move_settings(from, parse_key_path(row.to));
       case MoveKind::tenants:
-        return carry_tenants(from, keys_in(row.to));
+        return move_tenants(from, parse_key_path(row.to));
       case MoveKind::flag:
-        return carry_flag(row);
+        return move_flag_value(row);
       case MoveKind::nothing:
-        return leave_decision(row);
+        return comment_out_removed_key(row);
     }
   }
 
-  // The first reason why a value stays where it is; empty if none does.
-  [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
+  // Returns the first reason why a value could not be moved, or "" if there was none.
+  [[nodiscard]] const std::string& failure_reason() const { return failure_reason_; }
 
  private:
-  bool refuse(std::string why) {
-    if (obstacle_.empty()) obstacle_ = std::move(why);
+  bool record_failure(std::string reason) {
+    if (failure_reason_.empty()) failure_reason_ = std::move(reason);
     return false;
   }
 
-  bool may_take(const KeyPath& from) {
-    if (++steps_ > max_steps) return refuse("too many entries would have to be merged");
-    const Value* own = value_at_keys(own_, from);
-    return (own != nullptr && is_in_force(*own, value_at_keys(merged_, from))) ||
-           refuse("other values of the release set " + in_quotes(joined(from, ".")) + " too");
+  bool can_move(const KeyPath& from) {
+    if (++steps_ > max_steps) return record_failure("too many entries would have to be merged");
+    const Value* document_value = value_at_keys(document_values_, from);
+    return (document_value != nullptr &&
+            survives_merge(*document_value, value_at_keys(merged_, from))) ||
+           record_failure("other values of the release set " + in_quotes(joined(from, ".")) +
+                          " too");
   }
 
-  void forget(const KeyPath& path) {
-    for (Value* values : {&own_, &merged_})
+  void erase_from_values(const KeyPath& path) {
+    for (Value* values : {&document_values_, &merged_})
       if (Value* parent = value_at_keys(*values, std::span(path).first(path.size() - 1)))
-        std::erase_if(parent->members, [&](const Member& one) { return one.key == path.back(); });
+        std::erase_if(parent->members,
+                      [&](const Member& member) { return member.key == path.back(); });
   }
 
-  void refuse_as_taken(const KeyPath& to) {
-    refuse(in_quotes(joined(to, ".")) + " has another value already");
+  void record_conflict(const KeyPath& to) {
+    record_failure(in_quotes(joined(to, ".")) + " has another value already");
   }
 
-  // A value that is at the new place already is only removed from the old one.
-  void carry_whole(const KeyPath& from, const KeyPath& to) {
-    if (!may_take(from)) return;
-    const Value* there = value_at_keys(merged_, to);
-    const bool is_free = is_unset(there);
-    if (!is_free && !have_equal_content(*there, *value_at_keys(merged_, from)))
-      return refuse_as_taken(to);
+  // If the destination already has an equal value, only the source is removed.
+  void move_subtree(const KeyPath& from, const KeyPath& to) {
+    if (!can_move(from)) return;
+    const Value* destination = value_at_keys(merged_, to);
+    const bool is_free = is_unset(destination);
+    if (!is_free && !have_equal_content(*destination, *value_at_keys(merged_, from)))
+      return record_conflict(to);
     if (is_free ? editor_.move(from, to) : editor_.remove(from))
-      forget(from);
+      erase_from_values(from);
     else
-      refuse(not_plain);
+      record_failure(not_editable_reason);
   }
 
-  void carry_value(const KeyPath& from, const KeyPath& to) {
-    const Value* there = value_at_keys(merged_, to);
+  void move_or_merge(const KeyPath& from, const KeyPath& to) {
+    const Value* destination = value_at_keys(merged_, to);
     std::vector<std::string> keys;
-    if (there != nullptr && !there->members.empty())
-      for (const Member& member : value_at_keys(own_, from)->members) keys.push_back(member.key);
-    if (keys.empty()) return carry_whole(from, to);
-    for (const std::string& key : keys) carry_value(with_key(from, key), with_key(to, key));
+    if (destination != nullptr && !destination->members.empty())
+      for (const Member& member : value_at_keys(document_values_, from)->members)
+        keys.push_back(member.key);
+    if (keys.empty()) return move_subtree(from, to);
+    for (const std::string& key : keys) move_or_merge(append_key(from, key), append_key(to, key));
   }
 
-  // The chart adds `defaults`, beside which Tempo refuses the flat format.
-  void carry_settings(const KeyPath& from, const KeyPath& to) {
-    if (std::ranges::none_of(value_at_keys(own_, from)->members, starts_like_limit))
-      return carry_value(from, to);
-    refuse("its limits are in the legacy format; write them below " +
-           in_quotes(joined(with_key(to, "defaults"), ".")));
+  // Limits in the legacy flat format are not moved: the chart adds `defaults`, and Tempo refuses
+  // both together.
+  void move_settings(const KeyPath& from, const KeyPath& to) {
+    if (std::ranges::none_of(value_at_keys(document_values_, from)->members, has_limit_prefix))
+      return move_or_merge(from, to);
+    record_failure("its limits are in the legacy format; write them below " +
+                   in_quotes(joined(append_key(to, "defaults"), ".")));
   }
 
-  // Tempo takes a tenant as a whole, so two blocks of one tenant are not merged.
-  void carry_tenants(const KeyPath& from, const KeyPath& to) {
-    const Value& overrides = *value_at_keys(own_, from);
+  // Tempo treats a tenant's entry as a unit, so two entries for the same tenant are never merged.
+  void move_tenants(const KeyPath& from, const KeyPath& to) {
+    const Value& overrides = *value_at_keys(document_values_, from);
     const auto tenants = tenant_names_in(overrides);
     const bool are_all_tenants = tenants.size() == overrides.members.size() && !tenants.empty();
-    if (are_all_tenants && is_unset(value_at_keys(merged_, to))) return carry_whole(from, to);
-    for (const std::string& name : tenants) carry_whole(with_key(from, name), with_key(to, name));
+    if (are_all_tenants && is_unset(value_at_keys(merged_, to))) return move_subtree(from, to);
+    for (const std::string& name : tenants)
+      move_subtree(append_key(from, name), append_key(to, name));
   }
 
-  void carry_flag(const MovedKey& row) {
-    const KeyPath list = keys_in(row.from);
-    const KeyPath to = keys_in(row.to);
+  void move_flag_value(const MovedKey& row) {
+    const KeyPath list = parse_key_path(row.from);
+    const KeyPath to = parse_key_path(row.to);
     const Value* arguments = value_at_keys(merged_, list);
-    const std::string value = arguments == nullptr ? "" : find_flag_value(*arguments, row.words);
+    const std::string value =
+        arguments == nullptr ? "" : find_flag_value(*arguments, row.flag_or_advice);
     if (value.empty()) return;
-    // The key that the flag wins over must not take its place, even if the flag cannot move.
-    forget(keys_in(old_retention_key));
-    if (!may_take(list)) return;
-    const Value* there = value_at_keys(merged_, to);
-    if (!is_unset(there) && string_of(there) != value) return refuse_as_taken(to);
+    // The flag overrides the old retention key, so that key must not be moved, even if moving the
+    // flag fails.
+    erase_from_values(parse_key_path(old_retention_key));
+    if (!can_move(list)) return;
+    const Value* destination = value_at_keys(merged_, to);
+    if (!is_unset(destination) && string_of(destination) != value) return record_conflict(to);
     if (value.find('$') != std::string::npos)
-      refuse("the value of the flag is a variable");
-    else if ((is_unset(there) && !editor_.add(to, value, list)) || !remove_flag(list, row.words))
-      refuse(not_plain);
+      record_failure("the value of the flag is a variable");
+    else if ((is_unset(destination) && !editor_.add(to, value, list)) ||
+             !remove_flag(list, row.flag_or_advice))
+      record_failure(not_editable_reason);
   }
 
-  // The value of a flag may be the next argument.
+  // Handles both "-flag=value" and "-flag value".
   bool remove_flag(const KeyPath& list, std::string_view flag) {
-    std::vector<Value>& arguments = value_at_keys(own_, list)->items;
+    std::vector<Value>& arguments = value_at_keys(document_values_, list)->items;
     for (std::size_t i = arguments.size(); i-- > 0;) {
       const std::string_view argument = string_of(&arguments[i]);
       if (go_flag_name(argument) != flag) continue;
       const bool has_value = argument.find('=') != std::string_view::npos;
-      if (!has_value && !editor_.remove(with_key(list, std::to_string(i + 1)))) return false;
-      if (!editor_.remove(with_key(list, std::to_string(i)))) return false;
+      if (!has_value && !editor_.remove(append_key(list, std::to_string(i + 1)))) return false;
+      if (!editor_.remove(append_key(list, std::to_string(i)))) return false;
       const auto first = arguments.begin() + static_cast<std::ptrdiff_t>(i);
       arguments.erase(first, first + (has_value ? 1 : 2));
     }
     return true;
   }
 
-  // A block stays as it is while a setting in it waits to be moved by hand. One that the user has
-  // switched off needs no decision.
-  void leave_decision(const MovedKey& row) {
+  // Comments out a key that has no replacement, with advice for the user. Does nothing if an
+  // earlier move failed, because the block still holds that setting, or if the user has disabled
+  // the block.
+  void comment_out_removed_key(const MovedKey& row) {
     const Value* enabled = find_path(merged_, path_below(row.from, "enabled"));
-    if (!obstacle_.empty() || (enabled != nullptr && !is_true(enabled))) return;
-    if (!editor_.comment_out(keys_in(row.from), std::string(row.words)))
-      refuse("no key replaces it, and it cannot be commented out as it is written");
+    if (!failure_reason_.empty() || (enabled != nullptr && !is_true(enabled))) return;
+    if (!editor_.comment_out(parse_key_path(row.from), std::string(row.flag_or_advice)))
+      record_failure("no key replaces it, and it cannot be commented out as it is written");
   }
 
   yaml::MappingEditor& editor_;
-  Value own_;
+  Value document_values_;
   Value merged_;
-  std::string obstacle_;
+  std::string failure_reason_;
   std::size_t steps_ = 0;
 };
 
-// Those of the group that the key at `path` belongs to; none if the release has no row for it.
-std::vector<MovedKey> rows_for(std::string_view path, const ChartValues& values) {
+// Returns all rows in the same group as the key at `path`. The result is empty if no row for that
+// key applies to this chart version.
+std::vector<MovedKey> find_move_rows(std::string_view path, const ChartValues& values) {
   const std::string label = values.release->label();
-  const auto own = std::ranges::find_if(moved_keys, [&](const MovedKey& row) {
+  const auto matching_row = std::ranges::find_if(moved_keys, [&](const MovedKey& row) {
     return row.from == path && is_in_range(label, row.charts);
   });
   std::vector<MovedKey> rows;
-  if (own == moved_keys.end()) return rows;
+  if (matching_row == moved_keys.end()) return rows;
   for (const MovedKey& row : moved_keys)
-    if (row.group == own->group && is_in_range(label, row.charts) &&
+    if (row.group == matching_row->group && is_in_range(label, row.charts) &&
         !is_read_by_template(*values.users, row.from))
       rows.push_back(row);
   return rows;
 }
 
-// The path in the document of the values that have `member` at `path`.
-std::optional<KeyPath> path_of_values(const yaml::Node& root, const Member& member,
-                                      const KeyPath& path) {
-  auto whole = yaml::path_to_key(root, member.written);
-  if (!whole || whole->size() < path.size() ||
-      !std::ranges::equal(std::span(*whole).last(path.size()), path))
+// Returns the path from the document root to the chart's values, such as spec.values. `member` is
+// the key at `path` within those values. Returns nullopt if it is not written at that path.
+std::optional<KeyPath> find_values_root(const yaml::Node& root, const Member& member,
+                                        const KeyPath& path) {
+  auto full_path = yaml::path_to_key(root, member.written);
+  if (!full_path || full_path->size() < path.size() ||
+      !std::ranges::equal(std::span(*full_path).last(path.size()), path))
     return std::nullopt;
-  whole->resize(whole->size() - path.size());
-  return whole;
+  full_path->resize(full_path->size() - path.size());
+  return full_path;
 }
 
 }  // namespace
@@ -285,25 +301,26 @@ std::vector<std::string> tenant_names_in(const Value& overrides) {
 
 void add_carrying_edit(std::string_view path, const ChartValues& values, const Texts& texts,
                        Diagnostic& finding) {
-  const auto rows = rows_for(path, values);
+  const auto rows = find_move_rows(path, values);
   const Member* member = member_at(*values.users, path);
   if (rows.empty() || member == nullptr) return;
-  finding.no_edits_because = not_plain;
+  finding.no_edits_because = not_editable_reason;
   const auto text = texts.editable(member->value.text);
   if (!text) return;
-  if (text->document.node_count() > count_nodes_in(*values.users) + max_nodes_of_others) {
+  if (text->document.node_count() > count_nodes_in(*values.users) + max_unrelated_nodes) {
     finding.no_edits_because = "its document is too large";
     return;
   }
-  const auto start = path_of_values(text->document.root(), *member, keys_in(path));
-  const auto all = yaml::to_value(text->document.root(), {}, member->value.text);
-  const Value* own = start && all ? value_at_keys(*all, *start) : nullptr;
-  if (own == nullptr) return;
-  yaml::MappingEditor editor(text->lines, *start);
-  Carrier carrier(editor, *own, *values.users);
-  for (const MovedKey& row : rows) carrier.apply(row);
+  const auto values_root = find_values_root(text->document.root(), *member, parse_key_path(path));
+  const auto document_tree = yaml::to_value(text->document.root(), {}, member->value.text);
+  const Value* document_values =
+      values_root && document_tree ? value_at_keys(*document_tree, *values_root) : nullptr;
+  if (document_values == nullptr) return;
+  yaml::MappingEditor editor(text->lines, *values_root);
+  KeyMover mover(editor, *document_values, *values.users);
+  for (const MovedKey& row : rows) mover.apply(row);
   if (auto edit = editor.edit(text->origin)) finding.edits = {*std::move(edit)};
-  finding.no_edits_because = finding.edits.empty() ? carrier.obstacle() : "";
+  finding.no_edits_because = finding.edits.empty() ? mover.failure_reason() : "";
 }
 
 }  // namespace tempo_admission::helm

@@ -1,5 +1,4 @@
-// The edit that carries a user's values over to where a release of a chart reads them. Knows
-// nothing of how findings are worded.
+// Builds the --fix edit that moves a user's values to the keys where the chart version reads them.
 #pragma once
 
 #include <string>
@@ -12,14 +11,14 @@
 
 namespace tempo_admission::helm {
 
-// The value that a list of arguments gives the flag; empty if it has none.
+// Returns the value of `flag` in a list of arguments, or "" if it is not set.
 [[nodiscard]] std::string find_flag_value(const yaml::Value& arguments, std::string_view flag);
 
-// The entries of `overrides` that are tenants, and not Tempo's own settings.
+// Returns the keys of `overrides` that are tenants rather than Tempo's own settings.
 [[nodiscard]] std::vector<std::string> tenant_names_in(const yaml::Value& overrides);
 
-// `finding` is about the key at `path` of the values. If moved_keys has a row for it, the finding
-// gets an edit of the document with that key, or the reason why it has none.
+// If `moved_keys` has a row for the key at `path`, adds an edit to `finding` that moves the key. If
+// no edit is possible, stores the reason in `finding` instead.
 void add_carrying_edit(std::string_view path, const ChartValues& values, const Texts& texts,
                        Diagnostic& finding);
 

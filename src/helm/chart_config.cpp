@@ -18,43 +18,46 @@
 namespace tempo_admission::helm {
 namespace {
 
-// A template prints a string without its quotes, so "3200" becomes a number.
-void read_printed(Value& value) {
+// Parses a string value again as YAML. A template prints a string without its quotes, so "3200"
+// becomes a number.
+void reparse_as_printed(Value& value) {
   const std::string text(string_of(&value));
   if (value.scalar == yaml::Scalar(std::string())) value.scalar = yaml::Null();
   if (text.empty() || text.find("{{") != std::string::npos) return;
   const auto document = yaml::read_as_go_v2(text);
   if (document.outcome() != yaml::GoOutcome::accepted || !document.document().root()) return;
-  auto read = yaml::to_value(document.document().root(), {}, value.text);
-  if (!read) return;
-  clear_source_positions(*read);
-  read->source = value.source;
-  value = *std::move(read);
+  auto parsed = yaml::to_value(document.document().root(), {}, value.text);
+  if (!parsed) return;
+  clear_source_positions(*parsed);
+  parsed->source = value.source;
+  value = *std::move(parsed);
 }
 
-Value filled(Value field, const ChartValues& values, Passage& passage) {
-  for (Value& item : field.items) item = filled(std::move(item), values, passage);
+Value substitute_values(Value field, const ChartValues& values, Passage& passage) {
+  for (Value& item : field.items) item = substitute_values(std::move(item), values, passage);
   for (Member& member : field.members)
-    member.value = filled(std::move(member.value), values, passage);
+    member.value = substitute_values(std::move(member.value), values, passage);
   const auto source = source_of(field);
   if (source.empty()) return field;
   Value value = values.at(source);
   if (!passage.pass(value, "")) return {};
-  if (!string_of(&field).starts_with("==")) read_printed(value);
+  if (!string_of(&field).starts_with("==")) reparse_as_printed(value);
   return value;
 }
 
-// The user's value that made a condition hold; null if the chart's own values did.
-const Member* switch_of(const ChartField& field, const Value& users) {
+// Returns the user's key that satisfies one of the field's conditions, or null if only chart
+// defaults do.
+const Member* find_enabling_key(const ChartField& field, const Value& users) {
   for (const std::string_view condition : field.conditions)
-    if (const Member* written = member_at(users, condition.substr(0, condition.find('='))))
-      return written;
+    if (const Member* user_key = member_at(users, condition.substr(0, condition.find('='))))
+      return user_key;
   return nullptr;
 }
 
-// Tempo refuses `defaults` beside the limit in the flat format that old charts write.
-bool is_blocked(std::string_view path, const ChartValues& values,
-                std::span<const ChartField> fields) {
+// Returns true if `path` is under `overrides.defaults` and the chart writes a limit in the legacy
+// flat format, as old charts do. Tempo refuses both together.
+bool conflicts_with_legacy_limit(std::string_view path, const ChartValues& values,
+                                 std::span<const ChartField> fields) {
   const auto flat =
       std::ranges::find(fields, "overrides.metrics_generator_processors", &ChartField::path);
   return path.starts_with("overrides.defaults") && flat != fields.end() &&
@@ -68,13 +71,13 @@ std::string_view source_of(const Value& field) {
   return text.starts_with('=') ? text.substr(text.find_first_not_of('=')) : std::string_view();
 }
 
-// Later fields are merged over earlier ones.
+// Searches `fields` backwards, because later fields are merged over earlier ones.
 ValuesKey find_values_key(std::string_view path, const ChartValues& values,
                           std::span<const ChartField> fields) {
-  if (is_blocked(path, values, fields)) return {};
+  if (conflicts_with_legacy_limit(path, values, fields)) return {};
   const std::string structured = std::string(structured_config_key) + '.' + std::string(path);
-  ValuesKey otherwise{values.release->reads(structured) ? structured : ""};
-  if (member_at(*values.users, otherwise.path) != nullptr) return otherwise;
+  ValuesKey fallback{values.release->reads(structured) ? structured : ""};
+  if (member_at(*values.users, fallback.path) != nullptr) return fallback;
   for (const ChartField& field : std::views::reverse(fields)) {
     if (!(std::string(path) + '.').starts_with(std::string(field.path) + '.')) continue;
     const auto source = source_of(*field.value);
@@ -85,10 +88,10 @@ ValuesKey find_values_key(std::string_view path, const ChartValues& values,
     if (unmet == field.conditions.end()) {
       if (!source.empty() && values.release->reads(key)) return {key};
     } else if (unmet->ends_with(".enabled") && !unmet->starts_with('!')) {
-      otherwise = {std::string(*unmet), true};
+      fallback = {std::string(*unmet), true};
     }
   }
-  return otherwise;
+  return fallback;
 }
 
 Value chart_config(const ChartValues& values, std::span<const ChartField> fields,
@@ -96,11 +99,11 @@ Value chart_config(const ChartValues& values, std::span<const ChartField> fields
   Value config{.kind = NodeKind::mapping, .members = {}};
   for (const ChartField& field : fields) {
     if (!values.hold(field.conditions)) continue;
-    Member& member = make_member(config, field.path, switch_of(field, *values.users));
+    Member& member = make_member(config, field.path, find_enabling_key(field, *values.users));
     const auto text = member.value.text;
-    overlay(member.value, filled(*field.value, values, passage), Nulls::replace);
-    if (const Member* written = member_at(*values.users, source_of(*field.value)))
-      member.written = written->written;
+    overlay(member.value, substitute_values(*field.value, values, passage), Nulls::replace);
+    if (const Member* user_key = member_at(*values.users, source_of(*field.value)))
+      member.written = user_key->written;
     else if (!member.value.source)
       member.value.text = text;
   }
@@ -109,8 +112,8 @@ Value chart_config(const ChartValues& values, std::span<const ChartField> fields
 
 yaml::Value ChartValues::at(std::string_view path) const {
   yaml::Value value;
-  if (const auto* own = find_path(release->defaults, path)) value = *own;
-  if (const auto* written = find_path(*users, path)) overlay(value, *written, Nulls::remove);
+  if (const auto* chart_default = find_path(release->defaults, path)) value = *chart_default;
+  if (const auto* user_value = find_path(*users, path)) overlay(value, *user_value, Nulls::remove);
   return value;
 }
 

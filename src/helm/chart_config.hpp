@@ -1,5 +1,5 @@
-// The tempo.yaml that a chart's own template makes of a user's values. Knows nothing of what Tempo
-// says about it.
+// Renders tempo.yaml from a user's values, as the chart's default template would. It does not
+// validate the result.
 #pragma once
 
 #include <span>
@@ -11,13 +11,15 @@
 
 namespace tempo_admission::helm {
 
-// A user's values as the templates of one release of a chart see them: over the chart's own.
+// The user's values layered over the defaults of one chart version, as its templates see them.
 struct ChartValues {
   SharedRelease release;
   const yaml::Value* users = nullptr;
 
-  // The value at a path; a null if neither the user nor the chart has one.
+  // Returns the effective value at `path`, or a YAML null if neither the user nor the chart sets
+  // it.
   [[nodiscard]] yaml::Value at(std::string_view path) const;
+  // Returns whether all of the conditions are true for these values.
   [[nodiscard]] bool hold(const Conditions& conditions) const;
 };
 
@@ -25,18 +27,19 @@ inline constexpr std::string_view structured_config_key = "tempo.structuredConfi
 inline constexpr std::string_view ballast_key = "tempo.memBallastSizeMbs";
 inline constexpr int default_ballast_mebibytes = 1024;
 
-// The key that decides the field at `path`, from the top of the values and without a position. It
-// is below `structured_config_key` if the user has set the field there, or none of `fields` copies
-// it.
+// Returns the values key that controls the tempo.yaml field at `path`. The key is relative to the
+// chart's values, and has no position. It is under `tempo.structuredConfig` if the user has set the
+// field there, or if none of `fields` copies a value into it.
 [[nodiscard]] ValuesKey find_values_key(std::string_view path, const ChartValues& values,
                                         std::span<const ChartField> fields);
 
-// Returns those of `fields` whose conditions hold. Only what the user wrote has a source; a block
-// that the user switched on counts as written at the switch. `passage` notes what Helm changes.
+// Builds tempo.yaml from the `fields` whose conditions hold. Only values that the user wrote have a
+// source position; a block that the user enabled gets the position of the enabling key. `passage`
+// records what Helm changes.
 [[nodiscard]] yaml::Value chart_config(const ChartValues& values,
                                        std::span<const ChartField> fields, Passage& passage);
 
-// The path of the value that a field is a copy of; empty if it is a constant or a list.
+// Returns the values path that a field is copied from, or "" if the field is a constant or a list.
 [[nodiscard]] std::string_view source_of(const yaml::Value& field);
 
 }  // namespace tempo_admission::helm

@@ -38,8 +38,8 @@ Value read_records(const std::string& file) {
   return data;
 }
 
-// The members after `releases`.
-std::span<const Member> ranges_in(const Value& data) {
+// Returns the version ranges of a records file, which are all members after `releases`.
+std::span<const Member> version_ranges_in(const Value& data) {
   return {std::ranges::find(data.members, "releases", &Member::key) + 1, data.members.end()};
 }
 
@@ -47,7 +47,7 @@ bool is_at_least(std::string_view label, const ChartRelease& release) {
   return is_in_range(label, joined(std::array{release.name, release.version}, " >="));
 }
 
-// The two files of a chart in charts/.
+// The contents of a chart's three record files in charts/.
 struct RecordedChart {
   explicit RecordedChart(std::string_view chart)
       : name(chart),
@@ -59,24 +59,26 @@ struct RecordedChart {
         releases.push_back({.name = name, .version = string_of(&version), .tempo = tempo.key});
     for (const Member& tempo : members_at(reported, "releases"))
       for (const Value& version : tempo.value.items)
-        add_reported({.name = name, .version = string_of(&version), .tempo = tempo.key});
+        add_reported_release({.name = name, .version = string_of(&version), .tempo = tempo.key});
   }
 
-  [[nodiscard]] std::span<const Member> ranges() const { return ranges_in(data); }
+  [[nodiscard]] std::span<const Member> ranges() const { return version_ranges_in(data); }
 
-  [[nodiscard]] std::span<const ChartRelease> up_to(std::string_view label) const {
-    const auto is_reached = [label](const ChartRelease& one) { return is_at_least(label, one); };
+  [[nodiscard]] std::span<const ChartRelease> releases_through(std::string_view label) const {
+    const auto is_reached = [label](const ChartRelease& release) {
+      return is_at_least(label, release);
+    };
     return {releases.begin(), std::ranges::partition_point(releases, is_reached)};
   }
 
-  // A recorded release wins.
-  void add_reported(ChartRelease release) {
+  // Inserts a release from the .reported.yaml file, unless the same version is already recorded.
+  void add_reported_release(ChartRelease release) {
     const std::string label = release.label();
-    const auto earlier = up_to(label);
+    const auto earlier = releases_through(label);
     if (earlier.back().version == release.version) return;
-    const auto describes = [&](const Member& range) { return is_in_range(label, range.key); };
-    release.known =
-        std::ranges::any_of(ranges_in(reported), describes) ? Known::config : Known::tempo;
+    const auto covers_release = [&](const Member& range) { return is_in_range(label, range.key); };
+    release.known = std::ranges::any_of(version_ranges_in(reported), covers_release) ? Known::config
+                                                                                     : Known::tempo;
     releases.insert(releases.begin() + std::ssize(earlier), std::move(release));
   }
 
@@ -84,7 +86,7 @@ struct RecordedChart {
   Value data;
   Value reported;
   Value shapes;
-  std::vector<ChartRelease> releases;  // ascending; without the data of their ranges
+  std::vector<ChartRelease> releases;  // oldest first; only names and versions are set
 };
 
 const std::array<RecordedChart, 2>& recorded_charts() {
@@ -98,10 +100,10 @@ const RecordedChart& recorded_chart(std::string_view name_or_label) {
 }
 
 std::span<const ChartRelease> releases_up_to(std::string_view label) {
-  return recorded_chart(label).up_to(label);
+  return recorded_chart(label).releases_through(label);
 }
 
-std::string_view major_of(const ChartRelease& release) {
+std::string_view major_version_of(const ChartRelease& release) {
   return release.version.substr(0, release.version.find('.'));
 }
 
@@ -111,18 +113,19 @@ std::vector<std::string_view> strings_at(const Value& value, std::string_view pa
   return strings;
 }
 
-void add_range(const Member& range, ChartRelease& release) {
+void apply_range_records(const Member& range, ChartRelease& release) {
   for (const Member& mapping : members_at(range.value, "keys"))
     for (const Value& key : mapping.value.items)
       release.keys[mapping.key].push_back(string_of(&key));
   for (const Member& group : members_at(range.value, "fields"))
     for (const Value& row : group.value.items)
       release.fields.push_back({string_of(&row.items[0]), &row.items[1], split(group.key, ' ')});
-  for (const Member& one : members_at(range.value, "containers"))
-    release.containers.push_back({one.key, strings_at(one.value, "args"),
-                                  strings_at(one.value, "tag"), strings_at(one.value, "if")});
-  for (const Member& one : members_at(range.value, "defaults"))
-    make_member(release.defaults, one.key).value = one.value;
+  for (const Member& container : members_at(range.value, "containers"))
+    release.containers.push_back({container.key, strings_at(container.value, "args"),
+                                  strings_at(container.value, "tag"),
+                                  strings_at(container.value, "if")});
+  for (const Member& default_value : members_at(range.value, "defaults"))
+    make_member(release.defaults, default_value.key).value = default_value.value;
 }
 
 void add_shapes(const Member& range, ChartRelease& release) {
@@ -133,13 +136,14 @@ void add_shapes(const Member& range, ChartRelease& release) {
             {path, section.key == "lists", section.key != "blocks", group.key});
 }
 
-SharedRelease with_data(ChartRelease release) {
+SharedRelease load_release_data(ChartRelease release) {
   const std::string label = release.label();
   const RecordedChart& chart = recorded_chart(release.name);
   for (const Member& range : chart.ranges())
-    if (is_in_range(label, range.key)) add_range(range, release);
-  for (const Member& range : ranges_in(chart.reported))
-    if (release.known != Known::all && is_in_range(label, range.key)) add_range(range, release);
+    if (is_in_range(label, range.key)) apply_range_records(range, release);
+  for (const Member& range : version_ranges_in(chart.reported))
+    if (release.known != Known::all && is_in_range(label, range.key))
+      apply_range_records(range, release);
   for (const Member& range : chart.shapes.members)
     if (is_in_range(label, range.key)) add_shapes(range, release);
   std::ranges::sort(release.fields, {}, [](const ChartField& field) {
@@ -149,14 +153,15 @@ SharedRelease with_data(ChartRelease release) {
   return std::make_shared<const ChartRelease>(std::move(release));
 }
 
-// FNV-1a of the characters that are not blank.
-std::int64_t digest_of(std::string_view text) {
-  const auto counts = [](char c) { return !is_blank_or_break(c); };
-  return fnv1a<std::uint32_t>(text | std::views::filter(counts));
+// Returns the FNV-1a hash of the text, ignoring whitespace.
+std::int64_t template_digest(std::string_view text) {
+  const auto is_significant = [](char c) { return !is_blank_or_break(c); };
+  return fnv1a<std::uint32_t>(text | std::views::filter(is_significant));
 }
 
-// The word after `sign` in "tempo >=1.8.0 <2.0.0"; empty if there is none.
-std::string_view bound_in(std::string_view range, char sign) {
+// Returns the version that follows `sign` in a range such as "tempo >=1.8.0 <2.0.0", or "" if there
+// is none.
+std::string_view range_bound_after(std::string_view range, char sign) {
   const auto at = range.find(sign);
   if (at == std::string_view::npos) return {};
   range.remove_prefix(at + 1);
@@ -189,28 +194,28 @@ bool is_in_range(std::string_view label, std::string_view range) {
 
 SharedRelease nearest_release(std::string_view label) {
   if (const auto releases = releases_up_to(label); !releases.empty())
-    return with_data(releases.back());
+    return load_release_data(releases.back());
   ChartRelease oldest = recorded_chart(label).releases.front();
   oldest.tempo = tempo_before_records;
-  return with_data(std::move(oldest));
+  return load_release_data(std::move(oldest));
 }
 
 SharedRelease operator_release(std::string_view section) {
   static const Value data = read_records("tempo-operator.yaml");
   static const Value keys = read_records("tempo-operator.keys.yaml");
   static const auto releases = [] {
-    std::map<std::string_view, SharedRelease> all;
+    std::map<std::string_view, SharedRelease> by_section;
     for (const std::string_view name : {"TempoStack", "TempoMonolithic", "tenant"}) {
       ChartRelease release{name, string_of(find_member(data, "version")),
                            string_of(find_member(data, "tempo"))};
-      if (const Member* of_kind = member_at(keys, name)) {
-        add_range(*of_kind, release);
-        add_range(*member_at(data, "both"), release);
+      if (const Member* kind_keys = member_at(keys, name)) {
+        apply_range_records(*kind_keys, release);
+        apply_range_records(*member_at(data, "both"), release);
       }
-      add_range(*member_at(data, name), release);
-      all[name] = std::make_shared<const ChartRelease>(std::move(release));
+      apply_range_records(*member_at(data, name), release);
+      by_section[name] = std::make_shared<const ChartRelease>(std::move(release));
     }
-    return all;
+    return by_section;
   }();
   return releases.at(section);
 }
@@ -227,16 +232,19 @@ bool is_past_complete_records(std::string_view label) {
   return is_at_least(label, {.name = chart.name, .version = last, .tempo = {}});
 }
 
-// Both charts began a major version of their own for Tempo 3.
+// Both charts moved to a new major version for Tempo 3, so the Tempo version is also settled if the
+// next known release has another major version.
 std::string tempo_of(std::string_view label) {
   const auto earlier = releases_up_to(label);
   if (earlier.empty()) return std::string(tempo_before_records);
-  const ChartRelease& own = earlier.back();
-  const auto later = known_releases(own.name).subspan(earlier.size());
+  const ChartRelease& nearest = earlier.back();
+  const auto later = known_releases(nearest.name).subspan(earlier.size());
   const bool is_enclosed =
-      !later.empty() && (later[0].tempo == own.tempo || major_of(later[0]) != major_of(own));
-  const bool is_settled = own.label() == label || is_enclosed || !is_past_complete_records(label);
-  return std::string(own.tempo) + (is_settled ? "" : " or later");
+      !later.empty() &&
+      (later[0].tempo == nearest.tempo || major_version_of(later[0]) != major_version_of(nearest));
+  const bool is_settled =
+      nearest.label() == label || is_enclosed || !is_past_complete_records(label);
+  return std::string(nearest.tempo) + (is_settled ? "" : " or later");
 }
 
 std::span<const ChartRelease> known_releases(std::string_view name) {
@@ -245,18 +253,18 @@ std::span<const ChartRelease> known_releases(std::string_view name) {
 
 std::span<const SharedRelease> newest_releases() {
   static const std::vector<SharedRelease> newest = [] {
-    std::vector<ChartRelease> found;
+    std::vector<ChartRelease> selected;
     for (const RecordedChart& chart : recorded_charts())
-      for (const ChartRelease& one : chart.releases) {
-        if (one.known < Known::config) continue;
-        if (!found.empty() && found.back().name == one.name &&
-            found.back().tempo_minor() == one.tempo_minor())
-          found.pop_back();
-        found.push_back(one);
+      for (const ChartRelease& release : chart.releases) {
+        if (release.known < Known::config) continue;
+        if (!selected.empty() && selected.back().name == release.name &&
+            selected.back().tempo_minor() == release.tempo_minor())
+          selected.pop_back();
+        selected.push_back(release);
       }
-    std::vector<SharedRelease> filled(found.size());
-    std::ranges::transform(found, filled.begin(), with_data);
-    return filled;
+    std::vector<SharedRelease> loaded(selected.size());
+    std::ranges::transform(selected, loaded.begin(), load_release_data);
+    return loaded;
   }();
   return newest;
 }
@@ -270,15 +278,16 @@ const ChartRelease& listed_release_for(std::string_view name, std::string_view m
 }
 
 SharedRelease find_release_for_tempo(std::string_view name, std::string_view minor) {
-  return with_data(listed_release_for(name, minor));
+  return load_release_data(listed_release_for(name, minor));
 }
 
 SharedRelease find_release_with_template(std::string_view name, std::string_view config) {
-  const yaml::Scalar digest = digest_of(config);
+  const yaml::Scalar digest = template_digest(config);
   for (const Member& range : std::views::reverse(recorded_chart(name).ranges()))
-    for (const Member& own : members_at(range.value, "templates"))
-      if (own.value.scalar == digest)
-        return nearest_release(std::string(name) + '-' + std::string(bound_in(range.key, '=')));
+    for (const Member& template_entry : members_at(range.value, "templates"))
+      if (template_entry.value.scalar == digest)
+        return nearest_release(std::string(name) + '-' +
+                               std::string(range_bound_after(range.key, '=')));
   return nullptr;
 }
 
@@ -290,7 +299,7 @@ std::optional<std::string> describe_versions_reading_key(const ChartRelease& rel
       if (mapping.key != parent || !is_one_of(key, strings_at(mapping.value, ""))) continue;
       const bool is_past = is_in_range(release.label(), range.key.substr(0, range.key.find(" <")));
       return (is_past ? "before " : "since ") +
-             std::string(bound_in(range.key, is_past ? '<' : '='));
+             std::string(range_bound_after(range.key, is_past ? '<' : '='));
     }
   return std::nullopt;
 }

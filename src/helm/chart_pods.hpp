@@ -1,5 +1,5 @@
-// The environment, user, probes and volumes that Tempo's charts give a container. Knows nothing of
-// its flags.
+// Works out the environment, user, probes and volumes that Tempo's charts give a container. Its
+// flags are handled elsewhere.
 #pragma once
 
 #include <cstdint>
@@ -10,21 +10,22 @@
 
 namespace tempo_admission::helm {
 
-// A ConfigMap or Secret that the release does not know counts by its name.
+// Adds the variables from `extraEnv` and `extraEnvFrom`. A ConfigMap or Secret with unknown
+// contents is fingerprinted by its name.
 void add_variables_of_chart(const ChartContainer& container, const Installation& installation,
                             TempoContainer& tempo);
 
-// Sets the file systems, the probes and the user. The user and the chart's read-only root are known
-// only if the release of the chart and all values are.
+// Sets the file systems, probes, memory limit and user in `tempo`. The user and the read-only root
+// are set only if the chart version and all values are known.
 void describe_pod(const ChartContainer& container, const Installation& installation,
                   const ChartRelease& release, TempoContainer& tempo);
 
-// Whether the values may write a container into the pod that the chart does not have.
+// Returns whether the values may add an extra container to the pod.
 [[nodiscard]] bool may_have_sidecar(const ChartContainer& container,
                                     const Installation& installation);
 
-// The ports that the container's probes ask. The chart's own probes ask `default_port`, whichever
-// port the values give Tempo.
+// Returns the ports that the container's probes connect to. The chart's default probes use
+// `default_port`, even if the values give Tempo another port.
 [[nodiscard]] std::vector<ProbedPort> probed_ports_of(const ChartContainer& container,
                                                       const Installation& installation,
                                                       const ChartRelease& release,

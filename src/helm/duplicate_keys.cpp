@@ -22,7 +22,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Adds the path of each setting that `kept` lacks, or has with another value. `kept` may be null.
+// Adds the path of each setting in `dropped` that is missing or different in `kept`. `kept` may be
+// null.
 void add_lost_paths(const Value& dropped, const Value* kept, const std::string& path,
                     std::vector<std::string>& paths) {
   if (dropped.kind != NodeKind::mapping) {
@@ -44,8 +45,9 @@ std::vector<std::string> lost_paths(const Member& member, const yaml::LostEntry&
   return paths;
 }
 
-// The finding names the lost keys, but no value, because a value may be a credential.
-Diagnostic describe_lost(const Member& member, const yaml::LostEntry& lost, const Texts& texts) {
+// The finding lists the lost keys but not their values, which may be credentials.
+Diagnostic diagnose_lost_entry(const Member& member, const yaml::LostEntry& lost,
+                               const Texts& texts) {
   const std::string key = in_quotes(member.key);
   if (lost.loss == yaml::Loss::merged)
     return diagnostic(code::values_lost_value, texts.place(lost.key, lost.value.text),
@@ -65,16 +67,16 @@ Diagnostic describe_lost(const Member& member, const yaml::LostEntry& lost, cons
   return finding;
 }
 
-// Aliases can lead to one mapping many times, so the findings are kept by their place.
-using FindingsByPlace = std::map<Position, Diagnostic>;
+// Keyed by position to remove repeats, because aliases can lead to the same mapping many times.
+using FindingsByPosition = std::map<Position, Diagnostic>;
 
-// Paths end with a dot.
+// Searches a values tree for duplicate keys. Each `parent` path is empty or ends with a dot.
 struct DuplicateSearch {
   const Texts& texts;
-  // If there are roots, the search covers only the keys that lead to one and those below it, and
-  // leaves out a duplicate that loses no setting.
+  // If not empty, only keys above or below these paths are searched, and duplicates that lose no
+  // setting are not reported.
   std::span<const std::string> roots = {};
-  FindingsByPlace found = {};
+  FindingsByPosition findings = {};
 
   void search(const Value& value, const std::string& parent) {
     for (const Value& item : value.items) search(item, parent);
@@ -84,61 +86,61 @@ struct DuplicateSearch {
   void search(const Member& member, const std::string& parent) {
     if (member.lost.empty() && member.value.kind == NodeKind::scalar) return;
     const std::string path = parent + member.key + '.';
-    const auto concerns = [&](const std::string& root) {
+    const auto overlaps_root = [&](const std::string& root) {
       return path.starts_with(root) || root.starts_with(path);
     };
     const bool has_roots = !roots.empty();
-    if (has_roots && std::ranges::none_of(roots, concerns)) return;
+    if (has_roots && std::ranges::none_of(roots, overlaps_root)) return;
     for (const yaml::LostEntry& lost : member.lost) {
       if (has_roots && lost_paths(member, lost).empty()) continue;
-      Diagnostic finding = describe_lost(member, lost, texts);
+      Diagnostic finding = diagnose_lost_entry(member, lost, texts);
       if (has_roots) finding.path = parent + member.key;
-      found.emplace(finding.position, finding);
+      findings.emplace(finding.position, finding);
     }
     search(member.value, path);
   }
 };
 
-Diagnostics every_duplicate_in(const auto& part, const Texts& texts) {
+Diagnostics find_all_duplicates(const auto& part, const Texts& texts) {
   DuplicateSearch duplicates{.texts = texts};
   duplicates.search(part, "");
   Diagnostics findings;
-  for (auto& [position, finding] : duplicates.found) findings.push_back(std::move(finding));
+  for (auto& [position, finding] : duplicates.findings) findings.push_back(std::move(finding));
   return findings;
 }
 
-void forget_reported(const TenantFile& file, FindingsByPlace& found) {
+void erase_already_reported(const TenantFile& file, FindingsByPosition& findings) {
   for (const Diagnostic& change : file.changes)
-    if (change.code == code::values_lost_value.code) found.erase(change.position);
+    if (change.code == code::values_lost_value.code) findings.erase(change.position);
 }
 
 }  // namespace
 
 Diagnostics duplicate_keys_in(const Value& value, const Texts& texts) {
-  return every_duplicate_in(value, texts);
+  return find_all_duplicates(value, texts);
 }
 
 Diagnostics duplicate_keys_in(const Member& member, const Texts& texts) {
-  return every_duplicate_in(member, texts);
+  return find_all_duplicates(member, texts);
 }
 
 void add_duplicate_keys(const ReleaseValues& values, std::vector<std::string> roots,
                         const Texts& texts, TenantFiles& result) {
   if (result.has_tenants_chart) roots.push_back(values.root + values.release.subchart);
-  // If no chart is recognized, only keys that start with its name are searched.
+  // If no chart was recognized, only keys that start with "tempo" are searched.
   roots.push_back(values.root + (roots.empty() ? "tempo" : "global."));
   DuplicateSearch duplicates{.texts = texts, .roots = roots};
   duplicates.search(values.merged, values.root);
-  FindingsByPlace& found = duplicates.found;
-  for (const TenantFile& file : result.files) forget_reported(file, found);
+  FindingsByPosition& findings = duplicates.findings;
+  for (const TenantFile& file : result.files) erase_already_reported(file, findings);
   for (const PossibleConfigs& renderings : result.configs)
-    forget_reported(renderings.back(), found);
-  for (auto& [position, finding] : found) {
+    erase_already_reported(renderings.back(), findings);
+  for (auto& [position, finding] : findings) {
     if (!result.configs.empty())
       result.configs.back().back().changes.push_back(std::move(finding));
     else if (!result.files.empty())
       result.files.front().changes.push_back(std::move(finding));
-    else  // The dropped block may have been all that these values say about Tempo.
+    else  // The dropped block may have held all of the Tempo settings in these values.
       result.unread.push_back({finding.path, position, finding.message});
   }
 }

@@ -1,4 +1,4 @@
-// The objects that tempo-distributed prints from its value `extraObjects`, each through `tpl`.
+// Reads the objects that tempo-distributed renders from `extraObjects`, passing each through `tpl`.
 // Source: templates/extra-manifests.yaml of the chart.
 #include <algorithm>
 #include <array>
@@ -18,34 +18,34 @@
 namespace tempo_admission::helm {
 namespace {
 
-constexpr auto names_of_tempos_files =
+constexpr auto tempo_file_name_parts =
     std::to_array<std::string_view>({"overrides.y", "tempo.y", "tenants.y"});
 
-bool names_tempos_file(std::string_view text) {
-  return std::ranges::any_of(names_of_tempos_files, [text](std::string_view name) {
+bool mentions_tempo_file(std::string_view text) {
+  return std::ranges::any_of(tempo_file_name_parts, [text](std::string_view name) {
     return text.find(name) != text.npos;
   });
 }
 
-bool has_action(std::string_view text) {
+bool has_template_action(std::string_view text) {
   return text.find("{{") != text.npos;
 }
 
-class ExtraObjects {
+class ExtraObjectReader {
  public:
-  ExtraObjects(std::string path, Texts& texts, TenantFiles& result)
+  ExtraObjectReader(std::string path, Texts& texts, TenantFiles& result)
       : path_(std::move(path)), texts_(texts), result_(result) {}
 
   void add(const yaml::Value& item) {
     const std::string_view text = string_of(&item);
     if (text.empty()) return add_object(item);
-    if (!has_action(text)) {
+    if (!has_template_action(text)) {
       if (const auto objects = texts_.read_inside(item)) {
         for (const yaml::Value& object : *objects) add_object(object);
         return;
       }
     }
-    if (names_tempos_file(text)) leave(item);
+    if (mentions_tempo_file(text)) record_unread_template(item);
   }
 
  private:
@@ -53,14 +53,17 @@ class ExtraObjects {
     const std::string kind = text_at(object, "kind");
     if (!is_one_of(kind, {"ConfigMap", "Secret"})) return;
     const auto data = members_at(object, kind == "Secret" ? "stringData" : "data");
-    const auto is_tempos = [](const yaml::Member& one) { return names_tempos_file(one.key); };
-    const auto is_template = [](const yaml::Member& one) {
-      return has_action(string_of(&one.value));
+    const auto is_tempo_file = [](const yaml::Member& member) {
+      return mentions_tempo_file(member.key);
     };
-    // Rules select by labels, so a template there leaves open which of them apply.
+    const auto is_template = [](const yaml::Member& member) {
+      return has_template_action(string_of(&member.value));
+    };
+    // Rules select objects by label, so with a template in the labels it is unknown which rules
+    // apply.
     if (std::ranges::any_of(data, is_template) || is_text(find_path(object, "metadata.labels")) ||
         std::ranges::any_of(members_at(object, "metadata.labels"), is_template)) {
-      if (std::ranges::any_of(data, is_tempos)) leave(object);
+      if (std::ranges::any_of(data, is_tempo_file)) record_unread_template(object);
       return;
     }
     ExtraObject extra{.value = object, .position = texts_.place(object.source, object.text)};
@@ -69,7 +72,7 @@ class ExtraObjects {
     result_.objects.push_back(std::move(extra));
   }
 
-  void leave(const yaml::Value& item) {
+  void record_unread_template(const yaml::Value& item) {
     result_.unread.push_back({.path = path_,
                               .position = texts_.place(item.source, item.text),
                               .reason = "has a template; check what helm template prints"});
@@ -86,8 +89,8 @@ void add_extra_objects(const Installation& installation, const ChartValues& valu
                        TenantFiles& result) {
   constexpr std::string_view key = "extraObjects";
   if (!values.release->reads(key)) return;
-  ExtraObjects objects(installation.root + std::string(key), texts, result);
-  for (const yaml::Value& item : items_at(*installation.values, key)) objects.add(item);
+  ExtraObjectReader reader(installation.root + std::string(key), texts, result);
+  for (const yaml::Value& item : items_at(*installation.values, key)) reader.add(item);
 }
 
 }  // namespace tempo_admission::helm

@@ -16,89 +16,93 @@
 namespace tempo_admission::helm {
 namespace {
 
-bool mentions(const Directive& directive, std::string_view part) {
+bool directive_mentions(const Directive& directive, std::string_view part) {
   return std::ranges::any_of(directive.words, [part](std::string_view word) {
     return word.find(part) != std::string_view::npos;
   });
 }
 
-// What surrounds a directive.
-struct Scene {
+// A directive and its position relative to the token check.
+struct DirectiveContext {
   const Directive& directive;
-  const Directive* block;  // null at the top
-  bool is_before_check;    // nginx runs it for every request, before our lines are done
-  bool is_for_server;      // it stands directly in a server that has our lines
-  bool forwards;           // it is a block that passes requests on, or stands in one
-  bool has_own_check;      // the passwords are checked in a location of ours, not in the chart's
-  bool is_checked;         // it is a server with our lines
+  const Directive* block;  // the enclosing block; null at the top level
+  bool is_before_check;    // runs for every request, before the token check has finished
+  bool is_for_server;      // is directly inside a server that has the token check
+  bool forwards;           // is a server that proxies requests, or is in a block that does
+  bool has_own_check;      // the rules check passwords in their own location, not the chart's
+  bool is_checked;         // is a server that has the token check
 };
 
-bool skips_check(const Scene& at) {
-  const bool is_ours = at.block != nullptr && (mentions(*at.block, "$token_checked") ||
-                                               mentions(*at.block, "/token/checked"));
-  const bool stops = at.directive.name() == "break" || at.directive.name() == "rewrite";
-  return at.is_before_check && !is_ours && stops &&
-         is_one_of(at.directive.last(), {"break", "last"});
+bool skips_token_check(const DirectiveContext& context) {
+  const bool is_part_of_rules =
+      context.block != nullptr && (directive_mentions(*context.block, "$token_checked") ||
+                                   directive_mentions(*context.block, "/token/checked"));
+  const bool stops = context.directive.name() == "break" || context.directive.name() == "rewrite";
+  return context.is_before_check && !is_part_of_rules && stops &&
+         is_one_of(context.directive.last(), {"break", "last"});
 }
 
-// Our lines refuse a header that names a tenant which the token does not have.
-bool names_tenant(const Scene& at) {
-  const auto& words = at.directive.words;
+// Passing on the client's X-Scope-OrgID is safe, because the token check refuses a tenant that the
+// token does not allow.
+bool overrides_tenant_header(const DirectiveContext& context) {
+  const auto& words = context.directive.words;
   return is_one_of(words[0], {"proxy_set_header", "grpc_set_header"}) && words.size() == 3 &&
          lower_case(words[1]) == "x-scope-orgid" &&
          !is_one_of(words[2], {"$request_tenants", "$http_x_scope_orgid", ""});
 }
 
-bool needs_no_password(const Scene& at) {
-  const bool is_off = at.directive.name() == "auth_basic" && at.directive.last() == "off";
-  if (at.has_own_check) return is_off && at.is_for_server;
-  return (is_off || (at.directive.name() == "satisfy" && at.directive.last() == "any")) &&
-         at.forwards;
+bool disables_password_check(const DirectiveContext& context) {
+  const bool is_off = context.directive.name() == "auth_basic" && context.directive.last() == "off";
+  if (context.has_own_check) return is_off && context.is_for_server;
+  return (is_off || (context.directive.name() == "satisfy" && context.directive.last() == "any")) &&
+         context.forwards;
 }
 
-bool is_other_server(const Scene& at) {
-  return at.directive.name() == "server" && at.forwards && !at.is_checked;
+bool is_unchecked_server(const DirectiveContext& context) {
+  return context.directive.name() == "server" && context.forwards && !context.is_checked;
 }
 
-struct Way {
-  bool (*is_taken)(const Scene&);
+struct BypassPattern {
+  bool (*matches)(const DirectiveContext&);
   Severity severity;
   std::string_view message;
   std::string_view hint;
 };
 
-constexpr auto ways = std::to_array<Way>({
-    {skips_check, Severity::error,
+constexpr auto bypass_patterns = std::to_array<BypassPattern>({
+    {skips_token_check, Severity::error,
      "this line skips the gateway's check of tokens, because it comes before that check",
      "move it to the end of serverSnippet"},
-    {names_tenant, Severity::error,
+    {overrides_tenant_header, Severity::error,
      "this line sets the tenant of a request, even if its token does not allow that tenant",
      "remove it, or write $request_tenants as its value"},
-    {needs_no_password, Severity::error,
+    {disables_password_check, Severity::error,
      "this line lets requests pass the gateway without the password of their token", "remove it"},
-    {is_other_server, Severity::warning,
+    {is_unchecked_server, Severity::warning,
      "this server forwards requests without the gateway's check of tokens",
      "if it leads to Tempo, move its locations to the end of serverSnippet"},
 });
 
-// Follows each directive to its server once, so the work is linear in the text.
-class Layout {
+// Precomputes the context of every directive, so that the work is linear in the size of the
+// configuration.
+class DirectiveIndex {
  public:
-  explicit Layout(const std::vector<Directive>& all) : all_(all), facts_(all.size()) {
-    for (std::size_t i = 0; i < all.size(); ++i) note(i);
-    for (std::size_t i = all.size(); i-- > 0;)
-      if (const auto block = all[i].block; block && facts_[i].forwards)
+  explicit DirectiveIndex(const std::vector<Directive>& directives)
+      : directives_(directives), facts_(directives.size()) {
+    for (std::size_t i = 0; i < directives.size(); ++i) record_facts(i);
+    for (std::size_t i = directives.size(); i-- > 0;)
+      if (const auto block = directives[i].block; block && facts_[i].forwards)
         facts_[*block].forwards = true;
   }
 
-  [[nodiscard]] Scene scene_of(std::size_t i) const {
-    const Directive& directive = all_[i];
+  [[nodiscard]] DirectiveContext context_at(std::size_t i) const {
+    const Directive& directive = directives_[i];
     const auto server = facts_[i].server;
     const auto block = directive.block;
     const std::size_t check_end = server ? facts_[*server].check_end : 0;
     const bool is_server = directive.name() == "server";
     return {.directive = directive,
-            .block = block ? &all_[*block] : nullptr,
+            .block = block ? &directives_[*block] : nullptr,
             .is_before_check = i < check_end && facts_[i].is_for_every_request,
             .is_for_server = check_end > 0 && block == server,
             .forwards = is_server ? facts_[i].forwards : block && facts_[*block].forwards,
@@ -108,31 +112,32 @@ class Layout {
 
  private:
   struct Facts {
-    std::optional<std::size_t> server;  // that it is in
-    bool is_for_every_request = false;  // no location is around it
-    bool forwards = false;              // it passes requests on, or something in its block does
-    std::size_t check_end = 0;          // of a server: the index behind the last step of our check
+    std::optional<std::size_t> server;  // the index of the enclosing server
+    bool is_for_every_request = false;  // not inside any location
+    bool forwards = false;              // it, or a directive inside it, proxies requests
+    std::size_t check_end = 0;          // for a server: the index after its token check
   };
 
-  void note(std::size_t i) {
-    const Directive& directive = all_[i];
+  void record_facts(std::size_t i) {
+    const Directive& directive = directives_[i];
     Facts& facts = facts_[i];
     facts.forwards = is_one_of(directive.name(), {"proxy_pass", "grpc_pass"});
     if (!directive.block) return;
-    const std::string_view around = all_[*directive.block].name();
+    const std::string_view parent_name = directives_[*directive.block].name();
     const Facts& outer = facts_[*directive.block];
-    facts.server = around == "server" ? directive.block : outer.server;
+    facts.server = parent_name == "server" ? directive.block : outer.server;
     facts.is_for_every_request =
-        around == "server" || (around == "if" && outer.is_for_every_request);
+        parent_name == "server" || (parent_name == "if" && outer.is_for_every_request);
     const bool leads_to_check = directive.name() == "rewrite" && directive.last() == "/token/check";
-    const bool refuses = directive.name() == "if" && (mentions(directive, "$request_refusal") ||
-                                                      mentions(directive, "$tenant_refusal"));
-    if (around == "server" && (leads_to_check || (refuses && !has_own_check_)))
+    const bool refuses =
+        directive.name() == "if" && (directive_mentions(directive, "$request_refusal") ||
+                                     directive_mentions(directive, "$tenant_refusal"));
+    if (parent_name == "server" && (leads_to_check || (refuses && !has_own_check_)))
       facts_[*directive.block].check_end = i + 1;
     has_own_check_ |= leads_to_check;
   }
 
-  const std::vector<Directive>& all_;
+  const std::vector<Directive>& directives_;
   std::vector<Facts> facts_;  // one for each directive
   bool has_own_check_ = false;
 };
@@ -140,19 +145,20 @@ class Layout {
 }  // namespace
 
 std::vector<Bypass> find_gateway_bypasses(std::string_view nginx_config) {
-  const std::vector<Directive> all = parse_nginx_directives(nginx_config);
-  const Layout layout(all);
-  std::vector<Bypass> found;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    for (const auto& [is_taken, severity, message, hint] : ways) {
-      if (!is_taken(layout.scene_of(i))) continue;
-      const auto offset = static_cast<std::size_t>(all[i].name().data() - nginx_config.data());
-      found.push_back({offset, diagnostic(code::manifest_open_gateway, {}, std::string(message),
-                                          std::string(hint))});
-      found.back().what.severity = severity;
+  const std::vector<Directive> directives = parse_nginx_directives(nginx_config);
+  const DirectiveIndex index(directives);
+  std::vector<Bypass> bypasses;
+  for (std::size_t i = 0; i < directives.size(); ++i) {
+    for (const auto& [matches, severity, message, hint] : bypass_patterns) {
+      if (!matches(index.context_at(i))) continue;
+      const auto offset =
+          static_cast<std::size_t>(directives[i].name().data() - nginx_config.data());
+      bypasses.push_back({offset, diagnostic(code::manifest_open_gateway, {}, std::string(message),
+                                             std::string(hint))});
+      bypasses.back().finding.severity = severity;
     }
   }
-  return found;
+  return bypasses;
 }
 
 }  // namespace tempo_admission::helm

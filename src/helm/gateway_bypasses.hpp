@@ -1,4 +1,4 @@
-// Lines in the configuration of a gateway that go around the rules of gateway-values.yaml. Pure.
+// Finds the nginx directives that bypass the token check from gateway-values.yaml.
 #pragma once
 
 #include <cstddef>
@@ -9,12 +9,12 @@
 namespace tempo_admission::helm {
 
 struct Bypass {
-  std::size_t offset = 0;  // of the directive in the text
-  Diagnostic what;         // without a position
+  std::size_t offset = 0;  // the directive's byte offset in the configuration
+  Diagnostic finding;      // its position is not set
 };
 
-// For a configuration that has the rules of any release. What they do to nginx is tested in
-// tests/e2e/test_provision_gateway.py.
+// The configuration must contain the rules of gateway-values.yaml, from any chart version.
+// tests/e2e/test_provision_gateway.py tests their effect on nginx.
 [[nodiscard]] std::vector<Bypass> find_gateway_bypasses(std::string_view nginx_config);
 
 }  // namespace tempo_admission::helm

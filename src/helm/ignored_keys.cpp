@@ -31,21 +31,21 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Keys with which the workers of charts since 3.0 get a retention all the same.
-constexpr auto other_retentions = std::to_array<std::string_view>(
+// Other keys that set the backend workers' retention in charts 3.0 and later.
+constexpr auto alternative_retention_keys = std::to_array<std::string_view>(
     {"backendWorker.config.compaction.block_retention",
      "tempo.structuredConfig.backend_worker.compaction.block_retention"});
 
-// What people write for a field of tempo.yaml.
-constexpr auto other_names = std::to_array<std::pair<std::string_view, std::string_view>>({
+// Pairs of a name that users commonly write, and the tempo.yaml field that they intend.
+constexpr auto field_aliases = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"retention", "compactor.compaction.block_retention"},
     {"retention", "backend_worker.compaction.block_retention"},
     {"compactor.compaction.block_retention", "backend_worker.compaction.block_retention"},
     {"metrics_generator.processors", "overrides.defaults.metrics_generator.processors"},
 });
 
-// Levels that only group keys. Any other level names another thing:
-// `ingress` is not `networkPolicy.ingress`.
+// Path components that only group keys, and so can be ignored when comparing paths. Any other
+// component changes the meaning: `ingress` is not `networkPolicy.ingress`.
 constexpr auto grouping_levels = std::to_array<std::string_view>(
     {"tempo", "defaults", "global", "config", "compaction", "storage", "trace", "traces", "server",
      "image", "monitoring", "metamonitoring", "singlebinary"});
@@ -57,45 +57,48 @@ bool has_anchor(const Value& value) {
          std::ranges::any_of(value.members, has_anchor, &Member::value);
 }
 
-// An umbrella chart reads `enabled` to decide whether it installs the chart.
-bool is_harmless(const IgnoredKey& key) {
+// A top-level `enabled` is harmless, because an umbrella chart reads it to decide whether to
+// install the chart.
+bool is_harmless_to_ignore(const IgnoredKey& key) {
   const Value& value = key.member->value;
   const bool is_empty = value.kind == NodeKind::scalar ? is_null(value) : !is_true(&value);
   return is_empty || key.member->is_merged || key.path() == "enabled" || has_anchor(value);
 }
 
-void add_ignored(const Value& mapping, const std::string& parent, const ChartRelease& release,
-                 std::vector<IgnoredKey>& keys) {
+void collect_ignored_keys(const Value& mapping, const std::string& parent,
+                          const ChartRelease& release, std::vector<IgnoredKey>& keys) {
   if (!release.keys.contains(parent) || (mapping.source && mapping.source.is_alias())) return;
   for (const Member& member : mapping.members) {
     IgnoredKey key{parent, &member};
     if (!release.ignores(parent, member.key))
-      add_ignored(member.value, key.path(), release, keys);
-    else if (!is_harmless(key))
+      collect_ignored_keys(member.value, key.path(), release, keys);
+    else if (!is_harmless_to_ignore(key))
       keys.push_back(std::move(key));
   }
 }
 
-// "querier" of "querier.config".
-std::string without_grouping(std::string_view path) {
-  const std::string all = folded(path);
-  auto levels = names_in_path(all);
+// For example, "querier.config" becomes "querier".
+std::string strip_grouping_levels(std::string_view path) {
+  const std::string folded_path = folded(path);
+  auto levels = names_in_path(folded_path);
   std::erase_if(levels, [](std::string_view name) { return is_one_of(name, grouping_levels); });
   return joined(levels, ".");
 }
 
-// The key of the same name whose path differs only in levels that group keys. Of several, the one
-// that has the most keys of the block, then the shortest. Settings of pods are likeliest meant for
-// the component that holds the traces.
-std::optional<std::string> same_key_elsewhere(const IgnoredKey& key, const ChartRelease& release) {
+// Finds a key of the same name that the chart reads, and whose path differs only in
+// `grouping_levels`. Prefers the key that accepts the most members of the user's block, and then
+// the shortest path. A `resources` or `persistence` without a component also matches the component
+// that stores the traces. Returns nullopt if nothing fits.
+std::optional<std::string> find_same_key_elsewhere(const IgnoredKey& key,
+                                                   const ChartRelease& release) {
   const std::string name = folded(key.member->key);
-  const std::string owner = without_grouping(key.parent);
-  const bool is_of_pods = owner.empty() && is_one_of(name, {"resources", "persistence"});
+  const std::string owner = strip_grouping_levels(key.parent);
+  const bool is_pod_setting = owner.empty() && is_one_of(name, {"resources", "persistence"});
   std::optional<std::tuple<std::ptrdiff_t, std::size_t, std::string>> best;
   for (const auto& [parent, keys] : release.keys) {
     const auto same = std::ranges::find(keys, name, folded);
-    if (same == keys.end() || (without_grouping(parent) != owner &&
-                               !(is_of_pods && is_one_of(parent, {"ingester", "liveStore"}))))
+    if (same == keys.end() || (strip_grouping_levels(parent) != owner &&
+                               !(is_pod_setting && is_one_of(parent, {"ingester", "liveStore"}))))
       continue;
     const std::string path = path_below(parent, *same);
     const auto unread = std::ranges::count_if(key.member->value.members, [&](const Member& member) {
@@ -108,15 +111,17 @@ std::optional<std::string> same_key_elsewhere(const IgnoredKey& key, const Chart
   return std::get<2>(*best);
 }
 
-// The key that sets a field of tempo.yaml; empty if this Tempo or this chart has none.
-std::string key_of_field(std::string_view field, const ChartContext& reader) {
-  if (!reader.has_field(field, reader.values.release->tempo)) return {};
-  ValuesKey key = find_values_key(field, reader.values, reader.values.release->fields);
+// Returns the values key that sets a field of tempo.yaml, or "" if this Tempo version lacks the
+// field or the chart has no key for it.
+std::string values_key_for_field(std::string_view field, const ChartContext& context) {
+  if (!context.has_field(field, context.values.release->tempo)) return {};
+  ValuesKey key = find_values_key(field, context.values, context.values.release->fields);
   return key.is_switch ? "" : std::move(key.path);
 }
 
-// "query_frontend.search" of "queryFrontend.config.search".
-std::string as_field_of_config(const IgnoredKey& key) {
+// Converts the key's path to tempo.yaml's style: "queryFrontend.config.search" becomes
+// "query_frontend.search".
+std::string to_config_field_path(const IgnoredKey& key) {
   const std::string path = key.path();
   auto levels = names_in_path(path);
   std::erase_if(levels, [](std::string_view name) { return name == "tempo" || name == "config"; });
@@ -126,37 +131,44 @@ std::string as_field_of_config(const IgnoredKey& key) {
   return field;
 }
 
-// For a key that is written as a field of tempo.yaml; else empty.
-std::string key_for_field_like(const IgnoredKey& key, const ChartContext& reader) {
-  const std::string field = as_field_of_config(key);
-  std::string meant = key_of_field(field, reader);
-  for (const auto& [written, other] : other_names)
-    if (meant.empty() && written == field && key.member->value.members.empty())
-      meant = key_of_field(other, reader);
-  return meant;
+// If the ignored key looks like a field of tempo.yaml, returns the values key that sets that field.
+// Otherwise returns "".
+std::string suggest_key_for_config_field(const IgnoredKey& key, const ChartContext& context) {
+  const std::string field = to_config_field_path(key);
+  std::string intended_key = values_key_for_field(field, context);
+  for (const auto& [alias, aliased_field] : field_aliases)
+    if (intended_key.empty() && alias == field && key.member->value.members.empty())
+      intended_key = values_key_for_field(aliased_field, context);
+  return intended_key;
 }
 
-MoveOutcome if_moved(const Value& value, const std::string& new_key, const ChartContext& reader) {
-  return predict_move_outcome(value, new_key, *reader.values.release, reader.has_field,
-                              reader.field_takes);
+MoveOutcome simulate_move(const Value& value, const std::string& new_key,
+                          const ChartContext& context) {
+  return predict_move_outcome(value, new_key, *context.values.release, context.has_field,
+                              context.field_takes);
 }
 
-// For the first key at or below `key` that is written as a field of tempo.yaml.
-std::string advice_for_field(const IgnoredKey& key, const ChartContext& reader) {
+// Returns a hint for the first key at or below `key` that looks like a field of tempo.yaml, or ""
+// if there is none.
+std::string hint_for_config_field(const IgnoredKey& key, const ChartContext& context) {
   const std::string path = key.path();
-  // Only these values also give the distributor's Service a port for spans.
-  if (as_field_of_config(key) == "distributor.receivers" && reader.values.release->name != "tempo")
-    return "turn each receiver on below '" + reader.root + "traces', as with '" + reader.root +
+  // Suggest `traces`, because only those values also add the receiver's port to the distributor's
+  // Service.
+  if (to_config_field_path(key) == "distributor.receivers" &&
+      context.values.release->name != "tempo")
+    return "turn each receiver on below '" + context.root + "traces', as with '" + context.root +
            "traces.otlp.grpc.enabled'";
-  const std::string meant = key_for_field_like(key, reader);
-  if (!meant.empty() && !if_moved(key.member->value, meant, reader).is_refused)
-    return "move '" + reader.root + path + "' to '" + reader.root + meant + "'";
-  for (const Member& below : key.member->value.members)
-    if (auto advice = advice_for_field({path, &below}, reader); !advice.empty()) return advice;
+  const std::string intended_key = suggest_key_for_config_field(key, context);
+  if (!intended_key.empty() && !simulate_move(key.member->value, intended_key, context).is_refused)
+    return "move '" + context.root + path + "' to '" + context.root + intended_key + "'";
+  for (const Member& child : key.member->value.members)
+    if (auto advice = hint_for_config_field({path, &child}, context); !advice.empty())
+      return advice;
   return {};
 }
 
-std::optional<std::string> key_of_tenants_like(const IgnoredKey& key, const ChartRelease& release) {
+std::optional<std::string> find_similar_tenants_key(const IgnoredKey& key,
+                                                    const ChartRelease& release) {
   const std::string label = release.label();
   for (const ChartKey& row : chart_keys) {
     const std::string name = folded(row.key);
@@ -167,240 +179,275 @@ std::optional<std::string> key_of_tenants_like(const IgnoredKey& key, const Char
   return std::nullopt;
 }
 
-// Without a pinned version, Helm may install a chart that passes a new field on.
-std::string advice_on_removing(const IgnoredKey& key, const ChartContext& reader) {
-  const ChartRelease& release = *reader.values.release;
-  const std::string field = as_field_of_config(key);
-  const bool is_newer = !reader.has_field(field, release.tempo) &&
-                        reader.has_field(field, known_releases(release.name).back().tempo);
+// If only a newer Tempo has the field, the key may be worth keeping: without a pinned version, Helm
+// may install a chart that passes it on.
+std::string hint_to_remove_key(const IgnoredKey& key, const ChartContext& context) {
+  const ChartRelease& release = *context.values.release;
+  const std::string field = to_config_field_path(key);
+  const bool is_newer = !context.has_field(field, release.tempo) &&
+                        context.has_field(field, known_releases(release.name).back().tempo);
   return is_newer ? "keep it if you install a later chart, whose Tempo has this field"
                   : "remove it";
 }
 
-// Such a key does no harm while it is ignored. In its right place it would cut Tempo off.
-bool would_move_a_port(const IgnoredKey& key, const ChartRelease& release) {
+// Returns whether the key sets a non-default listen port. That is harmless while the chart ignores
+// the key, but at the right key it would make Tempo unreachable.
+bool would_change_listen_port(const IgnoredKey& key, const ChartRelease& release) {
   const auto& port = key.member->value.source;
   if (!port) return false;
-  const std::string field = as_field_of_config(key);
+  const std::string field = to_config_field_path(key);
   const auto http = release.default_http_port();
   return (field == "server.http_listen_port" && http && port.text() != std::to_string(*http)) ||
          (field == "server.grpc_listen_port" && port.text() != "9095");
 }
 
-// A memory limit is harmless while it is ignored. In its right place, the default ballast may fill
-// it.
-std::string advice_on_ballast(const Value& value, std::string_view meant,
-                              const ChartContext& reader) {
+// Returns extra advice if moving a memory limit to `intended_key` would let the default memory
+// ballast use up that limit. Otherwise returns "".
+std::string hint_about_ballast(const Value& value, std::string_view intended_key,
+                               const ChartContext& context) {
   const auto limit = memory_limit_in_bytes(text_at(value, "limits.memory"));
-  const bool has_default = reader.values.release->reads(ballast_key) &&
-                           find_path(*reader.values.users, ballast_key) == nullptr;
-  if (meant != "tempo.resources" || !has_default || !limit ||
+  const bool has_default = context.values.release->reads(ballast_key) &&
+                           find_path(*context.values.users, ballast_key) == nullptr;
+  if (intended_key != "tempo.resources" || !has_default || !limit ||
       *limit > default_ballast_mebibytes * 0x1p20)
     return {};
-  return " with this memory limit, also set " + in_quotes(reader.root + std::string(ballast_key)) +
+  return " with this memory limit, also set " + in_quotes(context.root + std::string(ballast_key)) +
          " to 0";
 }
 
-// Returns the hint for writing the value at the key `meant`, or nullopt if that would not work.
-std::optional<std::string> advice_on_move(const Value& value,
-                                          const std::optional<std::string>& meant,
-                                          const ChartContext& reader) {
-  if (!meant) return std::nullopt;
-  MoveOutcome outcome = if_moved(value, *meant, reader);
+// Returns the hint to move the value to `intended_key`, or nullopt if that would not work.
+std::optional<std::string> hint_to_move_value(const Value& value,
+                                              const std::optional<std::string>& intended_key,
+                                              const ChartContext& context) {
+  if (!intended_key) return std::nullopt;
+  MoveOutcome outcome = simulate_move(value, *intended_key, context);
   if (outcome.is_refused) return std::nullopt;
-  const std::string key = in_quotes(reader.root + *meant);
+  const std::string key = in_quotes(context.root + *intended_key);
   if (outcome.unknown_fields.empty())
-    return "did you mean " + key + '?' + advice_on_ballast(value, *meant, reader);
+    return "did you mean " + key + '?' + hint_about_ballast(value, *intended_key, context);
   for (std::string& field : outcome.unknown_fields) field = in_quotes(field);
   return "remove " + first_few(outcome.unknown_fields, 6) +
          ", which Tempo would refuse, and move the rest to " + key;
 }
 
-// Returns the key of the same mapping whose name is similar, or has a usual prefix.
-std::optional<std::string> similar_key_beside(const IgnoredKey& key, const ChartRelease& release) {
-  if (const auto beside = nearest_name(key.member->key, release.keys.at(key.parent)))
-    return path_below(key.parent, *beside);
-  for (const std::string_view beside : release.keys.at(key.parent))
-    if (is_one_of(folded(beside),
+// Returns a key in the same mapping whose name is similar, or is the same apart from the prefix
+// "extra" or "additional".
+std::optional<std::string> find_similar_sibling_key(const IgnoredKey& key,
+                                                    const ChartRelease& release) {
+  if (const auto sibling = nearest_name(key.member->key, release.keys.at(key.parent)))
+    return path_below(key.parent, *sibling);
+  for (const std::string_view sibling : release.keys.at(key.parent))
+    if (is_one_of(folded(sibling),
                   {"additional" + folded(key.member->key), "extra" + folded(key.member->key)}))
-      return path_below(key.parent, beside);
+      return path_below(key.parent, sibling);
   return std::nullopt;
 }
 
-std::string advice_on_meant_key(const IgnoredKey& key, const ChartContext& reader) {
-  const ChartRelease& release = *reader.values.release;
+std::string hint_for_intended_key(const IgnoredKey& key, const ChartContext& context) {
+  const ChartRelease& release = *context.values.release;
   const Value& value = key.member->value;
-  if (auto advice = advice_on_move(value, same_key_elsewhere(key, release), reader)) return *advice;
+  if (auto advice = hint_to_move_value(value, find_same_key_elsewhere(key, release), context))
+    return *advice;
   if (const auto versions = describe_versions_reading_key(release, key.parent, key.member->key))
     return "only chart versions " + *versions + " read it";
-  if (auto advice = advice_for_field(key, reader); !advice.empty()) return advice;
-  if (auto advice = advice_on_move(value, similar_key_beside(key, release), reader)) return *advice;
-  for (const Member& below : value.members) {
-    const IgnoredKey part{key.path(), &below};
-    if (const auto advice = advice_on_move(below.value, same_key_elsewhere(part, release), reader))
-      return "for " + in_quotes(reader.root + part.path()) + ", " + *advice;
+  if (auto advice = hint_for_config_field(key, context); !advice.empty()) return advice;
+  if (auto advice = hint_to_move_value(value, find_similar_sibling_key(key, release), context))
+    return *advice;
+  for (const Member& child : value.members) {
+    const IgnoredKey part{key.path(), &child};
+    if (const auto advice =
+            hint_to_move_value(child.value, find_same_key_elsewhere(part, release), context))
+      return "for " + in_quotes(context.root + part.path()) + ", " + *advice;
   }
-  return advice_on_removing(key, reader);
+  return hint_to_remove_key(key, context);
 }
 
-// Of a block, only what remains without the harmful ports is worth moving.
-std::string advice_for(const IgnoredKey& key, const ChartContext& reader) {
-  const ChartRelease& release = *reader.values.release;
+// Advises removing any listen ports that would break the chart's Services, and gives the usual hint
+// for the rest of the block.
+std::string hint_for_ignored_key(const IgnoredKey& key, const ChartContext& context) {
+  const ChartRelease& release = *context.values.release;
   const std::string reason = ", because the chart's Services keep their own ports";
-  if (would_move_a_port(key, release)) return "remove it" + reason;
+  if (would_change_listen_port(key, release)) return "remove it" + reason;
   const auto is_harmful = [&](const Member& member) {
-    return would_move_a_port({key.path(), &member}, release);
+    return would_change_listen_port({key.path(), &member}, release);
   };
   std::vector<std::string> ports;
   for (const Member& member : key.member->value.members)
     if (is_harmful(member)) ports.push_back(in_quotes(member.key));
-  if (ports.empty()) return advice_on_meant_key(key, reader);
+  if (ports.empty()) return hint_for_intended_key(key, context);
   Member rest = *key.member;
   std::erase_if(rest.value.members, is_harmful);
   if (rest.value.members.empty()) return "remove it" + reason;
   return "remove " + joined(ports, " and ") + reason + "; for the rest, " +
-         advice_on_meant_key({key.parent, &rest}, reader);
+         hint_for_intended_key({key.parent, &rest}, context);
 }
 
-// A value that decides how long traces stay, or where.
+// An ignored retention or storage setting, and the value that applies instead.
 struct MisplacedValue {
-  std::string written;
-  std::string applied;
-  std::string key;  // that the chart reads for it
-  std::string written_key;
+  std::string user_value;
+  std::string effective_value;
+  std::string key;  // the key that the chart reads instead
+  std::string user_key;
 
-  // A message about the key itself need not name it again.
-  [[nodiscard]] std::string contrast(std::string_view named_key) const {
-    return (written_key == named_key ? "" : "in " + in_quotes(written_key) + ", ") + written +
-           " is written, and " + applied + " applies";
+  // Omits the key's name if it is `mentioned_key`, which the message already contains.
+  [[nodiscard]] std::string describe_difference(std::string_view mentioned_key) const {
+    return (user_key == mentioned_key ? "" : "in " + in_quotes(user_key) + ", ") + user_value +
+           " is written, and " + effective_value + " applies";
   }
 };
 
-// `meant` is the key that the chart reads in place of this one, if that is known.
-void add_misplaced(const IgnoredKey& key, std::string meant, const ChartContext& reader,
-                   std::vector<MisplacedValue>& all) {
-  const ChartRelease& release = *reader.values.release;
+// Collects the retention and storage settings at or below `key`. `intended_key` is the key that the
+// chart reads instead, or "" if that is not known yet.
+void collect_misplaced_values(const IgnoredKey& key, std::string intended_key,
+                              const ChartContext& context, std::vector<MisplacedValue>& misplaced) {
+  const ChartRelease& release = *context.values.release;
   const Value& value = key.member->value;
-  if (meant.empty() || !release.reads(meant)) meant = same_key_elsewhere(key, release).value_or("");
-  for (const Member& below : value.members)
-    add_misplaced({key.path(), &below}, meant.empty() ? "" : path_below(meant, below.key), reader,
-                  all);
+  if (intended_key.empty() || !release.reads(intended_key))
+    intended_key = find_same_key_elsewhere(key, release).value_or("");
+  for (const Member& child : value.members)
+    collect_misplaced_values({key.path(), &child},
+                             intended_key.empty() ? "" : path_below(intended_key, child.key),
+                             context, misplaced);
   if (value.kind != NodeKind::scalar) return;
-  if (auto of_field = key_for_field_like(key, reader); !of_field.empty())
-    meant = std::move(of_field);
-  const bool is_switch = meant.ends_with("persistence.enabled");
-  const bool matters =
-      is_switch || std::ranges::any_of(std::array{".retention", ".block_retention", "trace.backend",
-                                                  ".bucket", "local.path"},
-                                       [&](const char* end) { return meant.ends_with(end); });
-  const std::string applied = text_at(reader.values.at(meant), "");
-  if (matters && (is_switch || !applied.empty()))
-    all.push_back({text_at(value, ""), applied.empty() ? "false" : applied, meant, key.path()});
+  if (auto field_key = suggest_key_for_config_field(key, context); !field_key.empty())
+    intended_key = std::move(field_key);
+  const bool is_switch = intended_key.ends_with("persistence.enabled");
+  const bool is_retention_or_storage =
+      is_switch ||
+      std::ranges::any_of(
+          std::array{".retention", ".block_retention", "trace.backend", ".bucket", "local.path"},
+          [&](const char* suffix) { return intended_key.ends_with(suffix); });
+  const std::string effective_value = text_at(context.values.at(intended_key), "");
+  if (is_retention_or_storage && (is_switch || !effective_value.empty()))
+    misplaced.push_back({text_at(value, ""), effective_value.empty() ? "false" : effective_value,
+                         intended_key, key.path()});
 }
 
-std::vector<MisplacedValue> misplaced_values(const IgnoredKey& key, const ChartContext& reader) {
-  const auto beside = nearest_name(key.member->key, reader.values.release->keys.at(key.parent));
-  std::vector<MisplacedValue> all;
-  add_misplaced(key, beside ? path_below(key.parent, *beside) : "", reader, all);
-  return all;
+std::vector<MisplacedValue> find_misplaced_values(const IgnoredKey& key,
+                                                  const ChartContext& context) {
+  const auto sibling = nearest_name(key.member->key, context.values.release->keys.at(key.parent));
+  std::vector<MisplacedValue> misplaced;
+  collect_misplaced_values(key, sibling ? path_below(key.parent, *sibling) : "", context,
+                           misplaced);
+  return misplaced;
 }
 
-// Only the limits of tenants take days and weeks.
-bool needs_hours(const MisplacedValue& value) {
+// Tempo accepts the units `d` and `w` only in tenant limits; any other retention must use hours.
+bool must_be_written_in_hours(const MisplacedValue& value) {
   return value.key.ends_with("retention") && value.key.find("overrides") == std::string::npos &&
-         (value.written.ends_with('d') || value.written.ends_with('w'));
+         (value.user_value.ends_with('d') || value.user_value.ends_with('w'));
 }
 
-// Moving a value onto a key that is set would change nothing, or replace what runs.
-void say_what_applies(const IgnoredKey& key, const ChartContext& reader, Diagnostic& found) {
-  const std::vector<MisplacedValue> all = misplaced_values(key, reader);
-  const auto differing = std::ranges::find_if(
-      all, [](const MisplacedValue& one) { return one.written != one.applied; });
-  if (differing != all.end()) found.message += ": " + differing->contrast(key.path());
-  if (const auto in_days = std::ranges::find_if(all, needs_hours); in_days != all.end())
-    found.hint.insert(0, "write " + in_days->written + " in hours, as Tempo needs it; ");
-  for (const MisplacedValue& one : all)
-    if (const auto quoted = in_quotes(reader.root + one.key);
-        found.hint.find(quoted) != std::string::npos &&
-        find_path(*reader.values.users, one.key) != nullptr)
-      found.hint = "remove it: " + quoted + " is set already, and decides";
+// Adds the value that actually applies to the message. If the suggested key is already set, advises
+// removing the ignored key, because moving it would change nothing or would replace the running
+// value.
+void add_effective_value_details(const IgnoredKey& key, const ChartContext& context,
+                                 Diagnostic& finding) {
+  const std::vector<MisplacedValue> misplaced = find_misplaced_values(key, context);
+  const auto differing = std::ranges::find_if(misplaced, [](const MisplacedValue& value) {
+    return value.user_value != value.effective_value;
+  });
+  if (differing != misplaced.end())
+    finding.message += ": " + differing->describe_difference(key.path());
+  if (const auto in_days = std::ranges::find_if(misplaced, must_be_written_in_hours);
+      in_days != misplaced.end())
+    finding.hint.insert(0, "write " + in_days->user_value + " in hours, as Tempo needs it; ");
+  for (const MisplacedValue& value : misplaced)
+    if (const auto quoted = in_quotes(context.root + value.key);
+        finding.hint.find(quoted) != std::string::npos &&
+        find_path(*context.values.users, value.key) != nullptr)
+      finding.hint = "remove it: " + quoted + " is set already, and decides";
 }
 
 bool may_hold_credential(const Member& member) {
   const std::string name = folded(member.key);
-  const auto has_such_member = [](const Value& value) {
+  const auto has_credential_member = [](const Value& value) {
     return std::ranges::any_of(value.members, may_hold_credential);
   };
   return std::ranges::any_of(std::array{"password", "secret", "token", "key", "authorization"},
-                             [&](const char* end) { return name.ends_with(end); }) ||
-         has_such_member(member.value) || std::ranges::any_of(member.value.items, has_such_member);
+                             [&](const char* suffix) { return name.ends_with(suffix); }) ||
+         has_credential_member(member.value) ||
+         std::ranges::any_of(member.value.items, has_credential_member);
 }
 
-// The key that the chart reads in place of this one; empty if there is none.
-std::string meant_key(const IgnoredKey& key, const ChartContext& reader) {
-  const ChartRelease& release = *reader.values.release;
+// Returns the key that the chart reads instead of this one, or "" if there is none.
+std::string find_intended_key(const IgnoredKey& key, const ChartContext& context) {
+  const ChartRelease& release = *context.values.release;
   if (key.member->key == "replicaCount") return path_below(key.parent, "replicas");
-  if (auto same = same_key_elsewhere(key, release)) return *same;
-  if (auto of_field = key_for_field_like(key, reader); !of_field.empty()) return of_field;
-  return release.keys.contains(key.parent) ? similar_key_beside(key, release).value_or("") : "";
+  if (auto same = find_same_key_elsewhere(key, release)) return *same;
+  if (auto field_key = suggest_key_for_config_field(key, context); !field_key.empty())
+    return field_key;
+  return release.keys.contains(key.parent) ? find_similar_sibling_key(key, release).value_or("")
+                                           : "";
 }
 
-// For a block such as `traces.otlp.grpc` of tempo-distributed, in values of the chart `tempo`.
-bool names_open_receiver(const IgnoredKey& key, const ChartContext& reader) {
+// Returns whether the key is a tempo-distributed receiver block, such as `traces.otlp.grpc`, for a
+// protocol that the chart `tempo` has enabled anyway.
+bool is_enabled_receiver_block(const IgnoredKey& key, const ChartContext& context) {
   const auto levels = names_in_path(key.parent);
   if (levels.size() != 2 || levels.front() != "traces") return false;
   const Value protocols =
-      reader.values.at("tempo.receivers." + std::string(levels.back()) + ".protocols");
+      context.values.at("tempo.receivers." + std::string(levels.back()) + ".protocols");
   return std::ranges::any_of(protocols.members, [&](const Member& protocol) {
     return folded(protocol.key) == folded(key.member->key);
   });
 }
 
-// A default counts only if the release is known, and the default is among its records.
-bool applies_at(const std::string& path, const Value& written, const ChartContext& reader) {
+// Returns whether the effective value at `path` equals `expected`. A chart default counts only if
+// the chart version is known and the default is recorded.
+bool has_effective_value(const std::string& path, const Value& expected,
+                         const ChartContext& context) {
   const bool is_known =
-      reader.is_installed_release || find_path(*reader.values.users, path) != nullptr;
-  const Value applied = reader.values.at(path);
-  return is_known && !is_null(applied) && canonical_text(applied) == canonical_text(written);
+      context.is_installed_release || find_path(*context.values.users, path) != nullptr;
+  const Value effective_value = context.values.at(path);
+  return is_known && !is_null(effective_value) &&
+         canonical_text(effective_value) == canonical_text(expected);
 }
 
-// Returns whether all that an unread key asks for is known to hold without it. `meant` is the key
-// that is read in its place, if that of its block tells.
-bool holds_anyway(const IgnoredKey& key, std::string meant, const ChartContext& reader) {
+// Returns whether every setting under the ignored key is known to be in effect anyway.
+// `intended_key` is the key that the chart reads instead, if the parent block determines it, or
+// else "".
+bool is_in_effect_anyway(const IgnoredKey& key, std::string intended_key,
+                         const ChartContext& context) {
   const Value& value = key.member->value;
   if (key.path() == "tempo.enabled") return is_true(&value);
-  if (meant.empty()) meant = meant_key(key, reader);
-  if (value.members.empty()) return !meant.empty() && applies_at(meant, value, reader);
+  if (intended_key.empty()) intended_key = find_intended_key(key, context);
+  if (value.members.empty())
+    return !intended_key.empty() && has_effective_value(intended_key, value, context);
   const Value* enabled = find_member(value, "enabled");
-  if (names_open_receiver(key, reader)) return is_true(enabled) && value.members.size() == 1;
+  if (is_enabled_receiver_block(key, context)) return is_true(enabled) && value.members.size() == 1;
   if (enabled != nullptr && canonical_text(*enabled) == "false")
-    return meant.empty() || applies_at(meant + ".enabled", *enabled, reader);
-  return std::ranges::all_of(value.members, [&](const Member& below) {
-    return holds_anyway({key.path(), &below}, meant.empty() ? "" : path_below(meant, below.key),
-                        reader);
+    return intended_key.empty() ||
+           has_effective_value(intended_key + ".enabled", *enabled, context);
+  return std::ranges::all_of(value.members, [&](const Member& child) {
+    return is_in_effect_anyway({key.path(), &child},
+                               intended_key.empty() ? "" : path_below(intended_key, child.key),
+                               context);
   });
 }
 
-// `more` continues the message.
-Diagnostic about_member(const Member& member, std::string_view path, const std::string& more,
-                        std::string hint, const ChartContext& reader) {
-  const std::string whole = reader.root + std::string(path);
-  auto found = diagnostic(code::values_ignored_key, reader.texts.place(member),
-                          "the chart " + reader.chart + " does not read '" + whole + "'" + more,
-                          std::move(hint), whole);
-  found.offending_value = canonical_text(member.value);
-  if (reader.is_installed_release) add_carrying_edit(path, reader.values, reader.texts, found);
-  return found;
+// `message_suffix` is appended to the standard message.
+Diagnostic make_ignored_key_finding(const Member& member, std::string_view path,
+                                    const std::string& message_suffix, std::string hint,
+                                    const ChartContext& context) {
+  const std::string full_path = context.root + std::string(path);
+  auto finding = diagnostic(
+      code::values_ignored_key, context.texts.place(member),
+      "the chart " + context.chart + " does not read '" + full_path + "'" + message_suffix,
+      std::move(hint), full_path);
+  finding.offending_value = canonical_text(member.value);
+  if (context.is_installed_release) add_carrying_edit(path, context.values, context.texts, finding);
+  return finding;
 }
 
 }  // namespace
 
 std::vector<IgnoredKey> ignored_keys(const ChartValues& values) {
   std::vector<IgnoredKey> keys;
-  add_ignored(*values.users, "", *values.release, keys);
+  collect_ignored_keys(*values.users, "", *values.release, keys);
   if (keys.empty()) return keys;
   const TemplateReads reads(*values.users);
-  std::erase_if(keys, [&reads](const IgnoredKey& key) { return reads.has(key.path()); });
+  std::erase_if(keys, [&reads](const IgnoredKey& key) { return reads.may_read(key.path()); });
   return keys;
 }
 
@@ -414,83 +461,89 @@ bool is_never_read(const IgnoredKey& key, const ChartRelease& release) {
 bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& release) {
   if (const auto versions = describe_versions_reading_key(release, key.parent, key.member->key))
     return versions->starts_with("before");
-  // Components take over each other's keys, but a single setting at the top is misplaced.
+  // A component may later gain another component's key, but a top-level scalar that exists
+  // elsewhere is misplaced.
   if (key.parent.empty() && key.member->value.kind == NodeKind::scalar &&
-      same_key_elsewhere(key, release))
+      find_same_key_elsewhere(key, release))
     return true;
-  return std::ranges::any_of(release.keys.at(key.parent), [&](std::string_view beside) {
-    return is_one_slip(folded(key.member->key), folded(beside));
+  return std::ranges::any_of(release.keys.at(key.parent), [&](std::string_view sibling) {
+    return is_one_slip(folded(key.member->key), folded(sibling));
   });
 }
 
-Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& reader) {
-  const auto tenants = key_of_tenants_like(key, *reader.values.release);
+Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& context) {
+  const auto tenants = find_similar_tenants_key(key, *context.values.release);
   if (!tenants) {
-    Diagnostic found = about_member(*key.member, key.path(), "", advice_for(key, reader), reader);
-    // check_lost_retention() reports what only older releases read.
-    if (!describe_versions_reading_key(*reader.values.release, key.parent, key.member->key))
-      say_what_applies(key, reader, found);
+    Diagnostic finding = make_ignored_key_finding(*key.member, key.path(), "",
+                                                  hint_for_ignored_key(key, context), context);
+    // Keys that only older chart versions read are left to check_lost_retention().
+    if (!describe_versions_reading_key(*context.values.release, key.parent, key.member->key))
+      add_effective_value_details(key, context, finding);
     if (auto advice =
-            hint_for_ignored_opt_out(key.parent, *key.member, reader.values, reader.root)) {
-      found.detail = Detail::ignored_opt_out;
-      if (found.edits.empty()) found.hint = *std::move(advice);
-    } else if (!may_hold_credential(*key.member) && holds_anyway(key, "", reader)) {
-      found.impact = Impact::minor;
+            hint_for_ignored_opt_out(key.parent, *key.member, context.values, context.root)) {
+      finding.detail = Detail::ignored_opt_out;
+      if (finding.edits.empty()) finding.hint = *std::move(advice);
+    } else if (!may_hold_credential(*key.member) && is_in_effect_anyway(key, "", context)) {
+      finding.impact = Impact::minor;
     }
-    return found;
+    return finding;
   }
-  auto error = about_member(*key.member, key.path(), ": these tenants are not rendered",
-                            "did you mean '" + reader.root + *tenants + "'?", reader);
+  auto error = make_ignored_key_finding(*key.member, key.path(), ": these tenants are not rendered",
+                                        "did you mean '" + context.root + *tenants + "'?", context);
   error.severity = Severity::error;
   return error;
 }
 
 std::vector<std::string> describe_effective_defaults(const IgnoredKey& key,
-                                                     const ChartContext& reader) {
+                                                     const ChartContext& context) {
   std::vector<std::string> defaults;
-  for (const MisplacedValue& value : misplaced_values(key, reader))
-    if (value.written != value.applied) defaults.push_back(value.contrast(""));
+  for (const MisplacedValue& value : find_misplaced_values(key, context))
+    if (value.user_value != value.effective_value)
+      defaults.push_back(value.describe_difference(""));
   return defaults;
 }
 
-std::optional<Diagnostic> check_lost_retention(const ChartContext& reader) {
-  const ChartValues& values = reader.values;
-  const Value instead = values.at(new_retention_key);
-  const auto is_written = [&](std::string_view path) {
+std::optional<Diagnostic> check_lost_retention(const ChartContext& context) {
+  const ChartValues& values = context.values;
+  const Value effective_retention = values.at(new_retention_key);
+  const auto is_set_by_user = [&](std::string_view path) {
     return find_path(*values.users, path) != nullptr;
   };
-  if (values.release->reads(old_retention_key) || instead.source || !is_text(&instead) ||
-      std::ranges::any_of(other_retentions, is_written))
+  if (values.release->reads(old_retention_key) || effective_retention.source ||
+      !is_text(&effective_retention) ||
+      std::ranges::any_of(alternative_retention_keys, is_set_by_user))
     return std::nullopt;
-  const auto row = std::ranges::find_if(moved_keys, [&](const MovedKey& one) {
-    const Value* written =
-        one.to == new_retention_key ? find_path(*values.users, one.from) : nullptr;
-    return written != nullptr &&
-           (one.moves != MoveKind::flag || !find_flag_value(*written, one.words).empty());
+  const auto row = std::ranges::find_if(moved_keys, [&](const MovedKey& candidate) {
+    const Value* old_value =
+        candidate.to == new_retention_key ? find_path(*values.users, candidate.from) : nullptr;
+    return old_value != nullptr && (candidate.kind != MoveKind::flag ||
+                                    !find_flag_value(*old_value, candidate.flag_or_advice).empty());
   });
   if (row == moved_keys.end() || is_read_by_template(*values.users, row->from)) return std::nullopt;
-  const std::string what =
-      row->moves == MoveKind::flag ? "the value of -" + std::string(row->words) : "it";
-  return about_member(
+  const std::string moved_part =
+      row->kind == MoveKind::flag ? "the value of -" + std::string(row->flag_or_advice) : "it";
+  return make_ignored_key_finding(
       *member_at(*values.users, row->from), row->from,
-      ": the retention is lost, and traces are deleted after " + std::string(string_of(&instead)),
-      "move " + what + " to " + in_quotes(reader.root + std::string(new_retention_key)), reader);
+      ": the retention is lost, and traces are deleted after " +
+          std::string(string_of(&effective_retention)),
+      "move " + moved_part + " to " + in_quotes(context.root + std::string(new_retention_key)),
+      context);
 }
 
-std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& reader) {
-  const ChartValues& values = reader.values;
+std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& context) {
+  const ChartValues& values = context.values;
   for (const MovedKey& row : moved_keys) {
-    const Value* written =
-        row.moves == MoveKind::tenants ? find_path(*values.users, row.from) : nullptr;
-    if (written == nullptr || !is_in_range(values.release->label(), row.charts) ||
-        tenant_names_in(*written).empty() || is_read_by_template(*values.users, row.from))
+    const Value* old_value =
+        row.kind == MoveKind::tenants ? find_path(*values.users, row.from) : nullptr;
+    if (old_value == nullptr || !is_in_range(values.release->label(), row.charts) ||
+        tenant_names_in(*old_value).empty() || is_read_by_template(*values.users, row.from))
       continue;
-    auto found =
-        about_member(*member_at(*values.users, row.from), row.from, "",
-                     "move them to " + in_quotes(reader.root + std::string(row.to)), reader);
-    found.message =
-        "the chart " + reader.chart + " does not read tenants in " + in_quotes(found.path);
-    return found;
+    auto finding = make_ignored_key_finding(
+        *member_at(*values.users, row.from), row.from, "",
+        "move them to " + in_quotes(context.root + std::string(row.to)), context);
+    finding.message =
+        "the chart " + context.chart + " does not read tenants in " + in_quotes(finding.path);
+    return finding;
   }
   return std::nullopt;
 }

@@ -1,5 +1,5 @@
-// The keys of a user's values that a release of a chart does not read, and the keys that were
-// meant. Knows nothing of how the release was chosen.
+// Finds the keys in a user's values that a chart version does not read, and suggests the intended
+// keys.
 #pragma once
 
 #include <optional>
@@ -16,46 +16,48 @@
 namespace tempo_admission::helm {
 
 struct IgnoredKey {
-  std::string parent;  // its path; empty at the top
+  std::string parent;  // the path of the enclosing mapping; empty at the top level
   const yaml::Member* member = nullptr;
 
   [[nodiscard]] std::string path() const { return path_below(parent, member->key); }
 };
 
-// Only the highest key of a block. Leaves out keys that are empty, that hold an anchor, that come
-// from one, and that a template in the values may read.
+// Returns the keys that the chart does not read; for an ignored block, only its topmost key. Skips
+// keys that are empty, that define a YAML anchor, that come from an anchor, or that a template in
+// the values may read.
 [[nodiscard]] std::vector<IgnoredKey> ignored_keys(const ChartValues& values);
 
-// Whether no recorded release of this chart reads the key.
+// Returns whether no recorded version of this chart reads the key.
 [[nodiscard]] bool is_never_read(const IgnoredKey& key, const ChartRelease& release);
 
-// Whether later releases are unlikely to read the key either: it was removed, or is a slip of one
-// beside it.
+// Returns whether later chart versions are unlikely to read the key either, because it was removed,
+// is misplaced, or is a typo of a sibling key.
 [[nodiscard]] bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& release);
 
-// The release that ignores keys, and what a finding about them needs.
+// The chart version and values being checked, and the other facts needed to report an ignored key.
 struct ChartContext {
   const ChartValues& values;
-  const std::string& chart;  // as a message names it
+  const std::string& chart;  // the chart's name as messages show it
   const std::string& root;   // the path of the values in their file
   const Texts& texts;
   HasField has_field;
   FieldTakes field_takes;
-  bool is_installed_release =
-      false;  // the values are known to be for this release, so they may be edited
+  // The values are known to be for this chart version, so --fix may edit them.
+  bool is_installed_release = false;
 };
 
-[[nodiscard]] Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& reader);
+[[nodiscard]] Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& context);
 
-// Says which retention and storage apply in place of those that the key sets, in words such as
-// "in 'retention', 168h is written, and 24h applies".
+// Describes the retention and storage settings that apply instead of those under the ignored key,
+// such as "in 'retention', 168h is written, and 24h applies".
 [[nodiscard]] std::vector<std::string> describe_effective_defaults(const IgnoredKey& key,
-                                                                   const ChartContext& reader);
+                                                                   const ChartContext& context);
 
-// The finding for a retention that is only where older releases read it, even below an anchor.
-[[nodiscard]] std::optional<Diagnostic> check_lost_retention(const ChartContext& reader);
+// Returns a finding if the retention is set only where older chart versions read it. Unlike
+// ignored_keys(), this also looks below YAML anchors.
+[[nodiscard]] std::optional<Diagnostic> check_lost_retention(const ChartContext& context);
 
-// The finding for tenants below the key that older releases read them from.
-[[nodiscard]] std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& reader);
+// Returns a finding if tenants are under the key that only older chart versions read them from.
+[[nodiscard]] std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& context);
 
 }  // namespace tempo_admission::helm

@@ -1,4 +1,4 @@
-// The components of one release, by the image that they run.
+// Groups the components of one release by the image that they run.
 #include <cstddef>
 #include <set>
 #include <string>
@@ -13,28 +13,30 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Empty for the chart's own, however the values name it. If the chart's release is not known,
-// neither is its image, and a component without a tag goes with the first that has one.
-std::string tag_of(const Image& image, const TenantFile& file) {
+// Returns "" for the chart's default image, even if the values spell out its tag. If the chart
+// version is unknown, so is the default, and a component without a tag is grouped with the first
+// one that has a tag.
+std::string normalized_tag(const Image& image, const TenantFile& file) {
   if (file.chart.empty()) return image.tag.empty() ? file.tempo.image_tag : image.tag;
   return image.tag == file.tempo.of_chart ? std::string() : image.tag;
 }
 
-std::set<std::string> tags_of(const TenantFile& file) {
+std::set<std::string> distinct_tags(const TenantFile& file) {
   std::set<std::string> tags;
-  for (const Image& image : file.tempo.images) tags.insert(tag_of(image, file));
+  for (const Image& image : file.tempo.images) tags.insert(normalized_tag(image, file));
   return tags;
 }
 
-// Leaves the containers with this tag. A file that none of them reads stays as it is.
-void keep_image(const std::string& tag, TenantFile& file) {
-  if (!tags_of(file).contains(tag)) return;
+// Keeps only the containers that run `tag`. Leaves the file unchanged if none of its containers
+// does.
+void keep_containers_with_tag(const std::string& tag, TenantFile& file) {
+  if (!distinct_tags(file).contains(tag)) return;
   RunningTempo& tempo = file.tempo;
   const std::vector<Image> images = std::exchange(tempo.images, {});
   const std::vector<TempoContainer> containers = std::exchange(tempo.containers, {});
   tempo.targets.clear();
   for (std::size_t i = 0; i < images.size(); ++i) {
-    if (tag_of(images[i], file) != tag) continue;
+    if (normalized_tag(images[i], file) != tag) continue;
     tempo.images.push_back(images[i]);
     tempo.containers.push_back(containers[i]);
     if (const auto target = containers[i].value_of("target"); !target.empty())
@@ -47,18 +49,19 @@ void keep_image(const std::string& tag, TenantFile& file) {
 
 }  // namespace
 
-std::vector<TenantFiles> split_by_image(const TenantFiles& made) {
+std::vector<TenantFiles> split_by_image(const TenantFiles& generated) {
   std::set<std::string> tags;
-  for (const PossibleConfigs& forms : made.configs)
-    if (auto own = tags_of(forms.back()); own.size() > 1) tags.merge(own);
-  std::vector<TenantFiles> all;
+  for (const PossibleConfigs& renderings : generated.configs)
+    if (auto config_tags = distinct_tags(renderings.back()); config_tags.size() > 1)
+      tags.merge(config_tags);
+  std::vector<TenantFiles> by_image;
   for (const std::string& tag : tags) {
-    TenantFiles& one = all.emplace_back(made);
-    for (TenantFile& file : one.files) keep_image(tag, file);
-    for (PossibleConfigs& forms : one.configs)
-      for (TenantFile& form : forms) keep_image(tag, form);
+    TenantFiles& image_files = by_image.emplace_back(generated);
+    for (TenantFile& file : image_files.files) keep_containers_with_tag(tag, file);
+    for (PossibleConfigs& renderings : image_files.configs)
+      for (TenantFile& rendering : renderings) keep_containers_with_tag(tag, rendering);
   }
-  return all;
+  return by_image;
 }
 
 }  // namespace tempo_admission::helm

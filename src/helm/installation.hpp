@@ -1,4 +1,4 @@
-// The values of one installation of a chart of Tempo, and the steps from them to Tempo's files.
+// The values of one installation of a Tempo chart, and the steps that turn them into Tempo's files.
 #pragma once
 
 #include <optional>
@@ -15,61 +15,65 @@
 
 namespace tempo_admission::helm {
 
-// A key that holds tenants or a part of tempo.yaml in some version of a chart.
+// A key in the values that holds tenants or a part of tempo.yaml in some version of a chart.
 struct Found {
   const yaml::Member* member = nullptr;
   std::string path;               // "spec.values.tempo.per_tenant_overrides"
-  std::string label;              // the chart's
-  const ChartKey* row = nullptr;  // null: this version of the chart does not read it
+  std::string label;              // the chart's NAME-VERSION, known or assumed
+  const ChartKey* row = nullptr;  // null if this chart version does not read the key
 };
 
 struct Installation {
-  const yaml::Value* values = nullptr;    // all that the chart gets, merged
-  std::string root = {};                  // their path: "" or "spec.values."
-  std::string chart = {};                 // "tempo-distributed"; empty if nobody says which
+  const yaml::Value* values = nullptr;    // the merged values that the chart receives
+  std::string root = {};                  // their path in the file: "" or e.g. "spec.values."
+  std::string chart = {};                 // e.g. "tempo-distributed"; empty if unknown
   std::optional<std::string> label = {};  // "tempo-distributed-2.26.2", if the version is known
   // The outermost `global.extraArgs`, which Helm passes down to subcharts; null if there is none.
   const yaml::Value* global_args = nullptr;
   const yaml::Value* outer_global = nullptr;  // `global` at the top of the release's values
-  const Release* release = nullptr;           // that the values are of; never null
-  std::string image_tag = {};                 // as in Settings
-  Position start = {};                        // of the release
-  bool is_complete = true;  // false if the chart gets more values, which could not be read
-  bool is_named = false;    // `chart` is what the release or the caller says, and not a guess
+  const Release* release = nullptr;           // never null
+  std::string image_tag = {};                 // see Settings::image_tag
+  Position start = {};                        // the position of the release
+  bool is_complete = true;  // false if the chart also gets values that could not be read
+  bool is_named = false;    // `chart` was specified by the release or caller, not guessed
   std::vector<Found> keys = {};
 };
 
-// `chart` is used where nothing in a file says which one it is. The installations point into the
-// values. Adds to `result` the values of which nobody says whose they are.
+// Finds the installations of Tempo's charts in the values; the results point into `values`. `chart`
+// is used if no file specifies the chart. Values that cannot be attributed to a chart are added to
+// `result.unread`.
 [[nodiscard]] std::vector<Installation> installations_in(const ReleaseValues& values,
                                                          const ChartVersion& chart,
                                                          const Texts& texts, TenantFiles& result);
 
-// As RunningTempo::of_chart has it. `values` are those for one of its possible releases.
+// Returns the Tempo version that the chart installs by default. `values` is one result of
+// possible_releases().
 [[nodiscard]] std::string tempo_of_chart(const Installation& installation,
                                          const ChartValues& values);
 
-// The image and the flags of its pods. `values` are those for one of its possible releases.
+// Returns the images and flags of the installation's pods. `values` is one result of
+// possible_releases().
 [[nodiscard]] RunningTempo running_tempo(const Installation& installation,
                                          const ChartValues& values, const Texts& texts);
 
-// The values as the chart reads them whose files are made: that for the target of an upgrade, or
-// else today's.
-[[nodiscard]] ChartValues values_to_read(const ChartValues& today, const Settings& settings);
+// Returns the values paired with the chart version to render: the upgrade target if there is one,
+// or else the current version.
+[[nodiscard]] ChartValues values_to_read(const ChartValues& current, const Settings& settings);
 
-// As RunningTempo::bundled_store has it.
+// Returns "MinIO" if the chart installs that object store, or else "".
 [[nodiscard]] std::string bundled_store_of(const ChartValues& values);
 
-// The release that the label names. Without a label, the newest release for each version of Tempo,
-// as far as no other one reads more of the values; oldest first. Never empty.
+// Returns the chart versions that may be installed, oldest first; never empty. With a label, that
+// is one version. Without one, it is those of newest_releases() that fit the values best.
 [[nodiscard]] std::vector<ChartValues> possible_releases(const Installation& installation);
 
-// Adds its tempo.yaml, with the keys that the chart ignores. `releases` are the possible ones.
+// Adds the installation's tempo.yaml to `result`, with findings for the keys that the chart
+// ignores. `releases` comes from possible_releases().
 void add_config(const Installation& installation, const std::vector<ChartValues>& releases,
                 const Texts& texts, const Settings& settings, TenantFiles& result);
 
-// Adds the ConfigMaps and Secrets that the values ask the chart to print as well. One that may hold
-// a file of Tempo, and that only Helm can finish, is added as unread.
+// Adds the ConfigMaps and Secrets from `extraObjects`. An object that may hold one of Tempo's
+// files, but contains a template that only Helm can render, is added to `result.unread`.
 void add_extra_objects(const Installation& installation, const ChartValues& values, Texts& texts,
                        TenantFiles& result);
 

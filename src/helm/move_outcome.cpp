@@ -11,8 +11,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Returns the place in tempo.yaml to which the chart copies this key, or "" if there is none.
-std::string field_copied_from(const std::string& key, const ChartRelease& release) {
+// Returns the path in tempo.yaml to which the chart copies this key, or "" if there is none.
+std::string find_target_field(const std::string& key, const ChartRelease& release) {
   if (const std::string prefix = std::string(structured_config_key) + '.'; key.starts_with(prefix))
     return key.substr(prefix.size());
   for (const ChartField& field : release.fields) {
@@ -23,13 +23,14 @@ std::string field_copied_from(const std::string& key, const ChartRelease& releas
   return {};
 }
 
-void add_part(const std::string& key, const MoveOutcome& part, MoveOutcome& whole) {
-  whole.takes_effect |= part.takes_effect;
-  if (part.is_refused)
-    whole.unknown_fields.push_back(key);
+void merge_member_outcome(const std::string& key, const MoveOutcome& member_outcome,
+                          MoveOutcome& outcome) {
+  outcome.takes_effect |= member_outcome.takes_effect;
+  if (member_outcome.is_refused)
+    outcome.unknown_fields.push_back(key);
   else
-    for (const std::string& below : part.unknown_fields)
-      whole.unknown_fields.push_back(path_below(key, below));
+    for (const std::string& field : member_outcome.unknown_fields)
+      outcome.unknown_fields.push_back(path_below(key, field));
 }
 
 }  // namespace
@@ -43,7 +44,7 @@ MoveOutcome predict_move_outcome(const Value& value, const std::string& new_key,
   };
   // Both charts pass `config` to Helm's `tpl`, which fails on anything but a string.
   if (new_key == "config") return works_if(value.members.empty() && value.items.empty());
-  const std::string field = field_copied_from(new_key, release);
+  const std::string field = find_target_field(new_key, release);
   if (has_field(field, release.tempo))
     return works_if(is_null(value) || field_takes(field, value.kind, release.tempo));
   // The limits below `overrides` have two formats, and has_field() knows only one of them.
@@ -52,10 +53,10 @@ MoveOutcome predict_move_outcome(const Value& value, const std::string& new_key,
                     field_takes(field, value.kind, release.tempo));
   MoveOutcome outcome;
   for (const Member& member : value.members)
-    add_part(member.key,
-             predict_move_outcome(member.value, path_below(new_key, member.key), release, has_field,
-                                  field_takes),
-             outcome);
+    merge_member_outcome(member.key,
+                         predict_move_outcome(member.value, path_below(new_key, member.key),
+                                              release, has_field, field_takes),
+                         outcome);
   outcome.is_refused = !outcome.takes_effect && !outcome.unknown_fields.empty();
   return outcome;
 }

@@ -1,4 +1,4 @@
-// What Tempo would make of a value that the user moves to another key of the chart.
+// Predicts how Tempo would react if the user moved a value to another key of the chart.
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@ namespace tempo_admission::helm {
 struct MoveOutcome {
   bool takes_effect = false;  // At least one setting would work.
   bool is_refused = false;    // No setting would work, and Tempo would not start.
-  // These settings would get into tempo.yaml, and be errors there. Their paths start below the
+  // The settings that would reach tempo.yaml and be errors there. Their paths are relative to the
   // moved key.
   std::vector<std::string> unknown_fields = {};
 };

@@ -1,5 +1,5 @@
-// The settings that newer releases of Tempo's charts read in another place, or nowhere: one row for
-// each. Knows nothing of how values are written.
+// A table of the settings that newer versions of Tempo's charts read from another key, or no longer
+// read at all.
 #pragma once
 
 #include <array>
@@ -9,30 +9,30 @@
 namespace tempo_admission::helm {
 
 enum class MoveKind : std::uint8_t {
-  value,     // all of it; a mapping is merged with one at the new place
-  settings,  // the same for `overrides:` of tempo.yaml, unless it has limits in the flat format
-  tenants,   // those of its entries that are tenants
+  value,     // the whole value; a mapping is merged into one at the new key
+  settings,  // like `value`, for tempo.yaml's `overrides:`; not for legacy flat limits
+  tenants,   // only the entries that are tenants
   flag,      // the value of one flag in a list of arguments
-  nothing    // it has no new place, so somebody must decide
+  nothing    // there is no new key, so the user must decide what to do
 };
 
 struct MovedKey {
-  std::string_view charts;  // that do not read it at `from`, as is_in_range() takes them
-  std::string_view group;   // the rows of a group are one edit, and are applied in their order
+  std::string_view charts;  // the range of chart versions that no longer read `from`
+  std::string_view group;   // the rows of a group form one edit, and are applied in order
   std::string_view from;
   std::string_view to = {};
-  MoveKind moves = MoveKind::value;
-  std::string_view words = {};  // the name of the flag, or what to decide
+  MoveKind kind = MoveKind::value;
+  std::string_view flag_or_advice = {};  // advice is for MoveKind::nothing
 };
 
-// Where charts before 3.0 read the retention, and where later ones do.
+// The retention key of charts before 3.0, and that of later charts.
 inline constexpr std::string_view old_retention_key = "compactor.config.compaction.block_retention";
 inline constexpr std::string_view new_retention_key =
     "backendScheduler.config.provider.compaction.compaction.block_retention";
 
-// Sources: `config` in the values.yaml of the releases on both sides of each range. A flag comes
-// before its key, because it wins in Tempo. What to decide must start with "the chart ", by which
-// `check` knows a comment that is about values.
+// Sources: `config` in the values.yaml of the chart versions on both sides of each range. A flag's
+// row comes before its key's row, because the flag takes precedence in Tempo. Advice must start
+// with "the chart ", which is how `check` recognizes a --fix comment that is about values.
 // clang-format off
 inline constexpr auto moved_keys = std::to_array<MovedKey>({
     {"tempo-distributed >=3", "compactor", "compactor.extraArgs", new_retention_key, MoveKind::flag,
@@ -60,11 +60,13 @@ inline constexpr auto moved_keys = std::to_array<MovedKey>({
      "the chart has no ingester; size 'liveStore' and 'blockBuilder' instead"},
     {"tempo-distributed >=3", "opencensus", "traces.opencensus", "", MoveKind::nothing,
      "the chart has no OpenCensus receiver; send these spans with OTLP"},
-    {"tempo-distributed >=1.33", "overrides", "overrides", "per_tenant_overrides", MoveKind::tenants},
+    {"tempo-distributed >=1.33", "overrides", "overrides", "per_tenant_overrides",
+     MoveKind::tenants},
     {"tempo-distributed >=1.33", "overrides", "global_overrides", "overrides", MoveKind::settings},
     {"tempo >=3", "ingester", "tempo.ingester", "", MoveKind::nothing,
      "the chart has no ingester; set what still applies in 'tempo.liveStore'"},
-    {"tempo >=1.19", "overrides", "tempo.overrides", "tempo.per_tenant_overrides", MoveKind::tenants},
+    {"tempo >=1.19", "overrides", "tempo.overrides", "tempo.per_tenant_overrides",
+     MoveKind::tenants},
     {"tempo >=1.19", "overrides", "tempo.global_overrides", "tempo.overrides", MoveKind::settings},
 });
 // clang-format on

@@ -11,9 +11,10 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Neither '#' nor '}' ends a word, and "${" belongs to it.
-bool ends_word(std::string_view text, std::size_t at) {
-  return is_blank_or_break(text[at]) || text[at] == ';' || (text[at] == '{' && text[at - 1] != '$');
+// Neither '#' nor '}' ends a word, and the '{' of "${" is part of the word.
+bool ends_word(std::string_view text, std::size_t index) {
+  return is_blank_or_break(text[index]) || text[index] == ';' ||
+         (text[index] == '{' && text[index - 1] != '$');
 }
 
 // Removes the word at the start of `text`, and returns it without its quotes.
@@ -31,7 +32,7 @@ std::string_view take_word(std::string_view& text) {
 }  // namespace
 
 std::vector<Directive> parse_nginx_directives(std::string_view text) {
-  std::vector<Directive> all;
+  std::vector<Directive> directives;
   Directive next;
   while (!text.empty()) {
     const char c = text.front();
@@ -44,12 +45,12 @@ std::vector<Directive> parse_nginx_directives(std::string_view text) {
       continue;
     }
     text.remove_prefix(1);
-    if (c == '}' && next.block) next = {.words = {}, .block = all[*next.block].block};
+    if (c == '}' && next.block) next = {.words = {}, .block = directives[*next.block].block};
     if (is_blank_or_break(c) || next.words.empty()) continue;
-    all.push_back(std::exchange(next, {.words = {}, .block = next.block}));
-    if (c == '{') next.block = all.size() - 1;
+    directives.push_back(std::exchange(next, {.words = {}, .block = next.block}));
+    if (c == '{') next.block = directives.size() - 1;
   }
-  return all;
+  return directives;
 }
 
 }  // namespace tempo_admission::helm

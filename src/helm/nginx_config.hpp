@@ -1,4 +1,4 @@
-// The directives of a configuration of nginx. Knows nothing of what they mean. Pure.
+// Parses an nginx configuration into directives, without interpreting them.
 #pragma once
 
 #include <cstddef>
@@ -9,16 +9,16 @@
 namespace tempo_admission::helm {
 
 struct Directive {
-  // The name and the arguments, without their quotes. Never empty. They are views into the text.
+  // The name and the arguments, without quotes, as views into the parsed text. Never empty.
   std::vector<std::string_view> words;
-  std::optional<std::size_t> block = {};  // the index of the directive whose block it is in
+  std::optional<std::size_t> block = {};  // the index of the enclosing block's directive
 
   [[nodiscard]] std::string_view name() const { return words.front(); }
   [[nodiscard]] std::string_view last() const { return words.back(); }
 };
 
-// In the order of the text. What nginx would refuse, such as an open quote, gives some directives
-// all the same, because such a gateway does not start and so opens nothing.
+// Returns the directives in source order. Syntax errors, such as an unclosed quote, are tolerated:
+// nginx would not start with them, so they cannot expose anything.
 [[nodiscard]] std::vector<Directive> parse_nginx_directives(std::string_view text);
 
 }  // namespace tempo_admission::helm

@@ -31,15 +31,15 @@ void set_label(const std::string& key, std::string_view value, kube::PlannedObje
     object.unknown_labels.insert(key);
 }
 
-const char* key_of_file(TenantFile::Kind kind) {
+const char* data_key_for_kind(TenantFile::Kind kind) {
   if (kind == TenantFile::Kind::overrides) return "overrides.yaml";
   return kind == TenantFile::Kind::declared_tenants ? "tenants.yaml" : "tempo.yaml";
 }
 
-kube::PlannedObject object_of_release(const Release& release, const TenantFile& file) {
+kube::PlannedObject make_release_object(const Release& release, const TenantFile& file) {
   kube::PlannedObject object{.labels = {{"app.kubernetes.io/managed-by", "Helm"}},
                              .may_have_more_labels = !release.is_complete};
-  object.key = key_of_file(file.kind);
+  object.key = data_key_for_kind(file.kind);
   set_label("app.kubernetes.io/instance", release.name, object);
   set_label("helm.sh/chart", file.chart, object);
   set_label(std::string(kube::version_label), file.chart.empty() ? "" : file.tempo.label, object);
@@ -47,28 +47,29 @@ kube::PlannedObject object_of_release(const Release& release, const TenantFile& 
 }
 
 std::string app_name_of(const Value& values) {
-  const auto given = string_of(find_member(values, "nameOverride"));
-  return std::string(given.empty() ? "tempo" : given);
+  const auto name_override = string_of(find_member(values, "nameOverride"));
+  return std::string(name_override.empty() ? "tempo" : name_override);
 }
 
-// Empty if it depends on a release whose name is not known.
-std::string name_in_distributed_chart(const Installation& installation, const TenantFile& file) {
+// Returns "" if the name depends on the release name, and that is unknown.
+std::string distributed_chart_object_name(const Installation& installation,
+                                          const TenantFile& file) {
   const Value& values = *installation.values;
   const bool has_tenants = file.kind == TenantFile::Kind::overrides;
-  if (const Value* given = find_member(
+  if (const Value* external_name = find_member(
           values, has_tenants ? "externalRuntimeConfigName" : "externalConfigSecretName"))
-    return std::string(string_of(given));
+    return std::string(string_of(external_name));
   if (installation.release->name.empty() && !is_true(find_member(values, "fullnameOverride")))
     return {};
   return full_name_of(installation) + (has_tenants ? "-runtime" : "-config");
 }
 
-void add_labels_of_values(const Installation& installation, kube::PlannedObject& object) {
+void add_labels_from_values(const Installation& installation, kube::PlannedObject& object) {
   const Value& values = *installation.values;
   const bool is_distributed = installation.chart != "tempo";
-  const auto add_labels = [&](const Value* holder, std::string_view path) {
-    if (holder == nullptr) return;
-    for (const Member& label : members_at(*holder, path))
+  const auto add_labels = [&](const Value* parent, std::string_view path) {
+    if (parent == nullptr) return;
+    for (const Member& label : members_at(*parent, path))
       set_label(label.key, string_of(&label.value), object);
   };
   if (!is_distributed) add_labels(&values, "extraLabels");
@@ -82,8 +83,9 @@ void add_labels_of_values(const Installation& installation, kube::PlannedObject&
 
 std::string full_name_of(const Installation& installation) {
   const Value& values = *installation.values;
-  if (const auto given = string_of(find_member(values, "fullnameOverride")); !given.empty())
-    return std::string(given);
+  if (const auto name_override = string_of(find_member(values, "fullnameOverride"));
+      !name_override.empty())
+    return std::string(name_override);
   const std::string name = app_name_of(values);
   const std::string release =
       installation.release->name.empty() ? "tempo" : installation.release->name;
@@ -107,20 +109,20 @@ kube::PlannedObject object_in_tempo_chart(const Installation& installation,
   }
   const Value& values = *installation.values;
   const bool is_distributed = installation.chart != "tempo";
-  kube::PlannedObject object = object_of_release(*installation.release, file);
-  add_labels_of_values(installation, object);
+  kube::PlannedObject object = make_release_object(*installation.release, file);
+  add_labels_from_values(installation, object);
   // The chart `tempo` names its objects after the alias that an umbrella chart gives it.
   const bool may_be_renamed =
       !installation.is_complete || (!is_distributed && !installation.release->subchart.empty());
   set_label(app_label, may_be_renamed ? "" : app_name_of(values), object);
   const std::string name =
-      is_distributed ? name_in_distributed_chart(installation, file) : app_name_of(values);
+      is_distributed ? distributed_chart_object_name(installation, file) : app_name_of(values);
   if (!may_be_renamed && is_literal(name)) object.name = name;
   return object;
 }
 
 kube::PlannedObject plan_tenants_chart_object(const Release& release, const TenantFile& file) {
-  kube::PlannedObject object = object_of_release(release, file);
+  kube::PlannedObject object = make_release_object(release, file);
   if (file.kind == TenantFile::Kind::overrides) {
     if (is_literal(file.config_map)) object.name = file.config_map;
     object.labels.insert({{app_label, "tempo"}, {"app.kubernetes.io/component", "tenant-limits"}});

@@ -1,4 +1,4 @@
-// The names and labels that charts give the objects with Tempo's files.
+// Predicts the names and labels that charts give the objects that hold Tempo's files.
 #pragma once
 
 #include <set>
@@ -11,19 +11,20 @@
 
 namespace tempo_admission::helm {
 
-// What the names of a release's objects start with. A release whose name nobody says is taken for
-// "tempo".
+// Returns the chart's "fullname", the prefix of its object names. An unknown release name is
+// assumed to be "tempo".
 [[nodiscard]] std::string full_name_of(const Installation& installation);
 
-// The labels by which the chart selects the pods of a container, as "KEY=VALUE".
+// Returns the labels, as "KEY=VALUE", by which the chart selects the pods of a container.
 [[nodiscard]] std::set<std::string> selector_labels_of(const Installation& installation,
                                                        std::string_view container);
 
-// For a file of one of Tempo's charts.
+// Returns the name and labels of the object in which a Tempo chart stores `file`.
 [[nodiscard]] kube::PlannedObject object_in_tempo_chart(const Installation& installation,
                                                         const TenantFile& file);
 
-// For the declaration or the limits of the chart tempo-tenants.
+// Returns the name and labels of the ConfigMap in which tempo-tenants stores `file`: the declared
+// tenants or the limits.
 [[nodiscard]] kube::PlannedObject plan_tenants_chart_object(const Release& release,
                                                             const TenantFile& file);
 

@@ -22,17 +22,18 @@ namespace {
 
 constexpr std::size_t max_unknown_keys = 20;
 
-// The CRD takes any string for these, and the operator then cannot decode the object. Source: the
-// fields of type metav1.Duration in api/tempo/v1alpha1.
+// The CRD accepts any string for these keys, but the operator cannot decode an object with an
+// invalid duration. Source: the fields of type metav1.Duration in api/tempo/v1alpha1.
 constexpr auto duration_keys = std::to_array<std::string_view>(
     {"maxDuration", "maxSearchDuration", "servicesQueryDuration", "timeout", "traces"});
 
 class ResourceDecoder {
  public:
-  ResourceDecoder(const ChartRelease& kind, bool is_newer, const Texts& texts, Diagnostics& found)
-      : kind_(kind), is_newer_(is_newer), texts_(texts), found_(found) {}
+  ResourceDecoder(const ChartRelease& kind, bool is_newer, const Texts& texts,
+                  Diagnostics& findings)
+      : kind_(kind), is_newer_(is_newer), texts_(texts), findings_(findings) {}
 
-  // `path` is as in the records, with * for a key or an item of the user's.
+  // `path` has the form used in the records, with * for a list item or a user-chosen key.
   void decode(Value& value, const std::string& path) {
     if (const std::string inner = path + ".*"; kind_.keys.contains(inner)) {
       for (Value& item : value.items) decode(item, inner);
@@ -44,10 +45,10 @@ class ResourceDecoder {
   }
 
  private:
-  // Returns false if the member counts as not written.
+  // Returns false if the member counts as unset.
   bool decode_member(Member& member, const std::string& parent) {
     if (kind_.ignores(parent, member.key)) {
-      report_unknown(member, parent);
+      report_unknown_key(member, parent);
       return false;
     }
     const Value& value = member.value;
@@ -63,7 +64,7 @@ class ResourceDecoder {
     const std::string text = text_at(member.value, "");
     if (text.find_first_of("${") != text.npos) return true;
     if (const auto length = parse_go_duration(text)) return *length != 0;
-    found_
+    findings_
         .emplace_back(diagnostic(
             code::config_wrong_type, texts_.place(member),
             in_quotes(text) + " is not a valid duration: tempo-operator cannot read this resource",
@@ -73,16 +74,16 @@ class ResourceDecoder {
     return true;
   }
 
-  void report_unknown(const Member& member, const std::string& parent) {
+  void report_unknown_key(const Member& member, const std::string& parent) {
     if (++unknown_keys_ > max_unknown_keys) return;
-    const auto meant = nearest_name(member.key, kind_.keys.at(parent));
-    if (is_newer_ && !(meant && is_one_slip(member.key, *meant))) return;
+    const auto suggestion = nearest_name(member.key, kind_.keys.at(parent));
+    if (is_newer_ && !(suggestion && is_one_slip(member.key, *suggestion))) return;
     const std::string path = path_below(parent, member.key);
-    std::string hint = meant ? "did you mean " + in_quotes(*meant) + '?'
-                             : "remove it, unless your operator has it";
+    std::string hint = suggestion ? "did you mean " + in_quotes(*suggestion) + '?'
+                                  : "remove it, unless your operator has it";
     if (path == "spec.retention")
       hint = "write the retention in spec.extraConfig.tempo.compactor.compaction.block_retention";
-    lower_to_warning(found_.emplace_back(diagnostic(
+    lower_to_warning(findings_.emplace_back(diagnostic(
         code::manifest_unknown_field, texts_.place(member),
         "a " + std::string(kind_.name) + " of tempo-operator " + std::string(kind_.version) +
             " has no " + in_quotes(path) + ": the API server refuses or drops it",
@@ -92,11 +93,12 @@ class ResourceDecoder {
   const ChartRelease& kind_;
   bool is_newer_;
   const Texts& texts_;
-  Diagnostics& found_;
+  Diagnostics& findings_;
   std::size_t unknown_keys_ = 0;
 };
 
-// The gateway sends a tenant's ID to Tempo. Source: authentication/http.go of observatorium/api.
+// Reads the tenant IDs, and reports limits keyed by a tenant's name, because the gateway sends
+// Tempo the ID. Source: authentication/http.go of observatorium/api.
 void read_tenant_ids(const Texts& texts, DecodedResource& resource) {
   const Value& tree = resource.tree;
   std::set<std::string> ids;

@@ -1,4 +1,5 @@
-// Reads a resource as the API server and tempo-operator do, before any file is made of it.
+// Decodes a TempoStack or TempoMonolithic as the API server and tempo-operator do, before Tempo's
+// files are generated from it.
 #pragma once
 
 #include <map>
@@ -12,12 +13,13 @@
 namespace tempo_admission::helm {
 
 struct DecodedResource {
-  yaml::Value tree;  // without unknown keys, and without values that count as not set
-  std::map<std::string, std::string> tenant_ids = {};  // by name
+  yaml::Value tree;  // without unknown keys, and without values that count as unset
+  std::map<std::string, std::string> tenant_ids = {};  // maps tenantName to tenantId
   Diagnostics findings = {};
 };
 
-// A newer operator may have any key, so only slips of known ones are reported for it.
+// `is_newer` means that the operator is newer than the records. It may then have any key, so only
+// typos of known keys are reported.
 [[nodiscard]] DecodedResource decode_resource(const yaml::Value& object, const ChartRelease& kind,
                                               bool is_newer, const Texts& texts);
 

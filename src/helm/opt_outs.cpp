@@ -18,7 +18,7 @@ bool is_single_binary_chart(const ChartValues& values) {
   return values.release->name == "tempo";
 }
 
-bool names_usage_reports(const std::string& folded_key) {
+bool is_usage_reporting_key(const std::string& folded_key) {
   return folded_key.starts_with("usage") ||
          is_one_of(folded_key, {"analytics", "reporting", "telemetry"});
 }
@@ -30,7 +30,7 @@ bool has_enabled_switch(const Value& block) {
 }
 
 // In the chart `tempo`, a receiver or protocol is on if the values list it. In tempo-distributed,
-// it is on if it has `enabled: true`. An empty `folded_protocol` stands for any protocol.
+// it is on if it has `enabled: true`. An empty `folded_protocol` matches any protocol.
 bool is_receiver_on(const Value& receiver, std::string_view folded_protocol,
                     const ChartValues& values) {
   const bool is_on_if_listed = is_single_binary_chart(values);
@@ -45,9 +45,10 @@ bool is_receiver_on(const Value& receiver, std::string_view folded_protocol,
 }
 
 // The key is either a receiver, such as `jaeger`, or a protocol directly below one.
-std::optional<std::string> advice_on_receiver(std::string_view folded_parent,
-                                              std::string_view folded_key,
-                                              const ChartValues& values, const std::string& root) {
+std::optional<std::string> hint_to_disable_receiver(std::string_view folded_parent,
+                                                    std::string_view folded_key,
+                                                    const ChartValues& values,
+                                                    const std::string& root) {
   for (const std::string_view receiver : {"jaeger", "kafka", "opencensus", "otlp", "zipkin"}) {
     if (folded_key != receiver && folded_parent != receiver) continue;
     const auto path =
@@ -58,8 +59,8 @@ std::optional<std::string> advice_on_receiver(std::string_view folded_parent,
   return std::nullopt;
 }
 
-std::optional<std::string> advice_on_usage_reports(const ChartValues& values,
-                                                   const std::string& root) {
+std::optional<std::string> hint_to_disable_usage_reports(const ChartValues& values,
+                                                         const std::string& root) {
   const std::string path =
       is_single_binary_chart(values) ? "tempo.reportingEnabled" : "reportingEnabled";
   const Value setting = values.at(path);
@@ -75,9 +76,9 @@ std::optional<std::string> hint_for_ignored_opt_out(const std::string& parent, c
   const Value* enabled = find_member(key.value, "enabled");
   if (enabled != nullptr && canonical_text(*enabled) == "false") {
     const std::string folded_key = folded(key.key);
-    if (names_usage_reports(folded_key)) return advice_on_usage_reports(values, root);
-    return advice_on_receiver(folded(parent.substr(parent.rfind('.') + 1)), folded_key, values,
-                              root);
+    if (is_usage_reporting_key(folded_key)) return hint_to_disable_usage_reports(values, root);
+    return hint_to_disable_receiver(folded(parent.substr(parent.rfind('.') + 1)), folded_key,
+                                    values, root);
   }
   for (const Member& member : key.value.members)
     if (auto advice = hint_for_ignored_opt_out(path_below(parent, key.key), member, values, root))

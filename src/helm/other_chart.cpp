@@ -18,49 +18,50 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Fewer keys are likelier to be misplaced, and each gets a hint of its own.
+// With fewer keys, it is more likely that they are just misplaced, so each gets its own hint.
 constexpr std::size_t min_keys_of_other_chart = 3;
 
-Diagnostic describe_other_chart(std::span<const IgnoredKey> keys, const std::string& other,
-                                const ChartContext& reader) {
+Diagnostic make_wrong_chart_finding(std::span<const IgnoredKey> keys,
+                                    const std::string& other_chart, const ChartContext& context) {
   std::vector<std::string> names;
   std::vector<std::string> defaults;
   for (const IgnoredKey& key : keys) {
     names.push_back(in_quotes(key.path()));
-    std::ranges::move(describe_effective_defaults(key, reader), std::back_inserter(defaults));
+    std::ranges::move(describe_effective_defaults(key, context), std::back_inserter(defaults));
   }
-  Diagnostic found = diagnostic(
-      code::values_ignored_key, reader.texts.place(*keys.front().member),
-      "these values are for the chart " + other + ": the chart " + reader.chart +
-          " does not read " + joined(names) +
-          (defaults.empty() ? "" : "; " + joined(defaults, "; ")),
-      "install the chart " + other + ", or use the keys that 'helm show values' lists for this one",
-      reader.root + keys.front().path());
+  Diagnostic finding =
+      diagnostic(code::values_ignored_key, context.texts.place(*keys.front().member),
+                 "these values are for the chart " + other_chart + ": the chart " + context.chart +
+                     " does not read " + joined(names) +
+                     (defaults.empty() ? "" : "; " + joined(defaults, "; ")),
+                 "install the chart " + other_chart +
+                     ", or use the keys that 'helm show values' lists for this one",
+                 context.root + keys.front().path());
   for (const IgnoredKey& key : keys)
-    found.offending_value += key.path() + canonical_text(key.member->value);
-  return found;
+    finding.offending_value += key.path() + canonical_text(key.member->value);
+  return finding;
 }
 
 }  // namespace
 
 std::optional<Diagnostic> extract_keys_of_other_chart(std::vector<IgnoredKey>& ignored,
-                                                      const ChartContext& reader) {
+                                                      const ChartContext& context) {
   if (ignored.size() < min_keys_of_other_chart) return std::nullopt;
-  const ChartRelease& release = *reader.values.release;
-  const std::string other = release.name == "tempo" ? "tempo-distributed" : "tempo";
-  // A key that another release of this chart reads has its own finding, often with an edit.
-  const auto is_of_other_chart = [&](const IgnoredKey& key) {
+  const ChartRelease& release = *context.values.release;
+  const std::string other_chart = release.name == "tempo" ? "tempo-distributed" : "tempo";
+  // A key that another version of this chart reads gets its own finding, often with an edit.
+  const auto belongs_to_other_chart = [&](const IgnoredKey& key) {
     return is_never_read(key, release) &&
-           std::ranges::any_of(newest_releases(), [&](const SharedRelease& known) {
-             return known->name == other && known->reads(key.path());
+           std::ranges::any_of(newest_releases(), [&](const SharedRelease& candidate) {
+             return candidate->name == other_chart && candidate->reads(key.path());
            });
   };
   std::vector<IgnoredKey> keys;
-  std::ranges::copy_if(ignored, std::back_inserter(keys), is_of_other_chart);
+  std::ranges::copy_if(ignored, std::back_inserter(keys), belongs_to_other_chart);
   if (keys.size() < min_keys_of_other_chart || 2 * keys.size() <= ignored.size())
     return std::nullopt;
-  std::erase_if(ignored, is_of_other_chart);
-  return describe_other_chart(keys, other, reader);
+  std::erase_if(ignored, belongs_to_other_chart);
+  return make_wrong_chart_finding(keys, other_chart, context);
 }
 
 }  // namespace tempo_admission::helm

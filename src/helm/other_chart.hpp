@@ -1,4 +1,5 @@
-// Recognizes values that were written for the other one of Tempo's two charts.
+// Recognizes values that were written for tempo-distributed but are used with the chart `tempo`, or
+// the reverse.
 #pragma once
 
 #include <optional>
@@ -9,9 +10,9 @@
 
 namespace tempo_admission::helm {
 
-// If several keys, and most of them, are those of the other chart, this removes them from
-// `ignored` and returns one finding for them all.
+// If at least three of the ignored keys, and more than half of them, belong to the other chart,
+// removes those keys from `ignored` and returns one finding for them all.
 [[nodiscard]] std::optional<Diagnostic> extract_keys_of_other_chart(
-    std::vector<IgnoredKey>& ignored, const ChartContext& reader);
+    std::vector<IgnoredKey>& ignored, const ChartContext& context);
 
 }  // namespace tempo_admission::helm

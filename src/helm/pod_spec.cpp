@@ -26,42 +26,46 @@
 namespace tempo_admission::helm {
 namespace {
 
-// The keys of a volume that name no storage which outlives the pod.
-constexpr auto passing_volumes =
+// The keys of a volume that do not refer to storage that outlives the pod.
+constexpr auto non_persistent_volume_keys =
     std::to_array<std::string_view>({"name", "emptyDir", "ephemeral", "configMap", "secret",
                                      "projected", "downwardAPI", "gitRepo", "image"});
 
-// The fields that tell one storage of a kind from another. None of them holds a credential.
-constexpr auto naming_fields = std::to_array<std::string_view>(
+// The fields that distinguish two volumes of the same type. None of them holds a credential.
+constexpr auto volume_identity_fields = std::to_array<std::string_view>(
     {"server", "path", "driver", "volumeID", "pdName", "diskName", "shareName", "volumePath", "iqn",
      "pool", "image", "volumeAttributes.bucketName", "volumeAttributes.shareName",
      "volumeAttributes.containerName"});
 
-// A tool may have filled variables into a string, so its source does not count.
-std::string filled_text_at(const Value& value, std::string_view path) {
+// Like text_at(), but returns a string's current value rather than its source text, because a tool
+// may have substituted variables in it.
+std::string substituted_text_at(const Value& value, std::string_view path) {
   const Value* found = find_path(value, path);
   return is_text(found) ? std::string(string_of(found)) : text_at(value, path);
 }
 
-// All keys and scalars, in their order.
-std::string flat_text_of(const Value& value) {
-  std::string text = filled_text_at(value, "");
+// Concatenates all keys and scalars in order, for fingerprinting.
+std::string flatten_to_text(const Value& value) {
+  std::string text = substituted_text_at(value, "");
   for (const Member& member : value.members)
-    text += member.key + '{' + flat_text_of(member.value) + '}';
+    text += member.key + '{' + flatten_to_text(member.value) + '}';
   return text;
 }
 
-// The field of a reference is "configMapRef" or "secretRef", or the same with "Key".
-void read_reference(const Value& source, const TextSubstitution& fill, DeclaredVariable& variable) {
+// Reads a `configMapRef`, `secretRef`, `configMapKeyRef` or `secretKeyRef`. Any other source only
+// gets a fingerprint.
+void read_reference(const Value& source, const TextSubstitution& substitute,
+                    DeclaredVariable& variable) {
   for (const Member& member : source.members) {
     const bool is_secret = member.key.starts_with("secret");
     if (!is_secret && !member.key.starts_with("configMap")) continue;
-    variable.object =
-        (is_secret ? "Secret/" : "ConfigMap/") + fill(filled_text_at(member.value, "name"));
-    variable.key = fill(filled_text_at(member.value, "key"));
+    variable.object = (is_secret ? "Secret/" : "ConfigMap/") +
+                      substitute(substituted_text_at(member.value, "name"));
+    variable.key = substitute(substituted_text_at(member.value, "key"));
   }
-  variable.fingerprint = fingerprint_of(
-      variable.object.empty() ? fill(flat_text_of(source)) : variable.object + '/' + variable.key);
+  variable.fingerprint =
+      fingerprint_of(variable.object.empty() ? substitute(flatten_to_text(source))
+                                             : variable.object + '/' + variable.key);
 }
 
 std::vector<std::string> variables_used_in(std::string_view value) {
@@ -81,45 +85,45 @@ bool is_plain_word(std::string_view value) {
   return value.size() <= max_bytes && std::ranges::all_of(value, is_plain);
 }
 
-DeclaredVariable variable_of_item(const Value& item, const TextSubstitution& fill) {
-  DeclaredVariable variable{.name = fill(filled_text_at(item, "name"))};
+DeclaredVariable parse_env_item(const Value& item, const TextSubstitution& substitute) {
+  DeclaredVariable variable{.name = substitute(substituted_text_at(item, "name"))};
   if (const Value* source = find_member(item, "valueFrom"); is_true(source)) {
-    read_reference(*source, fill, variable);
+    read_reference(*source, substitute, variable);
     return variable;
   }
-  const std::string value = fill(filled_text_at(item, "value"));
+  const std::string value = substitute(substituted_text_at(item, "value"));
   variable.fingerprint = fingerprint_of(value);
   variable.uses = variables_used_in(value);
   if (is_plain_word(value)) variable.literal = value;
   return variable;
 }
 
-// Empty if nothing may set the variable.
-std::string text_of_variable(const std::string& name, const Environment& environment) {
+// Returns "" if nothing can set the variable.
+std::string variable_fingerprint(const std::string& name, const Environment& environment) {
   auto found = environment.find(name);
   if (found == environment.end()) found = environment.find(any_variable);
   return found == environment.end() ? std::string() : found->second;
 }
 
-void add_whole_object(const DeclaredVariable& source, const Environment& data,
-                      Environment& environment) {
-  for (const auto& [key, text] : data) {
+void add_env_from_variables(const DeclaredVariable& source, const Environment& data,
+                            Environment& environment) {
+  for (const auto& [key, fingerprint] : data) {
     if (key != any_variable) {
-      environment[source.name + key] = text;
+      environment[source.name + key] = fingerprint;
       continue;
     }
-    std::string& all = environment[any_variable];
-    all = fingerprint_of(all + source.name + source.fingerprint + text);
+    std::string& wildcard = environment[any_variable];
+    wildcard = fingerprint_of(wildcard + source.name + source.fingerprint + fingerprint);
   }
 }
 
-void add_one_variable(const DeclaredVariable& variable, const Environment& data,
+void add_env_variable(const DeclaredVariable& variable, const Environment& data,
                       Environment& environment) {
-  const auto known = data.find(variable.key);
-  std::string text = known == data.end() ? variable.fingerprint : known->second;
+  const auto entry = data.find(variable.key);
+  std::string fingerprint = entry == data.end() ? variable.fingerprint : entry->second;
   for (const std::string& used : variable.uses)
-    text = fingerprint_of(text + text_of_variable(used, environment));
-  environment[variable.name] = std::move(text);
+    fingerprint = fingerprint_of(fingerprint + variable_fingerprint(used, environment));
+  environment[variable.name] = std::move(fingerprint);
 }
 
 }  // namespace
@@ -133,33 +137,34 @@ std::string fingerprint_of(std::string_view text) {
 
 std::vector<DeclaredVariable> declared_variables(std::span<const Value> env_from,
                                                  std::span<const Value> env,
-                                                 const TextSubstitution& fill) {
+                                                 const TextSubstitution& substitute) {
   std::vector<DeclaredVariable> declared;
   for (const Value& item : env_from) {
-    declared.push_back({.is_env_from = true, .name = fill(filled_text_at(item, "prefix"))});
-    read_reference(item, fill, declared.back());
+    declared.push_back(
+        {.is_env_from = true, .name = substitute(substituted_text_at(item, "prefix"))});
+    read_reference(item, substitute, declared.back());
   }
-  for (const Value& item : env) declared.push_back(variable_of_item(item, fill));
+  for (const Value& item : env) declared.push_back(parse_env_item(item, substitute));
   return declared;
 }
 
-void add_variables(std::span<const DeclaredVariable> declared, const ObjectDataLookup& data_of,
+void add_variables(std::span<const DeclaredVariable> declared, const ObjectDataLookup& lookup_data,
                    TempoContainer& container) {
-  for (const DeclaredVariable& one : declared) {
-    const Environment data = one.object.empty() ? Environment() : data_of(one.object);
-    if (one.is_env_from)
-      add_whole_object(one, data, container.environment);
+  for (const DeclaredVariable& variable : declared) {
+    const Environment data = variable.object.empty() ? Environment() : lookup_data(variable.object);
+    if (variable.is_env_from)
+      add_env_from_variables(variable, data, container.environment);
     else
-      add_one_variable(one, data, container.environment);
-    container.literal_variables.erase(one.name);
-    if (!one.literal.empty()) container.literal_variables[one.name] = one.literal;
+      add_env_variable(variable, data, container.environment);
+    container.literal_variables.erase(variable.name);
+    if (!variable.literal.empty()) container.literal_variables[variable.name] = variable.literal;
   }
 }
 
 void add_probe(const Value& parent, const std::string& path, std::vector<Probe>& probes) {
   Probe probe{.key = path, .words = {}};
   for (const Value& word : items_at(parent, path + ".exec.command"))
-    probe.words.push_back(filled_text_at(word, ""));
+    probe.words.push_back(substituted_text_at(word, ""));
   if (!probe.words.empty()) probes.push_back(std::move(probe));
 }
 
@@ -169,24 +174,25 @@ ProbedPort::Scheme http_scheme_at(const Value& parent, const std::string& path) 
   return scheme.empty() || scheme == "HTTP" ? ProbedPort::Scheme::http : ProbedPort::Scheme::none;
 }
 
-std::optional<ProbedPort> find_probed_port(const Value& parent, std::string_view path,
-                                           const std::multimap<std::string, std::int64_t>& names) {
+std::optional<ProbedPort> find_probed_port(
+    const Value& parent, std::string_view path,
+    const std::multimap<std::string, std::int64_t>& named_ports) {
   if (!path.ends_with("Probe")) return std::nullopt;
   for (const Member& action : members_at(parent, path)) {
     const Value* port = find_member(action.value, "port");
     if (port == nullptr || !text_at(action.value, "host").empty()) continue;
     const auto* number = std::get_if<std::int64_t>(&port->scalar);
-    if (const auto named = names.find(text_at(*port, ""));
-        number == nullptr && named != names.end())
-      number = &named->second;
+    if (const auto named_port = named_ports.find(text_at(*port, ""));
+        number == nullptr && named_port != named_ports.end())
+      number = &named_port->second;
     if (number == nullptr) continue;
-    return ProbedPort{.number = *number,
-                      .probe = std::string(path.substr(path.rfind('.') + 1)),
-                      .scheme = action.key == "httpGet"
-                                    ? http_scheme_at(parent, std::string(path) + ".httpGet")
-                                    : ProbedPort::Scheme::none,
-                      .path = text_at(action.value, "path"),
-                      .is_declared = std::ranges::count(names | std::views::values, *number) > 0};
+    return ProbedPort{
+        .number = *number,
+        .probe = std::string(path.substr(path.rfind('.') + 1)),
+        .scheme = action.key == "httpGet" ? http_scheme_at(parent, std::string(path) + ".httpGet")
+                                          : ProbedPort::Scheme::none,
+        .path = text_at(action.value, "path"),
+        .is_declared = std::ranges::count(named_ports | std::views::values, *number) > 0};
   }
   return std::nullopt;
 }
@@ -209,15 +215,15 @@ FileSystem::Owner initial_claim_owner(std::string_view name, std::string_view fs
 
 std::string describe_persistent_volume(const Value& volume) {
   for (const Member& source : volume.members) {
-    if (is_one_of(source.key, passing_volumes) || is_null(source.value)) continue;
+    if (is_one_of(source.key, non_persistent_volume_keys) || is_null(source.value)) continue;
     if (source.key == "persistentVolumeClaim")
-      return "claim " + in_quotes(filled_text_at(source.value, "claimName"));
+      return "claim " + in_quotes(substituted_text_at(source.value, "claimName"));
     std::vector<std::string> names;
-    for (const std::string_view field : naming_fields)
-      if (auto name = filled_text_at(source.value, field); !name.empty())
+    for (const std::string_view field : volume_identity_fields)
+      if (auto name = substituted_text_at(source.value, field); !name.empty())
         names.push_back(std::move(name));
     return source.key + " volume " +
-           in_quotes(names.empty() ? filled_text_at(volume, "name") : joined(names, ":"));
+           in_quotes(names.empty() ? substituted_text_at(volume, "name") : joined(names, ":"));
   }
   return {};
 }
@@ -227,7 +233,8 @@ std::string claim_of_template(std::string_view name, std::string_view stateful_s
 }
 
 std::string describe_mounted_part(std::string volume, const Value& mount) {
-  const auto part = filled_text_at(mount, "subPath") + filled_text_at(mount, "subPathExpr");
+  const auto part =
+      substituted_text_at(mount, "subPath") + substituted_text_at(mount, "subPathExpr");
   if (volume.empty() || part.empty()) return volume;
   return "directory " + in_quotes(part) + " of " + volume;
 }

@@ -8,8 +8,8 @@
 
 namespace tempo_admission::helm {
 
-// Adds the path after each "Values" in a template: "a.b." of ".Values.a.b", and "" where the
-// template takes all values.
+// Records the path after each ".Values" in a template: "a.b." for ".Values.a.b", and "" if the
+// template uses all values.
 void TemplateReads::add(std::string_view text) {
   constexpr std::string_view start = ".Values";
   if (text.find("{{") == std::string_view::npos) return;
@@ -28,7 +28,7 @@ void TemplateReads::add(const Value& value) {
   for (const Member& member : value.members) add(member.value);
 }
 
-bool TemplateReads::has(std::string_view key) const {
+bool TemplateReads::may_read(std::string_view key) const {
   const std::string path = std::string(key) + '.';
   const auto below = paths_.lower_bound(path);
   if (paths_.contains("") || (below != paths_.end() && below->starts_with(path))) return true;

@@ -1,4 +1,4 @@
-// The keys that templates inside a user's values may read. Knows nothing of charts.
+// Finds the keys that templates inside a user's values may read.
 #pragma once
 
 #include <functional>
@@ -14,8 +14,8 @@ class TemplateReads {
  public:
   explicit TemplateReads(const yaml::Value& values) { add(values); }
 
-  // Whether a template reads the key at this path, or one above or below it.
-  [[nodiscard]] bool has(std::string_view key) const;
+  // Returns whether a template reads the key at this path, or a key above or below it.
+  [[nodiscard]] bool may_read(std::string_view key) const;
 
  private:
   void add(std::string_view text);
@@ -25,7 +25,7 @@ class TemplateReads {
 };
 
 [[nodiscard]] inline bool is_read_by_template(const yaml::Value& values, std::string_view path) {
-  return TemplateReads(values).has(path);
+  return TemplateReads(values).may_read(path);
 }
 
 }  // namespace tempo_admission::helm

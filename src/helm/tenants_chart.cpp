@@ -40,24 +40,25 @@ bool is_for_tenants_chart(const Member& member) {
          (member.key == tenants_chart && declares_something(member.value));
 }
 
-// The values that the chart gets, or null, and their key in an umbrella chart. `chart` counts where
-// the release names none.
-std::pair<const Value*, std::string> values_for_chart(const ReleaseValues& values,
-                                                      std::string_view chart) {
+// Returns the values that tempo-tenants receives (null if none), and their key in an umbrella
+// chart. `chart` is used if the release does not specify a chart.
+std::pair<const Value*, std::string> locate_tenants_chart_values(const ReleaseValues& values,
+                                                                 std::string_view chart) {
   const Release& release = values.release;
   if (!release.chart.name.empty()) chart = base_name(release.chart.name);
   if (!release.subchart.empty())
     return {chart == tenants_chart ? find_path(values.merged, release.subchart) : nullptr,
             release.subchart};
-  const Value& own = values.merged;
-  const auto subchart = std::ranges::find_if(own.members, is_for_tenants_chart);
-  if (subchart != own.members.end()) return {&subchart->value, subchart->key};
-  const bool is_evident = has_declaration(own) || (chart.empty() && has_form_of_declaration(own));
-  const bool is_for_chart = is_in_table(chart) ? chart == tenants_chart : is_evident;
-  return {is_for_chart && own.source ? &own : nullptr, ""};
+  const Value& merged = values.merged;
+  const auto subchart = std::ranges::find_if(merged.members, is_for_tenants_chart);
+  if (subchart != merged.members.end()) return {&subchart->value, subchart->key};
+  const bool looks_like_declaration =
+      has_declaration(merged) || (chart.empty() && has_form_of_declaration(merged));
+  const bool is_for_chart = is_in_table(chart) ? chart == tenants_chart : looks_like_declaration;
+  return {is_for_chart && merged.source ? &merged : nullptr, ""};
 }
 
-std::optional<Value> take(Value& mapping, const std::string& key) {
+std::optional<Value> extract_member(Value& mapping, const std::string& key) {
   const auto found = std::ranges::find(mapping.members, key, &Member::key);
   if (found == mapping.members.end()) return std::nullopt;
   Value value = std::move(found->value);
@@ -65,51 +66,55 @@ std::optional<Value> take(Value& mapping, const std::string& key) {
   return value;
 }
 
-// Adds the five entries of a short form to the lists, as templates/_declaration.tpl does. What the
-// chart makes up is placed at the tenant's name. A field that it does not know stays, to be judged.
-void add_entries(Member entry, Value& values, TenantFile& file) {
-  const auto made = [&](yaml::Scalar text, NodeKind kind = NodeKind::scalar) {
+// Expands one `tenantsByName` entry into a tenant, two access policies and two tokens, as
+// templates/_declaration.tpl does. Generated values get the position of the tenant's name. Unknown
+// fields are kept, so that they are reported later.
+void expand_tenant_entry(Member entry, Value& values, TenantFile& file) {
+  const auto make_value = [&](yaml::Scalar text, NodeKind kind = NodeKind::scalar) {
     return Value{kind, std::move(text), {}, {}, entry.written, entry.value.text};
   };
-  const auto with = [&](Value mapping, const char* key, Value value) {
+  const auto with_member = [&](Value mapping, const char* key, Value value) {
     mapping.members.push_back({key, entry.written, std::move(value)});
     return mapping;
   };
   const auto append = [&](Value& mapping, const char* key, Value item) {
     if (find_member(mapping, key) == nullptr) mapping.members.push_back({key, entry.written, {}});
     Value& list = *find_member(mapping, key);
-    if (is_null(list)) list = made({}, NodeKind::sequence);
+    if (is_null(list)) list = make_value({}, NodeKind::sequence);
     list.items.push_back(std::move(item));
   };
-  const std::string written = "tenantsByName." + entry.key;
+  const std::string source_path = "tenantsByName." + entry.key;
   const auto next_path = [&](const std::string& list) {
     return list + '[' + std::to_string(items_at(values, list).size()) + ']';
   };
-  const Value empty = made({}, NodeKind::mapping);
-  const auto expiration = take(entry.value, "expiration");
+  const Value empty = make_value({}, NodeKind::mapping);
+  const auto expiration = extract_member(entry.value, "expiration");
   for (const char* scope : {"write", "read"}) {
     std::string name = scope + ('-' + lower_case(entry.key));
     std::ranges::replace(name, '_', '-');
-    Value policy = with(empty, "name", made(name));
-    append(policy, "realms", with(empty, "tenant", made(entry.key)));
-    append(policy, "scopes", made(std::string("traces:") + scope));
-    file.written_paths[next_path("access_policies")] = written;
-    file.written_paths[next_path("tokens")] = written + '.' + scope;
+    Value policy = with_member(empty, "name", make_value(name));
+    append(policy, "realms", with_member(empty, "tenant", make_value(entry.key)));
+    append(policy, "scopes", make_value(std::string("traces:") + scope));
+    file.written_paths[next_path("access_policies")] = source_path;
+    file.written_paths[next_path("tokens")] = source_path + '.' + scope;
     append(values, "access_policies", std::move(policy));
-    Value token = take(entry.value, scope).value_or(empty);
+    Value token = extract_member(entry.value, scope).value_or(empty);
     if (expiration && find_member(token, "expiration") == nullptr) {
-      token = with(token, "expiration", *expiration);
-      file.written_paths[next_path("tokens") + ".expiration"] = written + ".expiration";
+      token = with_member(token, "expiration", *expiration);
+      file.written_paths[next_path("tokens") + ".expiration"] = source_path + ".expiration";
     }
-    append(values, "tokens", with(with(token, "name", made(name)), "access_policy", made(name)));
+    append(values, "tokens",
+           with_member(with_member(token, "name", make_value(name)), "access_policy",
+                       make_value(name)));
   }
-  file.written_paths[next_path("tenants")] = written;
-  append(values, "tenants", with(entry.value, "name", made(entry.key)));
+  file.written_paths[next_path("tenants")] = source_path;
+  append(values, "tenants", with_member(entry.value, "name", make_value(entry.key)));
 }
 
-// The chart refuses null, which could mean both "with the defaults" and "remove it".
+// Expands `tenantsByName` into the three lists. Like the chart, it refuses a null entry, which
+// could mean either "use the defaults" or "remove the tenant".
 void expand_short_form(Value& values, const Texts& texts, TenantFile& file) {
-  const auto is_mapping = [&](const Value* value) {
+  const auto expect_mapping = [&](const Value* value) {
     if (value == nullptr || value->kind == NodeKind::mapping) return true;
     file.changes.push_back(diagnostic(code::declared_wrong_type,
                                       texts.place(value->source, value->text),
@@ -117,39 +122,39 @@ void expand_short_form(Value& values, const Texts& texts, TenantFile& file) {
                                       "write {} for the defaults, or set status: inactive"));
     return false;
   };
-  Value map = take(values, "tenantsByName").value_or(Value());
-  if (is_null(map) || !is_mapping(&map)) return;
+  Value map = extract_member(values, "tenantsByName").value_or(Value());
+  if (is_null(map) || !expect_mapping(&map)) return;
   std::ranges::sort(map.members, {}, &Member::key);
   for (const Member& entry : map.members)
-    if (is_mapping(&entry.value) && is_mapping(find_member(entry.value, "write")) &&
-        is_mapping(find_member(entry.value, "read")))
-      add_entries(entry, values, file);
+    if (expect_mapping(&entry.value) && expect_mapping(find_member(entry.value, "write")) &&
+        expect_mapping(find_member(entry.value, "read")))
+      expand_tenant_entry(entry, values, file);
 }
 
-// As templates/configmap.yaml does it.
-TenantFile rendered_declaration(Value values, const Texts& texts) {
+// Renders tenants.yaml as templates/configmap.yaml does.
+TenantFile render_declaration(Value values, const Texts& texts) {
   TenantFile file;
   file.kind = TenantFile::Kind::declared_tenants;
   file.backend = text_at(values, "backend");
   if (file.backend.empty()) file.backend = "gateway";
   std::erase_if(values.members, std::not_fn(is_declared_list));
   if (Value* entries = find_member(values, "tenantsByName"))
-    for (Member& entry : entries->members) take(entry.value, "limits");
+    for (Member& entry : entries->members) extract_member(entry.value, "limits");
   Passage passage(texts);
   const bool can_be_written = passage.pass(values, "");
   file.changes = passage.take_changes();
   expand_short_form(values, texts, file);
-  yaml::WrittenValue written = can_be_written ? yaml::write_as_go(values) : yaml::WrittenValue();
-  file.origin = origin_of(written, texts);
-  file.text = std::move(written.text);
+  yaml::WrittenValue yaml_text = can_be_written ? yaml::write_as_go(values) : yaml::WrittenValue();
+  file.origin = origin_of(yaml_text, texts);
+  file.text = std::move(yaml_text.text);
   file.position = values.members.empty() ? texts.place(values.source, values.text)
                                          : texts.place(values.members.front().written,
                                                        values.members.front().value.text);
   return file;
 }
 
-// Every tenant gets a copy of the common limits, so a small file could ask for any amount of work.
-// A ConfigMap holds a quarter of this.
+// Every tenant gets a copy of the common limits, so a small file could otherwise cause unbounded
+// work. This is four times the capacity of a ConfigMap.
 constexpr std::size_t max_inherited_bytes = 4U << 20U;
 
 void drop_nulls(Value& value) {
@@ -157,35 +162,36 @@ void drop_nulls(Value& value) {
   for (Member& member : value.members) drop_nulls(member.value);
 }
 
-// As templates/_limits.tpl does it, with the refusals of values.schema.json.
+// Renders the limits as templates/_limits.tpl does, and reports what values.schema.json refuses.
 class LimitsRenderer {
  public:
   LimitsRenderer(const Value& values, const Settings& settings, const Texts& texts)
       : values_(values), texts_(texts), passage_(texts, settings.takes_text) {
     read_settings();
     for (const Member& tenant : members_at(values, "limits.otherTenants"))
-      if (is_mapping(&tenant)) add_own(tenant.key, tenant);
+      if (expect_mapping(&tenant)) add_tenant_limits(tenant.key, tenant);
     for (const Member& entry : members_at(values, "tenantsByName")) {
       const Member* limits = member_at(entry.value, "limits");
-      if (is_mapping(limits))
-        add_own(entry.key, *limits);
+      if (expect_mapping(limits))
+        add_tenant_limits(entry.key, *limits);
       else
-        own_.try_emplace(entry.key);
+        limits_by_tenant_.try_emplace(entry.key);
     }
   }
 
   [[nodiscard]] std::size_t inherited_bytes() const {
-    return own_.size() * yaml::write_as_go(common_.value).text.size();
+    return limits_by_tenant_.size() * yaml::write_as_go(common_.value).text.size();
   }
 
   [[nodiscard]] TenantFile render() && {
     Value file;
     Value& blocks = make_member(file, "overrides").value;
     blocks.kind = NodeKind::mapping;
-    for (auto& [tenant, own] : own_) {
-      // A block is written where the tenant's own limits are, or else where the common ones are.
+    for (auto& [tenant, tenant_limits] : limits_by_tenant_) {
+      // A block gets the position of the tenant's own limits, or else that of the common limits.
       Member block = common_;
-      if (own.value.kind == NodeKind::mapping) lay_over(block, std::move(own));
+      if (tenant_limits.value.kind == NodeKind::mapping)
+        overlay_member(block, std::move(tenant_limits));
       block.key = tenant;
       if (!block.value.members.empty()) blocks.members.push_back(std::move(block));
     }
@@ -197,61 +203,66 @@ class LimitsRenderer {
     file_.config_map = string_of(find_path(values_, "limits.configMap"));
     file_.tempo.label = file_.tempo.image_tag =
         string_of(find_path(values_, "limits.tempoVersion"));
-    write(file);
+    write_file_text(file);
     return std::move(file_);
   }
 
  private:
-  void refuse(const Member& member, std::string message, std::string hint) {
+  void report_helm_failure(const Member& member, std::string message, std::string hint) {
     file_.changes.push_back(diagnostic(code::values_not_rendered, texts_.place(member),
                                        "Helm fails: " + std::move(message), std::move(hint)));
   }
 
-  // Refuses what is neither a mapping nor null.
-  bool is_mapping(const Member* member) {
+  // Returns false for a missing or null member. Reports an error for any other that is not a
+  // mapping.
+  bool expect_mapping(const Member* member) {
     if (member == nullptr || is_null(member->value)) return false;
     if (member->value.kind == NodeKind::mapping) return true;
-    refuse(*member, in_quotes(member->key) + " must be a mapping", "write its fields below it");
+    report_helm_failure(*member, in_quotes(member->key) + " must be a mapping",
+                        "write its fields below it");
     return false;
   }
 
   void read_settings() {
-    if (!is_mapping(member_at(values_, "limits"))) return;
+    if (!expect_mapping(member_at(values_, "limits"))) return;
     for (const Member& setting : members_at(values_, "limits")) {
       if (is_one_of(setting.key, {"annotations", "common", "otherTenants"})) {
-        if (is_mapping(&setting) && setting.key == "common") lay_over(common_, passed(setting));
+        if (expect_mapping(&setting) && setting.key == "common")
+          overlay_member(common_, apply_helm_conversions(setting));
       } else if (!is_one_of(setting.key, {"configMap", "tempoConfigMap", "tempoVersion"})) {
-        refuse(setting, "unknown key " + in_quotes(setting.key) + " in 'limits'",
-               "use configMap, common, otherTenants, annotations, tempoConfigMap or tempoVersion; "
-               "limits for all go in 'common'");
+        report_helm_failure(
+            setting, "unknown key " + in_quotes(setting.key) + " in 'limits'",
+            "use configMap, common, otherTenants, annotations, tempoConfigMap or tempoVersion; "
+            "limits for all go in 'common'");
       } else if (!is_text(&setting.value) && !is_null(setting.value)) {
-        refuse(setting, in_quotes(setting.key) + " must be a string", "quote it");
+        report_helm_failure(setting, in_quotes(setting.key) + " must be a string", "quote it");
       }
     }
   }
 
-  // The limits as the template gets them. Helm may have changed their key, too.
-  Member passed(const Member& limits, const std::string& tenant = {}) {
-    Value holder{.kind = NodeKind::mapping, .members = {limits}};
-    if (!passage_.pass_limits(holder.members.front(), tenant)) can_be_written_ = false;
-    drop_nulls(holder);
-    return std::move(holder.members.front());
+  // Returns the limits as the template receives them, after Helm's conversions. These may change
+  // the key too.
+  Member apply_helm_conversions(const Member& limits, const std::string& tenant = {}) {
+    Value wrapper{.kind = NodeKind::mapping, .members = {limits}};
+    if (!passage_.pass_limits(wrapper.members.front(), tenant)) can_be_written_ = false;
+    drop_nulls(wrapper);
+    return std::move(wrapper.members.front());
   }
 
-  static void lay_over(Member& lower, Member upper) {
+  static void overlay_member(Member& lower, Member upper) {
     overlay(lower.value, std::move(upper.value), Nulls::replace);
     lower.written = upper.written;
   }
 
-  void add_own(const std::string& tenant, const Member& limits) {
-    lay_over(own_[tenant], passed(limits, tenant));
+  void add_tenant_limits(const std::string& tenant, const Member& limits) {
+    overlay_member(limits_by_tenant_[tenant], apply_helm_conversions(limits, tenant));
   }
 
-  void write(const Value& file) {
+  void write_file_text(const Value& file) {
     for (Diagnostic& change : passage_.take_changes()) file_.changes.push_back(std::move(change));
-    yaml::WrittenValue written = can_be_written_ ? yaml::write_as_go(file) : yaml::WrittenValue();
-    file_.origin = origin_of(written, texts_);
-    file_.text = std::move(written.text);
+    yaml::WrittenValue yaml_text = can_be_written_ ? yaml::write_as_go(file) : yaml::WrittenValue();
+    file_.origin = origin_of(yaml_text, texts_);
+    file_.text = std::move(yaml_text.text);
   }
 
   const Value& values_;
@@ -259,11 +270,11 @@ class LimitsRenderer {
   Passage passage_;
   bool can_be_written_ = true;
   Member common_;
-  std::map<std::string, Member> own_;  // by tenant; null for an entry without limits
+  std::map<std::string, Member> limits_by_tenant_;  // a YAML null if the tenant has no limits
   TenantFile file_;
 };
 
-// As templates/limits.yaml does it.
+// Adds the limits file as templates/limits.yaml renders it.
 void add_limits(const Value& values, const Settings& settings, const Release& release,
                 const std::string& path, const Texts& texts, TenantFiles& result) {
   LimitsRenderer renderer(values, settings, texts);
@@ -293,32 +304,35 @@ void add_limits(const Value& values, const Settings& settings, const Release& re
 
 void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& settings,
                                 const Texts& texts, TenantFiles& result) {
-  const auto [own, holder] = values_for_chart(values, settings.chart.name);
+  const auto [chart_values, subchart_key] =
+      locate_tenants_chart_values(values, settings.chart.name);
   result.has_tenants_chart =
-      own != nullptr || base_name(values.release.chart.name) == tenants_chart;
-  if (own == nullptr) return;
-  // A base or a copy of the chart leaves the declaration to its overlays.
+      chart_values != nullptr || base_name(values.release.chart.name) == tenants_chart;
+  if (chart_values == nullptr) return;
+  // A base or a copy of the chart may leave it to its overlays to declare the tenants.
   const bool may_lack_lists = !values.release.is_complete;
-  if ((may_lack_lists || settings.is_search) && !declares_something(*own)) return;
-  TenantFile file = rendered_declaration(*own, texts);
-  file.path = values.root + (holder.empty() ? "tenants" : holder);
+  if ((may_lack_lists || settings.is_search) && !declares_something(*chart_values)) return;
+  TenantFile file = render_declaration(*chart_values, texts);
+  file.path = values.root + (subchart_key.empty() ? "tenants" : subchart_key);
   file.object = plan_tenants_chart_object(values.release, file);
-  if (may_lack_lists && items_at(*own, "tenants").empty() && !has_short_form(*own))
+  if (may_lack_lists && items_at(*chart_values, "tenants").empty() &&
+      !has_short_form(*chart_values))
     result.unread.push_back(
         {file.path, file.position, "has no tenants; name all its values files with --values"});
   else
     result.files.push_back(std::move(file));
-  add_limits(*own, settings, values.release, values.root + path_below(holder, "limits"), texts,
-             result);
+  add_limits(*chart_values, settings, values.release,
+             values.root + path_below(subchart_key, "limits"), texts, result);
 }
 
 const Value* find_tenants_chart_values(const ReleaseValues& values) {
-  return values_for_chart(values, "").first;
+  return locate_tenants_chart_values(values, "").first;
 }
 
 std::string limits_config_map_name(const ReleaseValues& values) {
-  const Value* own = find_tenants_chart_values(values);
-  return std::string(own == nullptr ? "" : string_of(find_path(*own, "limits.configMap")));
+  const Value* chart_values = find_tenants_chart_values(values);
+  return std::string(
+      chart_values == nullptr ? "" : string_of(find_path(*chart_values, "limits.configMap")));
 }
 
 }  // namespace tempo_admission::helm

@@ -1,5 +1,5 @@
-// The values of our own chart tempo-tenants, and those that it gives Tempo's gateway. Knows nothing
-// of what a valid declaration is.
+// Renders the values of this project's tempo-tenants chart, and checks the values for its gateway.
+// It does not validate the declared tenants.
 #pragma once
 
 #include <optional>
@@ -11,12 +11,13 @@
 
 namespace tempo_admission::helm {
 
-// Adds the tenants.yaml and the limits that the chart makes of a release's values, if they are for
-// it.
+// If the release's values are for tempo-tenants, adds the tenants.yaml and the limits that it
+// renders.
 void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& settings,
                                 const Texts& texts, TenantFiles& result);
 
-// As check_gateway(), at the values that cause the findings. nullopt unless the gateway is ours.
+// Like check_gateway(), but each finding points at the value that causes it. Returns nullopt unless
+// the values enable a token gateway.
 [[nodiscard]] std::optional<TenantFile> check_gateway_values(const Installation& installation,
                                                              const Texts& texts);
 

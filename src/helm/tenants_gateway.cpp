@@ -30,10 +30,11 @@
 namespace tempo_admission::helm {
 namespace {
 
-// What the snippets of every release have, and one's own lines leave in place.
+// A directive that every version of gateway-values.yaml contains, and that users' additions leave
+// intact.
 struct GatewayRule {
   std::string_view snippet;
-  std::string_view directive;  // as directives_in() writes it
+  std::string_view directive;  // in the form that normalize_directives() returns
 };
 
 constexpr std::array<GatewayRule, 3> gateway_rules = {{
@@ -42,17 +43,18 @@ constexpr std::array<GatewayRule, 3> gateway_rules = {{
     {"httpSnippet", "map$remote_user$token_tenants;"},
 }};
 
-// Without comments, quotes and blanks.
-std::string directives_in(std::string_view config) {
+// Concatenates the directives without comments, quotes or whitespace.
+std::string normalize_directives(std::string_view config) {
   std::string text;
   for (const Directive& directive : parse_nginx_directives(config))
     text += joined(directive.words, "") + ';';
   return text;
 }
 
-// The path of the finding is that of the snippet with the first missing rule.
-std::optional<Diagnostic> check_rules(std::string_view config) {
-  const std::string directives = directives_in(config);
+// Returns a finding if a rule is missing. Its path is that of the snippet that should contain the
+// first missing rule.
+std::optional<Diagnostic> check_required_rules(std::string_view config) {
+  const std::string directives = normalize_directives(config);
   const auto* const missing = std::ranges::find_if(gateway_rules, [&](const GatewayRule& rule) {
     return directives.find(rule.directive) == std::string::npos;
   });
@@ -65,30 +67,31 @@ std::optional<Diagnostic> check_rules(std::string_view config) {
                     "gateway.nginxConfig." + std::string(missing->snippet));
 }
 
-// What the values put into nginx.conf. Of the actions in a template, only those that print a
-// snippet count. Source: `gateway.nginxConfig.file` of tempo-distributed.
+// Reconstructs nginx.conf from the values. Template actions are dropped, except those that print a
+// snippet. Source: `gateway.nginxConfig.file` of tempo-distributed.
 class NginxConfig {
  public:
   explicit NginxConfig(const yaml::Value& values)
       : values_(values), file_(member_at(values, "gateway.nginxConfig.file")) {
-    const std::string_view file = file_ == nullptr ? charts_file : string_of(&file_->value);
+    const std::string_view file =
+        file_ == nullptr ? default_file_template : string_of(&file_->value);
     for (std::size_t start = 0; start < file.size();) {
       const std::size_t open = std::min(file.find("{{", start), file.size());
       const std::size_t close = std::min(file.find("}}", open), file.size());
       add(file_, file.substr(start, open - start), start);
-      add_snippet_of(file.substr(open, close - open));
+      expand_snippet_action(file.substr(open, close - open));
       start = close + 2;
     }
   }
 
   [[nodiscard]] const std::string& text() const { return text_; }
-  // The user's `file` if it leaves out a snippet, or else null.
-  [[nodiscard]] const yaml::Member* dropping_file() const {
+  // Returns the user's `file` template if it omits a snippet, or else null.
+  [[nodiscard]] const yaml::Member* file_missing_snippet() const {
     return printed_.size() < snippets.size() ? file_ : nullptr;
   }
 
-  // Where the user has written the byte at this offset of the text.
-  [[nodiscard]] Position place(std::size_t offset, const Texts& texts) const {
+  // Maps an offset in text() to its position in the values file.
+  [[nodiscard]] Position source_position(std::size_t offset, const Texts& texts) const {
     const auto& [start, piece] = *std::prev(pieces_.upper_bound(offset));
     const auto origin = texts.origin_of(piece.member->value);
     const LineIndex lines(string_of(&piece.member->value));
@@ -100,12 +103,12 @@ class NginxConfig {
  private:
   static constexpr auto snippets =
       std::to_array<std::string_view>({"httpSnippet", "serverSnippet"});
-  static constexpr std::string_view charts_file =
+  static constexpr std::string_view default_file_template =
       "http { {{ .httpSnippet }} server { proxy_pass tempo; {{ .serverSnippet }} } }";
 
   struct Piece {
-    const yaml::Member* member = nullptr;  // whose string has it
-    std::size_t offset = 0;                // in that string
+    const yaml::Member* member = nullptr;  // the key whose string contains the piece
+    std::size_t offset = 0;                // the piece's offset in that string
   };
 
   void add(const yaml::Member* member, std::string_view text, std::size_t offset) {
@@ -113,8 +116,9 @@ class NginxConfig {
     text_ += text;
   }
 
-  // A template may name a snippet twice, to test it and to print it.
-  void add_snippet_of(std::string_view action) {
+  // Each snippet is added only once, although a template may mention it twice: to test it and to
+  // print it.
+  void expand_snippet_action(std::string_view action) {
     for (const std::string_view name : snippets) {
       if (action.find('.' + std::string(name)) == action.npos || !printed_.insert(name).second)
         continue;
@@ -127,28 +131,29 @@ class NginxConfig {
   const yaml::Value& values_;
   const yaml::Member* const file_;
   std::string text_;
-  std::map<std::size_t, Piece> pieces_;  // by their offset in the text
+  std::map<std::size_t, Piece> pieces_;  // keyed by their offset in `text_`
   std::set<std::string_view> printed_;
 };
 
-// The first of these keys that the values have. They must have the last one.
-const yaml::Member& first_of(const yaml::Value& values,
-                             std::initializer_list<std::string_view> paths) {
-  const auto is_there = [&](std::string_view path) { return member_at(values, path) != nullptr; };
-  return *member_at(values, *std::ranges::find_if(paths, is_there));
+// Returns the first of these keys that the values contain. The last one must exist.
+const yaml::Member& first_existing_member(const yaml::Value& values,
+                                          std::initializer_list<std::string_view> paths) {
+  const auto exists = [&](std::string_view path) { return member_at(values, path) != nullptr; };
+  return *member_at(values, *std::ranges::find_if(paths, exists));
 }
 
-Diagnostic at_its_cause(Diagnostic missing, const NginxConfig& config,
-                        const Installation& installation, const Texts& texts) {
+Diagnostic locate_missing_rule(Diagnostic missing, const NginxConfig& config,
+                               const Installation& installation, const Texts& texts) {
   const yaml::Value& values = *installation.values;
-  const yaml::Member* cause = config.dropping_file();
+  const yaml::Member* cause = config.file_missing_snippet();
   if (cause != nullptr)
     missing.hint =
         "include httpSnippet and serverSnippet in 'file', as the chart's default for 'file' does";
   else
     cause = member_at(values, missing.path);
   if (cause == nullptr && !installation.is_complete) missing.severity = Severity::warning;
-  if (cause == nullptr) cause = &first_of(values, {"gateway.basicAuth.existingSecret", "gateway"});
+  if (cause == nullptr)
+    cause = &first_existing_member(values, {"gateway.basicAuth.existingSecret", "gateway"});
   missing.position = texts.place(*cause);
   missing.path.clear();
   return missing;
@@ -158,23 +163,23 @@ Diagnostic at_its_cause(Diagnostic missing, const NginxConfig& config,
 
 bool is_token_gateway(std::string_view nginx_config, Passwords passwords) {
   return passwords == Passwords::declared_tokens ||
-         has_any_word(directives_in(nginx_config), {"$token_tenants", "$request_tenants"});
+         has_any_word(normalize_directives(nginx_config), {"$token_tenants", "$request_tenants"});
 }
 
 bool has_gateway_rules(std::string_view nginx_config) {
-  return !check_rules(nginx_config);
+  return !check_required_rules(nginx_config);
 }
 
 Diagnostics check_gateway(std::string_view nginx_config) {
-  if (auto missing = check_rules(nginx_config)) {
+  if (auto missing = check_required_rules(nginx_config)) {
     missing->path.clear();
     return {*std::move(missing)};
   }
   const LineIndex lines(nginx_config);
-  Diagnostics found;
+  Diagnostics findings;
   for (Bypass& bypass : find_gateway_bypasses(nginx_config))
-    found.emplace_back(std::move(bypass.what)).position = lines.position(bypass.offset);
-  return found;
+    findings.emplace_back(std::move(bypass.finding)).position = lines.position(bypass.offset);
+  return findings;
 }
 
 // Source: templates/gateway of tempo-distributed.
@@ -198,15 +203,16 @@ std::optional<TenantFile> check_gateway_values(const Installation& installation,
   gateway.text = config.text();
   gateway.is_whole = installation.is_complete;
   gateway.path = installation.root + "gateway";
-  gateway.position = texts.place(
-      first_of(values, {"config", "useExternalConfig", "multitenancyEnabled", "gateway"}));
-  if (auto missing = check_rules(config.text())) {
-    gateway.changes.push_back(at_its_cause(*std::move(missing), config, installation, texts));
+  gateway.position = texts.place(first_existing_member(
+      values, {"config", "useExternalConfig", "multitenancyEnabled", "gateway"}));
+  if (auto missing = check_required_rules(config.text())) {
+    gateway.changes.push_back(
+        locate_missing_rule(*std::move(missing), config, installation, texts));
     return gateway;
   }
   for (Bypass& bypass : find_gateway_bypasses(config.text())) {
-    bypass.what.position = config.place(bypass.offset, texts);
-    gateway.changes.push_back(std::move(bypass.what));
+    bypass.finding.position = config.source_position(bypass.offset, texts);
+    gateway.changes.push_back(std::move(bypass.finding));
   }
   return gateway;
 }

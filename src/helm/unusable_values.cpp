@@ -20,35 +20,36 @@ namespace tempo_admission::helm {
 namespace {
 
 // A template reads the values of a block only if that block and all above it are enabled.
-bool are_blocks_enabled(const Value& users, const ChartShape& shape) {
+bool are_blocks_enabled(const Value& user_values, const ChartShape& shape) {
   const auto off_by_default = split(shape.required_switches, ' ');
   const std::string_view path = shape.path;
   for (auto dot = path.find('.'); dot != std::string_view::npos; dot = path.find('.', dot + 1)) {
     const std::string key = path_below(path.substr(0, dot), "enabled");
-    const Value* enabled = find_path(users, key);
+    const Value* enabled = find_path(user_values, key);
     if (enabled == nullptr ? is_one_of(key, off_by_default) : !is_true(enabled)) return false;
   }
   return true;
 }
 
-// Helm passes an umbrella's `global` down, and it wins over the subchart's own.
-const Member* passed_down(const Installation& installation, std::string_view path) {
+// Helm passes an umbrella chart's `global` down to subcharts, where it overrides their own.
+const Member* find_inherited_global(const Installation& installation, std::string_view path) {
   constexpr std::string_view global = "global.";
   if (installation.outer_global == nullptr || !path.starts_with(global)) return nullptr;
   return member_at(*installation.outer_global, path.substr(global.size()));
 }
 
-bool breaks_shape(const Member* member, const Value& users, const ChartShape& shape) {
+bool has_wrong_shape(const Member* member, const Value& user_values, const ChartShape& shape) {
   if (member == nullptr || is_null(member->value)) return false;
   const Value* value = &member->value;
   const bool may_be_substituted = string_of(value).find_first_of("${") != std::string_view::npos;
   const bool may_be_yaml = string_of(value).find_first_of(":[\n") != std::string_view::npos;
   const bool is_tolerated = shape.may_be_empty && (!is_true(value) || may_be_yaml);
   const bool fits = value->kind == (shape.is_list ? NodeKind::sequence : NodeKind::mapping);
-  return !fits && !may_be_substituted && !is_tolerated && are_blocks_enabled(users, shape);
+  return !fits && !may_be_substituted && !is_tolerated && are_blocks_enabled(user_values, shape);
 }
 
-std::string how_to_shape(const ChartShape& shape, const Value& value, const ChartRelease& release) {
+std::string hint_for_shape(const ChartShape& shape, const Value& value,
+                           const ChartRelease& release) {
   if (shape.is_list) return "write each item after a '- '";
   if (!release.keys.contains(shape.path)) return "write each entry as 'KEY: VALUE'";
   const std::string text = text_at(value, "");
@@ -59,47 +60,51 @@ std::string how_to_shape(const ChartShape& shape, const Value& value, const Char
              : "write its keys below it, such as " + first_few(release.keys.at(shape.path), 3);
 }
 
-void add_wrong_shapes(const Installation& installation, std::span<const ChartValues> releases,
-                      const Texts& texts, Diagnostics& found) {
-  const Value& users = *installation.values;
-  // A release whose files were not read has no shapes.
+void report_wrong_shapes(const Installation& installation, std::span<const ChartValues> releases,
+                         const Texts& texts, Diagnostics& findings) {
+  const Value& user_values = *installation.values;
+  // Use the newest chart version with recorded shapes; a version whose files were not read has
+  // none.
   const auto recorded =
       std::find_if(releases.rbegin(), releases.rend(),
-                   [](const ChartValues& one) { return !one.release->shapes.empty(); });
+                   [](const ChartValues& candidate) { return !candidate.release->shapes.empty(); });
   if (recorded == releases.rend()) return;
-  // The template for tempo.yaml may be the only one that reads the key.
+  // The default tempo.yaml template may be the only reader of a key, so the failure is uncertain if
+  // the user replaces that template.
   const bool is_certain = (!installation.label || is_recorded(*installation.label)) &&
-                          !has_any_path(users, {"config", "useExternalConfig"});
+                          !has_any_path(user_values, {"config", "useExternalConfig"});
   for (const ChartShape& shape : recorded->release->shapes) {
-    const Member* outer = passed_down(installation, shape.path);
-    const Member* own = member_at(users, shape.path);
-    const Member* member = outer != nullptr ? outer : own;
-    if (!breaks_shape(member, users, shape)) continue;
-    const std::string path = (member == own ? installation.root : "") + std::string(shape.path);
-    found.push_back(diagnostic(
+    const Member* inherited = find_inherited_global(installation, shape.path);
+    const Member* local = member_at(user_values, shape.path);
+    const Member* member = inherited != nullptr ? inherited : local;
+    if (!has_wrong_shape(member, user_values, shape)) continue;
+    const std::string path = (member == local ? installation.root : "") + std::string(shape.path);
+    findings.push_back(diagnostic(
         code::values_not_rendered, texts.place(*member),
         "Helm fails: " + in_quotes(path) + " must be a " + (shape.is_list ? "list" : "mapping"),
-        how_to_shape(shape, member->value, *recorded->release), path));
-    const bool holds_for_all = std::all_of(recorded, releases.rend(), [&](const ChartValues& one) {
-      return std::ranges::count(one.release->shapes, shape.path, &ChartShape::path) > 0;
-    });
-    if (!is_certain || !holds_for_all) lower_to_warning(found.back());
+        hint_for_shape(shape, member->value, *recorded->release), path));
+    const bool holds_for_all =
+        std::all_of(recorded, releases.rend(), [&](const ChartValues& candidate) {
+          return std::ranges::count(candidate.release->shapes, shape.path, &ChartShape::path) > 0;
+        });
+    if (!is_certain || !holds_for_all) lower_to_warning(findings.back());
   }
 }
 
-// The chart `tempo` writes "-KEY=VALUE", and the key of an item is its number.
-void add_listed_flags(const Installation& installation, const Texts& texts, Diagnostics& found) {
+// The chart `tempo` renders `extraArgs` as "-KEY=VALUE". For a list, KEY is the item's index.
+void report_extra_args_list(const Installation& installation, const Texts& texts,
+                            Diagnostics& findings) {
   const Member* flags = member_at(*installation.values, "tempo.extraArgs");
   if (flags == nullptr || flags->value.items.empty()) return;
   const std::string path = installation.root + "tempo.extraArgs";
-  found.push_back(diagnostic(
+  findings.push_back(diagnostic(
       code::manifest_unknown_flag, texts.place(*flags),
       "the chart turns the list " + in_quotes(path) + " into the flag -0: Tempo would not start",
       "write a mapping without the dashes, such as {config.expand-env: true}", path));
 }
 
-void add_skipped_defaults(const Installation& installation, const ChartValues& values,
-                          const Texts& texts, Diagnostics& found) {
+void report_skipped_defaults(const Installation& installation, const ChartValues& values,
+                             const Texts& texts, Diagnostics& findings) {
   const auto& containers = values.release->containers;
   if (std::ranges::none_of(containers, &ChartContainer::takes_defaults)) return;
   std::vector<std::string_view> keys;
@@ -116,7 +121,7 @@ void add_skipped_defaults(const Installation& installation, const ChartValues& v
     }
   }
   if (keys.empty()) return;
-  found.push_back(diagnostic(
+  findings.push_back(diagnostic(
       code::values_ignored_key, texts.place(*member_at(*values.users, "defaults")),
       "the chart " + values.release->label() + " does not give the " + joined(keys) +
           " of 'defaults' to: " + joined(blocks),
@@ -126,11 +131,12 @@ void add_skipped_defaults(const Installation& installation, const ChartValues& v
 }  // namespace
 
 void report_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
-                            const Texts& texts, Diagnostics& found) {
+                            const Texts& texts, Diagnostics& findings) {
   if (!installation.label && !installation.is_named) return;
-  add_wrong_shapes(installation, releases, texts, found);
-  if (releases.back().release->name == "tempo") add_listed_flags(installation, texts, found);
-  if (installation.label) add_skipped_defaults(installation, releases.back(), texts, found);
+  report_wrong_shapes(installation, releases, texts, findings);
+  if (releases.back().release->name == "tempo")
+    report_extra_args_list(installation, texts, findings);
+  if (installation.label) report_skipped_defaults(installation, releases.back(), texts, findings);
 }
 
 }  // namespace tempo_admission::helm

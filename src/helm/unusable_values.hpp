@@ -1,4 +1,4 @@
-// Values under a key that the chart has, and that it still cannot use as they are written.
+// Reports values that are under a key the chart knows, but that the chart cannot use as written.
 #pragma once
 
 #include <span>
@@ -10,8 +10,8 @@
 
 namespace tempo_admission::helm {
 
-// `releases` are the possible ones, oldest first.
+// `releases` are the chart versions that may be installed, oldest first.
 void report_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
-                            const Texts& texts, Diagnostics& found);
+                            const Texts& texts, Diagnostics& findings);
 
 }  // namespace tempo_admission::helm

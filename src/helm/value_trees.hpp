@@ -1,5 +1,5 @@
-// Builds a tree of values from parts of others, so that each key and value still knows where it is
-// written. Knows nothing of charts.
+// Helpers for reading and merging trees of values, so that each key and value keeps its source
+// position.
 #pragma once
 
 #include <string>
@@ -15,12 +15,12 @@ using yaml::Member;
 using yaml::NodeKind;
 using yaml::Value;
 
-// Empty if the value is null or not a string.
+// Returns "" if the pointer is null or the value is not a string.
 [[nodiscard]] std::string_view string_of(const yaml::Value* value);
 
 [[nodiscard]] bool is_text(const yaml::Value* value);
 
-// As the `if` of a template decides. A null pointer is false.
+// Returns whether a Go template's `if` treats the value as true. A null pointer is false.
 [[nodiscard]] bool is_true(const yaml::Value* value);
 
 // Returns the name in lower case and without separators, so that "per_tenant_overrides" and
@@ -31,28 +31,29 @@ using yaml::Value;
   return std::string(parent).append(parent.empty() ? "" : ".").append(key);
 }
 
-// The member at a path ("tempo.retention"); null if there is none.
+// Returns the member at a path such as "tempo.retention", or null if there is none.
 [[nodiscard]] const yaml::Member* member_at(const yaml::Value& value, std::string_view path);
 
-// The same, or else the member at the longest start of the path.
+// Returns the member at the longest prefix of `path` that exists, or null if none does.
 [[nodiscard]] const yaml::Member* nearest_member(const yaml::Value& value, std::string_view path);
 
-// The same, but missing members are added, and count as written at the key of `cause`, if given.
+// Returns the member at `path`, creating any missing members. They get the source position of
+// `cause`, if it is given.
 yaml::Member& make_member(yaml::Value& value, std::string_view path,
                           const yaml::Member* cause = nullptr);
 
-// A text that is the same for equal values, whatever their order of keys, quotes and comments.
+// Returns a string that is the same for equal values, regardless of key order, quoting and
+// comments.
 [[nodiscard]] std::string canonical_text(const yaml::Value& value);
 
-// Clears all source positions.
 void clear_source_positions(yaml::Value& value);
 
-// What a null does to a member that the lower mapping has. Helm removes those of a chart's own
-// values, and mergeOverwrite replaces them.
+// What a null in the upper mapping does to a member of the lower one. Helm removes a chart default,
+// while the template function mergeOverwrite replaces the value with null.
 enum class Nulls : unsigned char { remove, replace };
 
-// Mappings are merged, and anything else is replaced. Keys that both have count as those of
-// `upper`.
+// Merges `upper` into `lower`: mappings are merged, and anything else is replaced. A key in both
+// gets its source position from `upper`.
 void overlay(yaml::Value& lower, yaml::Value upper, Nulls nulls);
 
 }  // namespace tempo_admission::helm

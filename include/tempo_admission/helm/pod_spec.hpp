@@ -1,5 +1,5 @@
-// The environment, the probes and the volumes of a container, as a pod or the values of a chart
-// declare them. Knows nothing of who keeps ConfigMaps and Secrets.
+// Reads a container's environment, probes and volumes from a pod spec or from chart values. The
+// caller supplies the contents of ConfigMaps and Secrets.
 #pragma once
 
 #include <array>
@@ -17,45 +17,47 @@
 
 namespace tempo_admission::helm {
 
-// As TempoContainer::environment has it.
+// Maps variable names to fingerprints of their values, like TempoContainer::environment.
 using Environment = std::map<std::string, std::string>;
 inline constexpr const char* any_variable = "*";
 
-// Sixteen characters that differ if the texts do. They are for comparing, and protect no secret.
+// Returns a 16-digit hash for comparing strings. It is not cryptographic, and does not protect
+// secrets.
 [[nodiscard]] std::string fingerprint_of(std::string_view text);
 
 // An item of `env` or `envFrom`.
 struct DeclaredVariable {
-  bool is_env_from = false;  // of `envFrom`; `name` is then the prefix
+  bool is_env_from = false;  // if true, `name` is the `prefix` of the envFrom item
   std::string name = {};
-  std::string fingerprint = {};  // of the value, or of the reference to it
-  std::string object = {};       // "ConfigMap/tempo"; empty if it refers to none
+  std::string fingerprint = {};  // a hash of the value, or of its reference
+  std::string object = {};       // the referenced object, e.g. "ConfigMap/tempo"; may be empty
   std::string key = {};
-  std::vector<std::string> uses = {};  // the variables that its value has as $(NAME)
-  std::string literal = {};  // its value, if that is a short word without any of YAML's syntax
+  std::vector<std::string> uses = {};  // variables that the value refers to as $(NAME)
+  std::string literal = {};  // the value itself, if it is a short word without YAML syntax
 };
 
-// `fill` is what a tool does to each string before Kubernetes reads it.
+// The substitution that a deployment tool applies to each string before Kubernetes reads it.
 using TextSubstitution = std::function<std::string(const std::string&)>;
 
 // Returns the items in the order in which Kubernetes applies them.
 [[nodiscard]] std::vector<DeclaredVariable> declared_variables(
     std::span<const yaml::Value> env_from, std::span<const yaml::Value> env,
-    const TextSubstitution& fill = std::identity());
+    const TextSubstitution& substitute = std::identity());
 
-// Returns fingerprints by the keys of an object. It has `any_variable` if more keys may be there.
+// Returns the fingerprint of each data key of a ConfigMap or Secret. The result contains
+// `any_variable` if the object may have more keys.
 using ObjectDataLookup = std::function<Environment(const std::string& object)>;
 
-// The data of an object that is not among the files.
+// Returns the lookup result for an object that is not in the input, and so may have any key.
 [[nodiscard]] inline Environment unknown_data() {
   return {{any_variable, ""}};
 }
 
-// Adds to the container's `environment` and `literals`.
-void add_variables(std::span<const DeclaredVariable> declared, const ObjectDataLookup& data_of,
+// Adds the variables to the container's `environment` and `literal_variables`.
+void add_variables(std::span<const DeclaredVariable> declared, const ObjectDataLookup& lookup_data,
                    TempoContainer& container);
 
-// The keys of a container that may have `exec.command`.
+// The container fields that can have an `exec.command`.
 inline constexpr auto probe_keys =
     std::to_array<std::string_view>({"livenessProbe", "readinessProbe", "startupProbe",
                                      "lifecycle.postStart", "lifecycle.preStop"});
@@ -63,41 +65,45 @@ inline constexpr auto probe_keys =
 // Adds the command of the probe or hook at `path`, if it runs one.
 void add_probe(const yaml::Value& parent, const std::string& path, std::vector<Probe>& probes);
 
-// The port of the pod that the probe at `path` asks. `names` are the container's ports. It is
-// nullopt for a hook, and for a probe that runs a command or asks another host.
+// Returns the pod port that the probe at `path` connects to. `named_ports` are the container's
+// ports. Returns nullopt for a lifecycle hook, and for a probe that runs a command or connects to
+// another host.
 [[nodiscard]] std::optional<ProbedPort> find_probed_port(
     const yaml::Value& parent, std::string_view path,
-    const std::multimap<std::string, std::int64_t>& names);
+    const std::multimap<std::string, std::int64_t>& named_ports);
 
-// The scheme of an action `httpGet` at `path`; none if a variable decides.
+// Returns the scheme of the `httpGet` action at `path`, or Scheme::none if it is neither HTTP nor
+// HTTPS, such as a variable.
 [[nodiscard]] ProbedPort::Scheme http_scheme_at(const yaml::Value& parent, const std::string& path);
 
-// As TempoContainer::has_released_image has it. A registry may mirror Grafana's repository. An
-// empty tag is "latest".
+// Returns whether the image is an official Grafana release of Tempo, from any registry or mirror.
+// An empty tag means "latest".
 [[nodiscard]] bool is_released_image(std::string_view repository, std::string_view tag);
 
-// Of the claim that is the pod's volume `name`. Any init container that can write there may run
-// chown.
+// Returns who owns a new claim that is the pod's volume `name`: root, unless `fs_group` is set or
+// an init container can write to the volume and so may run chown.
 [[nodiscard]] FileSystem::Owner initial_claim_owner(std::string_view name,
                                                     std::string_view fs_group,
                                                     std::span<const yaml::Value> init_containers);
 
-// The next three return words for FileSystem::volume.
-// Of an item of `volumes`; empty if its files go with the pod.
+// The next three functions return descriptions for FileSystem::volume.
+//
+// Describes an item of `volumes`. Returns "" if its files are deleted with the pod.
 [[nodiscard]] std::string describe_persistent_volume(const yaml::Value& volume);
-// The claim that a StatefulSet makes of a template for its first pod.
+// Describes the claim that a StatefulSet creates from a claim template for its first pod.
 [[nodiscard]] std::string claim_of_template(std::string_view name, std::string_view stateful_set);
-// The part of a volume that an item of `volumeMounts` mounts; empty if `volume` is.
+// Describes the part of `volume` that a `volumeMounts` item mounts. Returns "" if `volume` is
+// empty.
 [[nodiscard]] std::string describe_mounted_part(std::string volume, const yaml::Value& mount);
 
-// Whether a key at any depth asks a webhook for more volumes, as vault.hashicorp.com/agent-inject
-// does.
+// Returns whether a key at any depth asks a mutating webhook to inject sidecars or volumes, as
+// vault.hashicorp.com/agent-inject does.
 [[nodiscard]] bool asks_for_injection(const yaml::Value& settings);
-// The same for one label or annotation, which may also decline an injection.
+// Tests a single label or annotation. The values "false" and "disabled" decline the injection.
 [[nodiscard]] bool asks_for_injection(std::string_view key, std::string_view value);
 
-// Reads a quantity of Kubernetes, such as "512Mi" or "1e9". Returns nullopt for any other text, and
-// for 0, which sets no limit.
+// Parses a Kubernetes quantity, such as "512Mi" or "1e9". Returns nullopt if it is not valid, and
+// for 0, which means no limit.
 [[nodiscard]] std::optional<double> memory_limit_in_bytes(std::string_view quantity);
 
 }  // namespace tempo_admission::helm

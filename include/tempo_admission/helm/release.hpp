@@ -1,4 +1,4 @@
-// A release of a Helm chart: which chart it is. Knows nothing of its values.
+// Describes a Helm release and the chart that it installs, without its values.
 #pragma once
 
 #include <cstdint>
@@ -9,15 +9,15 @@
 
 namespace tempo_admission::helm {
 
-// A chart, as far as somebody says which. The version may be a constraint ("1.x", "~1.20").
+// Identifies a chart; unknown parts are empty. The version may be a constraint ("1.x", "~1.20").
 struct ChartVersion {
-  std::string name;  // "tempo-distributed"; a path or an address before it does not count
+  std::string name;  // e.g. "tempo-distributed"; a leading path or URL is ignored
   std::string version;
   std::string repository = {};  // "https://grafana.github.io/helm-charts"; empty if it is not known
-  std::string address_of_alias = {};  // what "grafana" stands for in the name "grafana/tempo"
+  std::string address_of_alias = {};  // the URL of the alias "grafana" in "grafana/tempo"
 };
 
-// A Service that is written beside a release, and may select its pods.
+// A Service that the user defines outside the chart, and that may select the release's pods.
 struct OwnService {
   std::string name;
   std::set<std::string> selector;  // "KEY=VALUE"; never empty
@@ -25,17 +25,19 @@ struct OwnService {
 };
 
 struct Release {
-  ChartVersion chart = {};        // empty: the caller or the keys say which it is
+  ChartVersion chart = {};        // if empty, taken from the caller or guessed from the keys
   bool is_chart_unknown = false;  // `chart` is only the name of a directory or an object
   std::string subchart = {};      // in an umbrella chart, the path of the values for `chart`
-  bool is_complete = true;        // false if the chart gets more values than these
-  std::string name = {};          // Helm's name for it; empty if nobody says it
-  // Fingerprints by key, of the known ConfigMaps and Secrets that its pods take variables from.
+  bool is_complete = true;        // false if the chart also gets values that are not known
+  std::string name = {};          // the Helm release name; empty if unknown
+  // The known ConfigMaps and Secrets from which the pods take environment variables. Maps each
+  // object to the fingerprints of its data keys.
   std::map<std::string, std::map<std::string, std::string>> objects = {};
-  // Keys beside `subchart` that are meant for Tempo, and that nothing in the umbrella chart reads.
+  // Top-level keys outside `subchart` that are intended for Tempo, but that nothing in the umbrella
+  // chart reads.
   std::vector<std::string> stray_keys = {};
   std::vector<OwnService> own_services = {};
-  // No release refers to these values, and no other file nearby could be their base or overlay.
+  // True if no release refers to this values file, and no nearby file could be its base or overlay.
   bool is_only_values_file = false;
 };
 

@@ -1,4 +1,4 @@
-// What the rendering of Helm values is told, and what it gives.
+// The inputs and the output of rendering Helm values into Tempo's files.
 #pragma once
 
 #include <optional>
@@ -15,28 +15,30 @@
 namespace tempo_admission::helm {
 
 struct ReleaseValues {
-  Release release;  // without a chart, the caller's counts
+  Release release;  // if it has no chart, Settings::chart applies
   yaml::Value merged = {};
-  std::string root = {};    // their path, if they are written in one place: "spec.values."
-  Position start = {1, 1};  // of the release, for what no value says
+  std::string root = {};    // the values' path in their file, e.g. "spec.values."
+  Position start = {1, 1};  // the release's position, for findings about no single value
   bool is_secret = false;
-  std::optional<Position> ignored_document = {};  // where Helm 3 stops reading a layer
+  std::optional<Position> ignored_document = {};  // where Helm 3 stops reading a values file
 };
 
-// Whether a version of Tempo ("2.9.0") has this field in tempo.yaml. A block is not a field.
+// Returns whether tempo.yaml has this field in a Tempo version such as "2.9.0". A block of fields
+// does not count as a field.
 using HasField = bool (*)(std::string_view path, std::string_view version);
-// Whether that field takes a value of this kind.
+// Returns whether a field of tempo.yaml accepts a YAML node of this kind.
 using FieldTakes = bool (*)(std::string_view path, yaml::NodeKind kind, std::string_view version);
 
 struct Settings {
-  ChartVersion chart = {};      // used where no file says which it is
-  std::string upgrade_to = {};  // "3.0": tempo.yaml is that of the newest chart for this Tempo
-  // Whether a field of a tenant ("ingestion.rate_limit_bytes") takes strings.
+  ChartVersion chart = {};  // used if no file specifies the chart
+  // If set (e.g. "3.0"), tempo.yaml is rendered with the newest chart for that Tempo version.
+  std::string upgrade_to = {};
+  // Returns whether a tenant field, such as "ingestion.rate_limit_bytes", accepts strings.
   bool (*takes_text)(std::string_view field) = nullptr;
   HasField has_field = [](std::string_view, std::string_view) { return false; };
   FieldTakes field_takes = [](std::string_view, yaml::NodeKind, std::string_view) { return true; };
-  bool is_search = false;      // nobody named the values, so they need not declare anything
-  std::string image_tag = {};  // that the user says it runs, whatever the values say
+  bool is_search = false;      // a search found the values, so they need not declare tenants
+  std::string image_tag = {};  // set by the user; overrides the tag in the values
 };
 
 struct TenantFiles {
@@ -47,10 +49,11 @@ struct TenantFiles {
   std::vector<TenantFile> gateways;
   std::vector<ExtraObject> objects;
   std::vector<UnreadValue> unread;
-  std::vector<std::string> assumed;  // "tempo-distributed >=1.33", where nobody says the version
-  bool has_tenants_chart = false;    // some of the values are for tempo-tenants
+  // The chart ranges assumed for lack of a version, e.g. "tempo-distributed >=1.33".
+  std::vector<std::string> assumed;
+  bool has_tenants_chart = false;  // some of the values are for tempo-tenants
 
-  // The tempo.yaml of the newest release that the chart may have. There must be one.
+  // Returns the tempo.yaml of the newest possible chart version. `configs` must not be empty.
   [[nodiscard]] const TenantFile& newest_config() const { return configs.back().back(); }
   [[nodiscard]] bool is_only_tenants_chart() const { return has_tenants_chart && configs.empty(); }
 };

@@ -1,4 +1,4 @@
-// What others need to know of a release of our own chart tempo-tenants before it is rendered.
+// Inspects a release of this project's tempo-tenants chart without rendering it.
 #pragma once
 
 #include <string>
@@ -8,10 +8,12 @@
 
 namespace tempo_admission::helm {
 
-// Those that the chart gets, also below an umbrella chart; null if the release does not have it.
+// Returns the values that tempo-tenants receives, also as a subchart. Returns null if the release
+// does not include that chart.
 [[nodiscard]] const yaml::Value* find_tenants_chart_values(const ReleaseValues& values);
 
-// The ConfigMap in which it renders the limits of these values; empty if it renders none.
+// Returns the name of the ConfigMap that tempo-tenants renders the limits into, or "" if there is
+// none.
 [[nodiscard]] std::string limits_config_map_name(const ReleaseValues& values);
 
 }  // namespace tempo_admission::helm

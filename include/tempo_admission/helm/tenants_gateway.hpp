@@ -1,5 +1,5 @@
-// Whether a configuration of nginx has the rules of charts/tempo-tenants/gateway-values.yaml,
-// without which a declared token works for every tenant. Pure: any thread may call these.
+// Checks that an nginx configuration has the rules from charts/tempo-tenants/gateway-values.yaml.
+// Without them, a declared token works for every tenant. These functions are thread-safe.
 #pragma once
 
 #include <string>
@@ -12,16 +12,18 @@ namespace tempo_admission::helm {
 
 enum class Passwords : bool { unknown, declared_tokens };
 
-// A gateway is ours if it has our passwords, or a part of the rules.
+// Returns whether the gateway authenticates declared tokens: it uses their password Secret, or
+// contains some of the rules.
 [[nodiscard]] bool is_token_gateway(std::string_view nginx_config, Passwords passwords);
 
-// What values of tempo-distributed put into nginx.conf; empty unless they make a gateway of ours.
+// Returns the nginx.conf content that tempo-distributed values produce, or "" unless they enable a
+// token gateway.
 [[nodiscard]] std::string token_gateway_config(const yaml::Value& values);
 
 [[nodiscard]] bool has_gateway_rules(std::string_view nginx_config);
 
-// For a gateway of ours: that it lacks the rules, or else each line that goes around them, with its
-// position in the text.
+// Checks a token gateway. Reports that the rules are missing, or else each directive that bypasses
+// them, with its position in `nginx_config`.
 [[nodiscard]] Diagnostics check_gateway(std::string_view nginx_config);
 
 }  // namespace tempo_admission::helm

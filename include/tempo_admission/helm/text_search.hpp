@@ -1,4 +1,4 @@
-// Looks for words in whole files, as fast as they can be read.
+// Fast substring search in whole files.
 #pragma once
 
 #include <algorithm>
@@ -12,8 +12,8 @@ namespace tempo_admission::helm {
 
 using Words = std::initializer_list<std::string_view>;
 
-// memmem is several times as fast as string_view::find, which stops at each first letter. It takes
-// no null pointer, which an empty view may have.
+// Like string_view::find, but several times faster, because find stops at every occurrence of the
+// first letter. Empty views may hold a null pointer, which memmem does not accept.
 [[nodiscard]] inline std::size_t offset_of(std::string_view text, std::string_view word) {
   if (text.empty() || word.empty()) return text.find(word);
   // NOLINTNEXTLINE(misc-include-cleaner)
