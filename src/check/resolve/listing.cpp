@@ -13,10 +13,10 @@ namespace tempo_admission::check {
 
 const discovery::WorkloadContainer* find_unpinned_container(
     const discovery::Installation& installation) {
-  for (const discovery::WorkloadContainer& reader : installation.readers) {
-    const auto name = reader.image.substr(reader.image.rfind('/') + 1);
+  for (const discovery::WorkloadContainer& container : installation.readers) {
+    const auto name = container.image.substr(container.image.rfind('/') + 1);
     if (name == "tempo" || name == "tempo:latest")
-      return installation.tempo_version.empty() ? &reader : nullptr;
+      return installation.tempo_version.empty() ? &container : nullptr;
   }
   return nullptr;
 }
@@ -24,9 +24,9 @@ const discovery::WorkloadContainer* find_unpinned_container(
 bool installation_reads_file(const discovery::Installation& installation,
                              const CheckResult& result) {
   return installation.release ||
-         std::ranges::any_of(installation.files, [&result](const discovery::TempoFile& one) {
-           return one.file == result.file &&
-                  (one.object.empty() || one.object == result.kind + '/' + result.name);
+         std::ranges::any_of(installation.files, [&result](const discovery::TempoFile& file) {
+           return file.file == result.file &&
+                  (file.object.empty() || file.object == result.kind + '/' + result.name);
          });
 }
 
@@ -34,12 +34,14 @@ void assign_results_to_installations(std::span<const discovery::Installation* co
                                      CheckReport& report) {
   if (installations.empty()) return;
   for (CheckResult& result : report.results) {
-    const auto* best = *std::ranges::max_element(installations, {}, [&result](const auto* one) {
-      const Place& at = one->place;
-      const bool is_above = at.file == result.file && at.line <= result.line;
-      return std::tuple(installation_reads_file(*one, result),
-                        discovery::path_closeness(at.file, result.file), is_above ? at.line : 0);
-    });
+    const auto* best =
+        *std::ranges::max_element(installations, {}, [&result](const auto* installation) {
+          const Place& location = installation->place;
+          const bool is_above = location.file == result.file && location.line <= result.line;
+          return std::tuple(installation_reads_file(*installation, result),
+                            discovery::path_closeness(location.file, result.file),
+                            is_above ? location.line : 0);
+        });
     if (result.tempo_version.empty() || result.written == Written::part_of_file ||
         installation_reads_file(*best, result))
       result.installation = best->place.text();
@@ -49,21 +51,22 @@ void assign_results_to_installations(std::span<const discovery::Installation* co
 void add_installation_to_report(const discovery::Installation& installation,
                                 std::span<const Gap> gaps, const std::string& namespace_name,
                                 CheckReport& report) {
-  const Place& own = installation.place;
-  report.installations.push_back({own, installation.tool, installation.chart,
+  const Place& location = installation.place;
+  report.installations.push_back({location, installation.tool, installation.chart,
                                   installation.tempo_version, gaps.empty(),
                                   find_unpinned_container(installation) != nullptr});
   for (const Gap& gap : gaps)
-    report.not_judged.push_back(
-        {.file = gap.place.file.empty() ? own.file : gap.place.file,
-         .line = gap.place.file.empty() ? own.line : gap.place.line,
-         .kind = installation.readers.empty() ? "Release" : "Container",
-         .namespace_name = own.namespace_name.empty() ? namespace_name : own.namespace_name,
-         .name = installation.name.empty() ? "values" : installation.name,
-         .key = {},
-         .reason = gap.reason,
-         .written = Written::part_of_file,
-         .installation = own.text()});
+    report.not_judged.push_back({.file = gap.place.file.empty() ? location.file : gap.place.file,
+                                 .line = gap.place.file.empty() ? location.line : gap.place.line,
+                                 .kind = installation.readers.empty() ? "Release" : "Container",
+                                 .namespace_name = location.namespace_name.empty()
+                                                       ? namespace_name
+                                                       : location.namespace_name,
+                                 .name = installation.name.empty() ? "values" : installation.name,
+                                 .key = {},
+                                 .reason = gap.reason,
+                                 .written = Written::part_of_file,
+                                 .installation = location.text()});
 }
 
 }  // namespace tempo_admission::check

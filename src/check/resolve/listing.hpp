@@ -1,4 +1,4 @@
-// How a report lists installations, and relates its results to them.
+// Lists installations in a report, and assigns the report's results to them.
 #pragma once
 
 #include <span>
@@ -9,19 +9,23 @@
 
 namespace tempo_admission::check {
 
-// A container whose image has the tag `latest` or none; null if a tag or comment gives a version.
+// Returns a container whose Tempo image is untagged or tagged `latest`. Returns null if there is
+// none, or if another tag or a comment specifies the installation's version.
 [[nodiscard]] const discovery::WorkloadContainer* find_unpinned_container(
     const discovery::Installation& installation);
 
-// True if the result is about a file of the installation. A release has all that is judged with it.
+// Returns whether the result is about one of the installation's files. This is always true for a
+// Helm release, which owns every result that is checked together with it.
 [[nodiscard]] bool installation_reads_file(const discovery::Installation& installation,
                                            const CheckResult& result);
 
-// Gives each result the installation that reads it, and a Service the nearest one.
+// Assigns each result to the installation that reads its file. A result for a Service goes to the
+// nearest installation.
 void assign_results_to_installations(std::span<const discovery::Installation* const> installations,
                                      CheckReport& report);
 
-// Lists the installation, and each of the gaps as not judged. `namespace_name` is the default.
+// Adds the installation to the report, and lists each gap as not checked. `namespace_name` is used
+// if the installation has no namespace.
 void add_installation_to_report(const discovery::Installation& installation,
                                 std::span<const Gap> gaps, const std::string& namespace_name,
                                 CheckReport& report);

@@ -30,12 +30,14 @@ Creation build_placeholder_config_map(const Subject& subject, std::string_view t
   nlohmann::json& metadata = object["metadata"] = {{"name", subject.name}};
   metadata["labels"]["app.kubernetes.io/name"] = "tempo";
   if (!subject.made.empty()) {
-    const helm::TenantFile& made = subject.made.back();
-    if (!made.chart.empty()) metadata["labels"]["helm.sh/chart"] = made.chart;
-    if (made.is_of_operator && made.kind == helm::TenantFile::Kind::overrides)
+    const helm::TenantFile& generated = subject.made.back();
+    if (!generated.chart.empty()) metadata["labels"]["helm.sh/chart"] = generated.chart;
+    if (generated.is_of_operator && generated.kind == helm::TenantFile::Kind::overrides)
       metadata["labels"]["app.kubernetes.io/managed-by"] = "tempo-operator";
-    for (const auto& [key, value] : made.object.annotations) metadata["annotations"][key] = value;
-    if (!made.backend.empty()) metadata["annotations"][tempo::backend_annotation] = made.backend;
+    for (const auto& [key, value] : generated.object.annotations)
+      metadata["annotations"][key] = value;
+    if (!generated.backend.empty())
+      metadata["annotations"][tempo::backend_annotation] = generated.backend;
   }
   const std::string& key = std::get<LooseFile>(subject.asked).key;
   if (is_valid_utf8(text)) {

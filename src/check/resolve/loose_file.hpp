@@ -1,4 +1,4 @@
-// Tempo's files where no object holds them yet.
+// Handles loose files: Tempo's files that are not yet inside a ConfigMap or Secret.
 #pragma once
 
 #include <string_view>
@@ -9,14 +9,16 @@
 
 namespace tempo_admission::check {
 
-// The key that the findings of a tempo.yaml name if it is in no object.
+// The ConfigMap key that findings show for a loose tempo.yaml.
 inline constexpr std::string_view config_key = "tempo.yaml";
 
-// Tenants get the key of the policy's first rule for them.
+// For overrides and declared tenants, the ConfigMap key comes from the policy's first rule for that
+// format.
 [[nodiscard]] LooseFile make_loose_file(const policy::Policy& policy, policy::TextFormat format,
                                         std::string_view text);
 
-// The ConfigMap that would hold the subject, which is a loose file, if it had this text.
+// Returns a request that creates a ConfigMap holding `text`, so that the ConfigMap rules can check
+// a loose file. `subject` must be a loose file.
 [[nodiscard]] Creation build_placeholder_config_map(const Subject& subject, std::string_view text);
 
 }  // namespace tempo_admission::check

@@ -29,8 +29,9 @@ namespace {
 using helm::TenantFile;
 using policy::TextFormat;
 
-// `forms` are those of one file; the last one has what Helm changes.
-Subject subject_of_renderings(std::span<const TenantFile> renderings, const CheckOptions& options) {
+// `renderings` are alternatives for one file, one for each possible chart version. The last one
+// carries the diagnostics about the values.
+Subject make_rendered_subject(std::span<const TenantFile> renderings, const CheckOptions& options) {
   const TenantFile& file = renderings.back();
   return {
       .line = file.position.line,
@@ -42,12 +43,12 @@ Subject subject_of_renderings(std::span<const TenantFile> renderings, const Chec
       .made = renderings};
 }
 
-policy::Setup setup_of_tenants(const TenantFile& file, const helm::TenantFiles& made) {
+policy::Setup build_tenants_setup(const TenantFile& file, const helm::TenantFiles& generated) {
   policy::Setup setup{.likely_expand_env = file.tempo.expands_env,
                       .containers = file.tempo.containers};
   if (file.tempo.expands_env) setup.expand_env = true;
-  if (made.configs.size() != 1) return setup;
-  const TenantFile& config = made.configs.front().back();
+  if (generated.configs.size() != 1) return setup;
+  const TenantFile& config = generated.configs.front().back();
   const bool is_whole = config.kind == TenantFile::Kind::config && config.is_whole;
   setup.texts.push_back({.bytes = config.text,
                          .is_secret = is_encrypted(config.text),
@@ -55,61 +56,67 @@ policy::Setup setup_of_tenants(const TenantFile& file, const helm::TenantFiles& 
   return setup;
 }
 
-// They decide whether any tenant gets the retention of tempo.yaml.
-std::vector<policy::Text> overrides_of(const helm::TenantFiles& made) {
+// The check of tempo.yaml needs the overrides to decide whether any tenant gets its retention.
+std::vector<policy::Text> collect_overrides_texts(const helm::TenantFiles& generated) {
   std::vector<policy::Text> texts;
-  for (const TenantFile& file : made.files)
+  for (const TenantFile& file : generated.files)
     if (text_format_of(file) == TextFormat::overrides && !file.is_empty && !file.is_replaced)
       texts.push_back({.format = TextFormat::overrides, .bytes = file.text});
   return texts;
 }
 
-void set_overrides_object(const helm::TenantFiles& made, policy::Setup& setup) {
-  if (made.unwritten_overrides) setup.overrides_object = made.unwritten_overrides->object;
-  for (const TenantFile& tenants : made.files)
+void set_overrides_object(const helm::TenantFiles& generated, policy::Setup& setup) {
+  if (generated.unwritten_overrides) setup.overrides_object = generated.unwritten_overrides->object;
+  for (const TenantFile& tenants : generated.files)
     if (text_format_of(tenants) == TextFormat::overrides && !tenants.is_replaced &&
         !tenants.is_of_operator)
       setup.overrides_object = tenants.object;
 }
 
-// Variables are expanded if any component does it: the others often lack the flag because they do
-// not use the fields that have variables.
-policy::Setup setup_of_config(const TenantFile& file, const helm::TenantFiles& made) {
+// Variables count as expanded if any component has -config.expand-env. The other components often
+// lack the flag only because they do not use the fields that contain variables.
+policy::Setup build_config_setup(const TenantFile& file, const helm::TenantFiles& generated) {
   policy::Setup setup{.likely_expand_env = false};
   if (file.tempo.some_expand_env) setup.expand_env = true;
-  // The text of a whole tempo.yaml does not show which of the charts it is for.
+  // A tempo.yaml that the user wrote in full does not reveal the chart, so its targets are unknown.
   if (!file.is_written || !file.chart.empty()) setup.targets = file.tempo.targets;
-  // Values that name no chart may be one file of several, and another may hold the flags.
+  // If the chart is not specified, these values may be one of several files, and another file may
+  // set the flags.
   if (file.is_exact && !file.chart.empty()) setup.containers = file.tempo.containers;
-  if (std::ranges::all_of(made.files, &TenantFile::is_empty) && (file.is_exact || file.is_whole))
+  if (std::ranges::all_of(generated.files, &TenantFile::is_empty) &&
+      (file.is_exact || file.is_whole))
     setup.files_without_tenants = {chart_overrides_paths.begin(), chart_overrides_paths.end()};
-  setup.texts = overrides_of(made);
-  set_overrides_object(made, setup);
+  setup.texts = collect_overrides_texts(generated);
+  set_overrides_object(generated, setup);
   return setup;
 }
 
-class MadeFiles {
+class GeneratedInputBuilder {
  public:
-  MadeFiles(const helm::TenantFiles& made, const policy::Policy& policy,
-            const CheckOptions& options, ResolvedInputs& resolved, InputGroup& group)
-      : made_(made), policy_(policy), options_(options), resolved_(resolved), group_(group) {}
+  GeneratedInputBuilder(const helm::TenantFiles& generated, const policy::Policy& policy,
+                        const CheckOptions& options, ResolvedInputs& resolved, InputGroup& group)
+      : generated_(generated),
+        policy_(policy),
+        options_(options),
+        resolved_(resolved),
+        group_(group) {}
 
   void add_all() {
-    group_.made = &made_;
-    for (const TenantFile& file : made_.files) add_file({&file, 1});
-    if (made_.unwritten_overrides && policy::requires_wildcard_tenant(policy_))
-      add_file({&*made_.unwritten_overrides, 1});
-    for (const helm::PossibleConfigs& renderings : made_.configs) add_file(renderings);
-    for (const TenantFile& gateway : made_.gateways) {
-      Subject subject = subject_of_renderings({&gateway, 1}, options_);
+    group_.made = &generated_;
+    for (const TenantFile& file : generated_.files) add_file({&file, 1});
+    if (generated_.unwritten_overrides && policy::requires_wildcard_tenant(policy_))
+      add_file({&*generated_.unwritten_overrides, 1});
+    for (const helm::PossibleConfigs& renderings : generated_.configs) add_file(renderings);
+    for (const TenantFile& gateway : generated_.gateways) {
+      Subject subject = make_rendered_subject({&gateway, 1}, options_);
       subject.is_listed_if_clean = false;
-      add(std::move(subject));
+      add_input(std::move(subject));
     }
-    for (const helm::ExtraObject& object : made_.objects) add_object(object);
+    for (const helm::ExtraObject& object : generated_.objects) add_object(object);
   }
 
  private:
-  CheckInput& add(Subject subject) {
+  CheckInput& add_input(Subject subject) {
     CheckInput& input = group_.inputs.emplace_back();
     input.subject = &resolved_.subjects.emplace_back(std::move(subject));
     input.setup.gaps = group_.gaps;
@@ -123,30 +130,33 @@ class MadeFiles {
     const TenantFile& file = renderings.back();
     const TextFormat format = text_format_of(file);
     const LooseFile loose = make_loose_file(policy_, format, file.text);
-    Subject subject = subject_of_renderings(renderings, options_);
+    Subject subject = make_rendered_subject(renderings, options_);
     subject.asked = loose;
     if (file.origin) subject.origins[loose.key] = *file.origin;
-    if (format == TextFormat::overrides) refuse_too_many_tenants(file, subject);
+    if (format == TextFormat::overrides) refuse_oversized_overrides(file, subject);
     if (format == TextFormat::config) subject.is_listed_if_clean = is_worth_listing(file);
-    describe_reader(file, loose, add(std::move(subject)));
+    set_setup_and_holder(file, loose, add_input(std::move(subject)));
   }
 
-  static void refuse_too_many_tenants(const TenantFile& file, Subject& subject) {
+  static void refuse_oversized_overrides(const TenantFile& file, Subject& subject) {
     auto error = refuse_size(file.text.size(), file.position);
     if (!error) return;
     error->hint = "the chart renders these tenants into one ConfigMap; shorten them";
     subject.refusals.push_back(*std::move(error));
   }
 
-  // Beside tenants or gaps, a tempo.yaml that the values leave as it is says nothing.
+  // A tempo.yaml that the values do not change is listed only if there are no tenant files and no
+  // gaps to list instead.
   [[nodiscard]] bool is_worth_listing(const TenantFile& config) const {
     if (config.kind != TenantFile::Kind::config) return false;
-    return config.origin || config.is_written || (made_.files.empty() && group_.gaps.empty());
+    return config.origin || config.is_written || (generated_.files.empty() && group_.gaps.empty());
   }
 
-  void describe_reader(const TenantFile& file, const LooseFile& loose, CheckInput& input) const {
+  void set_setup_and_holder(const TenantFile& file, const LooseFile& loose,
+                            CheckInput& input) const {
     const bool is_config = loose.format == TextFormat::config;
-    input.setup = is_config ? setup_of_config(file, made_) : setup_of_tenants(file, made_);
+    input.setup =
+        is_config ? build_config_setup(file, generated_) : build_tenants_setup(file, generated_);
     input.setup.image_tag = file.tempo.image_tag;
     input.setup.version_label = effective_version_label(file);
     input.setup.gaps = group_.gaps;
@@ -166,10 +176,10 @@ class MadeFiles {
     Subject subject{.line = object.position.line,
                     .asked = creation_of(object.value, options_.namespace_name),
                     .origins = object.origins};
-    add(std::move(subject));
+    add_input(std::move(subject));
   }
 
-  const helm::TenantFiles& made_;
+  const helm::TenantFiles& generated_;
   const policy::Policy& policy_;
   const CheckOptions& options_;
   ResolvedInputs& resolved_;
@@ -189,17 +199,17 @@ std::string effective_version_label(const TenantFile& file) {
   return has_label ? file.tempo.of_chart : std::string();
 }
 
-void add_chart_generated_files(const helm::TenantFiles& made, const policy::Policy& policy,
+void add_chart_generated_files(const helm::TenantFiles& generated, const policy::Policy& policy,
                                const CheckOptions& options, ResolvedInputs& resolved,
                                InputGroup& group) {
-  MadeFiles(made, policy, options, resolved, group).add_all();
+  GeneratedInputBuilder(generated, policy, options, resolved, group).add_all();
 }
 
-void add_helm_value_diagnostics(const helm::TenantFiles& made, const CheckOptions& options,
+void add_helm_value_diagnostics(const helm::TenantFiles& generated, const CheckOptions& options,
                                 ResolvedInputs& resolved, InputGroup& group) {
   const auto add = [&](const TenantFile& file) {
-    Subject subject = subject_of_renderings({&file, 1}, options);
-    // Helm has rendered the values, whatever our records of the chart say.
+    Subject subject = make_rendered_subject({&file, 1}, options);
+    // Helm did render these values, so drop any prediction that it would fail.
     std::erase_if(subject.changes, [](const Diagnostic& change) {
       return change.code == code::values_not_rendered.code;
     });
@@ -207,8 +217,8 @@ void add_helm_value_diagnostics(const helm::TenantFiles& made, const CheckOption
     group.inputs.push_back({.subject = &resolved.subjects.emplace_back(std::move(subject)),
                             .setup = {.gaps = group.gaps}});
   };
-  for (const TenantFile& file : made.files) add(file);
-  for (const helm::PossibleConfigs& renderings : made.configs) add(renderings.back());
+  for (const TenantFile& file : generated.files) add(file);
+  for (const helm::PossibleConfigs& renderings : generated.configs) add(renderings.back());
 }
 
 std::string version_label_seen_by_webhook(const helm::TenantFile& file) {

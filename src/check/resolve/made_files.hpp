@@ -1,4 +1,4 @@
-// The subjects and setups for the files that a chart or tempo-operator makes.
+// Builds the subjects and setups for the files that a chart or tempo-operator generates.
 #pragma once
 
 #include <string>
@@ -13,21 +13,22 @@ namespace tempo_admission::check {
 
 [[nodiscard]] policy::TextFormat text_format_of(const helm::TenantFile& file);
 
-// The version label for the ConfigMap of a file. It is empty if the chart's release is not known,
-// or if the image's tag names the version, which wins.
+// Returns the Tempo version that the chart installs, for use as the version label of the file's
+// ConfigMap. Returns "" if the chart version is unknown, or if the image tag is a version, because
+// the tag takes precedence.
 [[nodiscard]] std::string effective_version_label(const helm::TenantFile& file);
 
-// Adds an input of each file to the group, which borrows `made` from then on.
-void add_chart_generated_files(const helm::TenantFiles& made, const policy::Policy& policy,
+// Adds one input to `group` for each generated file. The group borrows `generated` from then on.
+void add_chart_generated_files(const helm::TenantFiles& generated, const policy::Policy& policy,
                                const CheckOptions& options, ResolvedInputs& resolved,
                                InputGroup& group);
 
-// For a release whose real output is judged: adds only what Helm does to the values on the way,
-// which no output shows.
-void add_helm_value_diagnostics(const helm::TenantFiles& made, const CheckOptions& options,
+// Adds only the diagnostics about how Helm changes or ignores the values. This is for a release
+// whose real output is checked (--render), because that output cannot show these problems.
+void add_helm_value_diagnostics(const helm::TenantFiles& generated, const CheckOptions& options,
                                 ResolvedInputs& resolved, InputGroup& group);
 
-// The version that the webhook reads from the labels of the file's ConfigMap.
+// Returns the Tempo version that the webhook will read from the labels of the file's ConfigMap.
 [[nodiscard]] std::string version_label_seen_by_webhook(const helm::TenantFile& file);
 
 }  // namespace tempo_admission::check

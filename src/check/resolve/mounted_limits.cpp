@@ -24,69 +24,76 @@ using helm::TenantFile;
 struct RenderedLimits {
   RenderedRelease* release = nullptr;
   TenantFile file;
-  std::set<std::pair<std::string, std::uint32_t>> lines = {};  // as a group has them
+  std::set<std::pair<std::string, std::uint32_t>> lines = {};  // see InputGroup::lines
   bool is_read = false;
 };
 
-std::vector<RenderedLimits> take_limits(std::span<RenderedRelease> releases,
-                                        const SourceText& source) {
-  std::vector<RenderedLimits> all;
+std::vector<RenderedLimits> extract_rendered_limits(std::span<RenderedRelease> releases,
+                                                    const SourceText& source) {
+  std::vector<RenderedLimits> all_limits;
   for (RenderedRelease& release : releases) {
-    auto& files = release.made->files;
-    const auto own = std::ranges::find_if_not(files, &std::string::empty, &TenantFile::config_map);
-    if (own == files.end()) continue;
-    RenderedLimits& limits = all.emplace_back(RenderedLimits{&release, std::move(*own)});
-    files.erase(own);
-    for (const auto& [rendered, written] : limits.file.origin.value().spots) {
-      const Place place = source.place_of(written.line);
+    auto& files = release.generated->files;
+    const auto limits_file =
+        std::ranges::find_if_not(files, &std::string::empty, &TenantFile::config_map);
+    if (limits_file == files.end()) continue;
+    RenderedLimits& limits =
+        all_limits.emplace_back(RenderedLimits{&release, std::move(*limits_file)});
+    files.erase(limits_file);
+    for (const auto& [rendered_position, values_position] : limits.file.origin.value().spots) {
+      const Place place = source.place_of(values_position.line);
       limits.lines.emplace(place.file, place.line);
     }
   }
-  return all;
+  return all_limits;
 }
 
-// The chart still renders its own file, and pods that have not restarted still read it.
-void replace_own_tenants(const discovery::MountedLimits& mounted, helm::TenantFiles& made) {
-  for (TenantFile& own : made.files) {
-    if (own.kind != TenantFile::Kind::overrides) continue;
-    own.is_replaced = true;
-    if (own.is_empty) continue;
-    own.changes.push_back(diagnostic(code::configmap_overrides_not_read, own.position,
-                                     "Tempo does not read these tenants: it reads the ConfigMap " +
-                                         in_quotes(mounted.config_map),
-                                     "move them to the values of tempo-tenants; remove them here "
-                                     "after all pods have restarted"));
+// Marks the overrides file of Tempo's own chart as replaced by the mounted limits. The file is
+// kept, because the chart still renders it, and pods read it until they restart.
+void mark_chart_overrides_replaced(const discovery::MountedLimits& mounted,
+                                   helm::TenantFiles& generated) {
+  for (TenantFile& file : generated.files) {
+    if (file.kind != TenantFile::Kind::overrides) continue;
+    file.is_replaced = true;
+    if (file.is_empty) continue;
+    file.changes.push_back(diagnostic(code::configmap_overrides_not_read, file.position,
+                                      "Tempo does not read these tenants: it reads the ConfigMap " +
+                                          in_quotes(mounted.config_map),
+                                      "move them to the values of tempo-tenants; remove them here "
+                                      "after all pods have restarted"));
   }
 }
 
-// What is unknown or secret in the values of the limits now is so for their reader.
-void add_to_reader(const RenderedLimits& limits, const std::string& path, RenderedRelease& reader) {
-  const TenantFile& config = reader.made->configs.back().back();
+// Adds the limits to the release that reads them. That release inherits the gaps and the secrecy of
+// the values that the limits come from.
+void add_limits_to_release(const RenderedLimits& limits, const std::string& path,
+                           RenderedRelease& reader) {
+  const TenantFile& config = reader.generated->configs.back().back();
   TenantFile file = limits.file;
   file.tempo = config.tempo;
   file.tempo.label = limits.file.tempo.label;
   file.chart = config.chart;
   file.mounted_at = path;
-  reader.made->files.push_back(std::move(file));
+  reader.generated->files.push_back(std::move(file));
   if (limits.release == &reader) return;
-  InputGroup& own = limits.release->group;
-  InputGroup& group = reader.group;
-  group.gaps.insert(group.gaps.end(), own.gaps.begin(), own.gaps.end());
-  group.is_secret |= own.is_secret;
-  if (!group.lines || !own.lines) return;
-  // Only the reader has a say in edits of these lines.
-  group.lines->insert(limits.lines.begin(), limits.lines.end());
-  for (const auto& line : limits.lines) own.lines->erase(line);
+  InputGroup& limits_group = limits.release->group;
+  InputGroup& reader_group = reader.group;
+  reader_group.gaps.insert(reader_group.gaps.end(), limits_group.gaps.begin(),
+                           limits_group.gaps.end());
+  reader_group.is_secret |= limits_group.is_secret;
+  if (!reader_group.lines || !limits_group.lines) return;
+  // Only the reading release decides whether these lines may be edited.
+  reader_group.lines->insert(limits.lines.begin(), limits.lines.end());
+  for (const auto& line : limits.lines) limits_group.lines->erase(line);
 }
 
-void read_mounted(const discovery::MountedLimits& mounted, RenderedLimits& limits,
-                  RenderedRelease& reader) {
-  TenantFile& config = reader.made->configs.back().back();
+void hand_over_limits_if_read(const discovery::MountedLimits& mounted, RenderedLimits& limits,
+                              RenderedRelease& reader) {
+  TenantFile& config = reader.generated->configs.back().back();
   const auto path =
       overrides_file_path(config.text, config.tempo.some_expand_env, config.tempo.containers);
   if (path == mounted.path) {
-    replace_own_tenants(mounted, *reader.made);
-    add_to_reader(limits, mounted.path, reader);
+    mark_chart_overrides_replaced(mounted, *reader.generated);
+    add_limits_to_release(limits, mounted.path, reader);
     limits.is_read = true;
   } else if (path && config.is_whole && !limits.file.is_empty) {
     config.changes.push_back(
@@ -101,20 +108,20 @@ void read_mounted(const discovery::MountedLimits& mounted, RenderedLimits& limit
 
 void move_limits_to_mounting_releases(std::span<RenderedRelease> releases,
                                       const SourceText& source) {
-  std::vector<RenderedLimits> all = take_limits(releases, source);
+  std::vector<RenderedLimits> all_limits = extract_rendered_limits(releases, source);
   for (RenderedRelease& reader : releases) {
     const discovery::Installation& tempo = *reader.group.installations.front();
-    if (tempo.is_rendered || reader.made->configs.size() != 1) continue;
+    if (tempo.is_rendered || reader.generated->configs.size() != 1) continue;
     for (const discovery::MountedLimits& mounted : tempo.mounted_limits) {
-      const auto limits = std::ranges::find_if(all, [&](const RenderedLimits& one) {
-        return one.file.config_map == mounted.config_map &&
-               one.release->group.installations.front()->place == mounted.release;
+      const auto limits = std::ranges::find_if(all_limits, [&](const RenderedLimits& candidate) {
+        return candidate.file.config_map == mounted.config_map &&
+               candidate.release->group.installations.front()->place == mounted.release;
       });
-      if (limits != all.end()) read_mounted(mounted, *limits, reader);
+      if (limits != all_limits.end()) hand_over_limits_if_read(mounted, *limits, reader);
     }
   }
-  for (RenderedLimits& limits : all)
-    if (!limits.is_read) limits.release->made->files.push_back(std::move(limits.file));
+  for (RenderedLimits& limits : all_limits)
+    if (!limits.is_read) limits.release->generated->files.push_back(std::move(limits.file));
 }
 
 }  // namespace tempo_admission::check

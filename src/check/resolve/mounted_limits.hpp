@@ -1,5 +1,6 @@
-// Makes the limits that a release of tempo-tenants renders the overrides file of each Tempo whose
-// tempo.yaml names them. Derives no mount: the installations say who mounts what.
+// A release of tempo-tenants renders tenant limits into a ConfigMap. This makes those limits the
+// overrides file of each Tempo installation whose tempo.yaml points to them. Discovery has already
+// worked out the mounts.
 #pragma once
 
 #include <span>
@@ -8,13 +9,14 @@
 
 namespace tempo_admission::check {
 
-// A release whose chart has been applied.
+// A Helm release, and the files that its chart generates from its values.
 struct RenderedRelease {
-  InputGroup group;  // with its one installation, and no inputs yet
-  helm::TenantFiles* made = nullptr;
+  InputGroup group;  // has exactly one installation, and no inputs yet
+  helm::TenantFiles* generated = nullptr;
 };
 
-// Limits that no Tempo reads stay with their own release. `source` has the values of all.
+// Limits that no installation reads stay with the release that renders them. `source` holds the
+// values of all releases.
 void move_limits_to_mounting_releases(std::span<RenderedRelease> releases,
                                       const SourceText& source);
 

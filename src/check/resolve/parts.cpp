@@ -35,36 +35,40 @@ using discovery::Installation;
 using helm::TenantFile;
 using policy::TextFormat;
 
-// One text for one input, before it is known whose it is.
-struct ReadText {
+// One of Tempo's files, before it is assigned to an installation.
+struct UnassignedFile {
   policy::Text text;
   TextSource source;
-  policy::Setup setup;      // its texts and gaps do not count
-  std::string object = {};  // that holds it: "ConfigMap/tempo"
+  policy::Setup setup;      // its `texts` and `gaps` are ignored
+  std::string object = {};  // the containing object, e.g. "ConfigMap/tempo"
 };
 
-// nullopt if the user has written the file, or if the chart's Tempo is not known.
-std::optional<tempo::Version> tempo_of_rendering(const TenantFile& file) {
-  const auto of_chart = tempo::parse_version(file.tempo.of_chart);
-  if (file.is_written || !of_chart) return std::nullopt;
-  return of_chart->version;
+// Returns the Tempo version that the chart generated the file for. Returns nullopt if the user
+// wrote the whole file, or if that version is unknown.
+std::optional<tempo::Version> tempo_version_of_chart(const TenantFile& file) {
+  const auto parsed = tempo::parse_version(file.tempo.of_chart);
+  if (file.is_written || !parsed) return std::nullopt;
+  return parsed->version;
 }
 
-bool is_read_by(const Installation& installation, const ReadText& text, const std::string& file) {
+bool is_read_by(const Installation& installation, const UnassignedFile& text,
+                const std::string& file) {
   using enum discovery::Content;
-  return std::ranges::any_of(installation.files, [&](const discovery::TempoFile& one) {
-    return one.kind == (text.text.format == TextFormat::config ? config : overrides) &&
-           !one.is_secret && !one.is_replaced && one.file == file &&
-           (one.object.empty() || (one.object == text.object && one.key == text.source.key));
+  return std::ranges::any_of(installation.files, [&](const discovery::TempoFile& tempo_file) {
+    return tempo_file.kind == (text.text.format == TextFormat::config ? config : overrides) &&
+           !tempo_file.is_secret && !tempo_file.is_replaced && tempo_file.file == file &&
+           (tempo_file.object.empty() ||
+            (tempo_file.object == text.object && tempo_file.key == text.source.key));
   });
 }
 
-// Tenants below a key that the chart ignores make a file without any.
+// Returns false for a replaced file, and for the empty file that results when the chart ignores the
+// key that holds the tenants.
 bool reaches_tempo(const TenantFile& file) {
   return !file.is_replaced && (!file.is_empty || file.origin);
 }
 
-TextSource source_of_made(const TenantFile& file) {
+TextSource source_of_generated_file(const TenantFile& file) {
   return {.key = file.mounted_at, .config_map = file.mounted_at.empty() ? file.config_map : ""};
 }
 
@@ -73,10 +77,10 @@ class PartCollector {
   explicit PartCollector(const policy::Policy& policy) : policy_(policy) {}
 
   void add(const SourceText& source, const InputGroup& group) {
-    if (group.made != nullptr) return add_made(source, group);
+    if (group.made != nullptr) return add_generated_files(source, group);
     for (const CheckInput& input : group.inputs) {
       if (const auto* file = std::get_if<LooseFile>(&input.subject->asked))
-        add_loose(source, group, input, *file);
+        add_loose_file(source, group, input, *file);
       else if (input.subject->is_object() && !input.is_encrypted)
         add_config_map(input, group);
     }
@@ -85,23 +89,23 @@ class PartCollector {
   std::vector<ResolvedInstallation> take() && { return std::move(parts_); }
 
  private:
-  void add_loose(const SourceText& source, const InputGroup& group, const CheckInput& input,
-                 const LooseFile& file) {
-    ReadText read{.text = {.format = file.format, .bytes = std::string(file.text)},
-                  .source = {.key = source.file, .files = {{0, source.file}}},
-                  .setup = input.setup};
-    add_stand_in(input, read.source);
-    add_read(read, {{source.file}}, group);
+  void add_loose_file(const SourceText& source, const InputGroup& group, const CheckInput& input,
+                      const LooseFile& file) {
+    UnassignedFile unassigned{.text = {.format = file.format, .bytes = std::string(file.text)},
+                              .source = {.key = source.file, .files = {{0, source.file}}},
+                              .setup = input.setup};
+    set_placeholder_object(input, unassigned.source);
+    assign_to_installations(unassigned, {{source.file}}, group);
   }
 
-  static void add_stand_in(const CheckInput& input, TextSource& source) {
+  static void set_placeholder_object(const CheckInput& input, TextSource& source) {
     const auto* file = std::get_if<LooseFile>(&input.subject->asked);
     if (file == nullptr) return;
     source.object = build_placeholder_config_map(*input.subject, file->text).object;
     source.holder = input.holder;
   }
 
-  void add_part(Installation installation, ReadText text) {
+  void add_part(Installation installation, UnassignedFile text) {
     ResolvedInstallation& part = parts_.emplace_back(ResolvedInstallation{std::move(installation)});
     text.setup.texts.clear();
     text.setup.gaps = std::move(part.setup.gaps);
@@ -109,21 +113,24 @@ class PartCollector {
     part.add(std::move(text.text), std::move(text.source));
   }
 
-  // For each installation that reads the text; if there is none, for `alone`.
-  void add_read(const ReadText& text, const Installation& alone, const InputGroup& group) {
+  // Adds a part for each installation that reads the file. If no container is known to read it, the
+  // part goes to `standalone`.
+  void assign_to_installations(const UnassignedFile& text, const Installation& standalone,
+                               const InputGroup& group) {
     if (group.installations.empty() || text.text.format == TextFormat::declared_tenants)
-      return add_part(alone, text);
-    for (const Installation* one : group.installations) {
-      if (is_read_by(*one, text, alone.place.file))
-        add_part(*one, text);
-      else if (one->readers.empty())
-        add_part(alone, text);
+      return add_part(standalone, text);
+    for (const Installation* installation : group.installations) {
+      if (is_read_by(*installation, text, standalone.place.file))
+        add_part(*installation, text);
+      else if (installation->readers.empty())
+        add_part(standalone, text);
     }
   }
 
-  // The keys that hold this kind of file, if rules judge them.
-  [[nodiscard]] std::vector<std::string> keys_of(const CheckInput& input, TextFormat format,
-                                                 const kube::Object& config_map) const {
+  // Returns the data keys under which the ConfigMap holds files of this format. A key that a
+  // container mounts takes precedence over the policy's keys.
+  [[nodiscard]] std::vector<std::string> data_keys_for_format(
+      const CheckInput& input, TextFormat format, const kube::Object& config_map) const {
     std::vector<std::string> keys = policy::list_present_data_keys(policy_, format, config_map);
     if (const auto mounted = input.holder.keys.find(format); mounted != input.holder.keys.end())
       keys = {mounted->second};
@@ -136,8 +143,8 @@ class PartCollector {
     if (!request || !request->is_core("ConfigMap")) return;
     if (!input.namespace_name.empty()) request->namespace_name = input.namespace_name;
     const kube::StringMap& labels = request->object.labels();
-    Installation alone{{subject.file, subject.line, std::string(request->namespace_name)}};
-    alone.name = labels.find("app.kubernetes.io/instance").value_or("");
+    Installation standalone{{subject.file, subject.line, std::string(request->namespace_name)}};
+    standalone.name = labels.find("app.kubernetes.io/instance").value_or("");
     policy::Setup setup = input.setup;
     if (setup.image_tag.empty()) setup.image_tag = labels.find(kube::version_label).value_or("");
     for (const std::string& key :
@@ -145,17 +152,19 @@ class PartCollector {
       const auto bytes = request->object.data().find(key);
       for (const auto format :
            {TextFormat::overrides, TextFormat::config, TextFormat::declared_tenants})
-        if (bytes && is_one_of(key, keys_of(input, format, request->object))) {
-          ReadText text = text_in_object(input, {format, std::string(*bytes)}, key, setup);
+        if (bytes && is_one_of(key, data_keys_for_format(input, format, request->object))) {
+          UnassignedFile text =
+              make_embedded_file(input, {format, std::string(*bytes)}, key, setup);
           text.source.holder.planned = selector_metadata_of(request->object, key);
-          add_read(text, alone, group);
+          assign_to_installations(text, standalone, group);
         }
     }
   }
 
-  // A text that cannot be mapped to its manifest counts as a file below it.
-  static ReadText text_in_object(const CheckInput& input, policy::Text text, const std::string& key,
-                                 policy::Setup setup) {
+  // If positions in the file cannot be mapped to the manifest, they are reported under the name
+  // "MANIFEST/KEY".
+  static UnassignedFile make_embedded_file(const CheckInput& input, policy::Text text,
+                                           const std::string& key, policy::Setup setup) {
     const Subject& subject = *input.subject;
     TextSource source{.key = key, .files = {{0, subject.file}}, .holder = input.holder};
     std::string object;
@@ -170,23 +179,24 @@ class PartCollector {
     return {std::move(text), std::move(source), std::move(setup), std::move(object)};
   }
 
-  void add_made(const SourceText& source, const InputGroup& group) {
-    Installation known =
+  void add_generated_files(const SourceText& source, const InputGroup& group) {
+    Installation installation =
         group.installations.empty() ? Installation() : *group.installations.front();
-    known.gaps = group.gaps;
-    for (const helm::UnreadValue& one : group.made->unread)
-      known.gaps.push_back({{}, one.path + ": " + one.reason});
-    if (known.chart.name.empty() && !group.made->configs.empty())
-      known.chart.name = group.made->configs.back().back().tempo.chart;
-    if (!group.made->is_only_tenants_chart()) parts_.push_back({known});
+    installation.gaps = group.gaps;
+    for (const helm::UnreadValue& unread_value : group.made->unread)
+      installation.gaps.push_back({{}, unread_value.path + ": " + unread_value.reason});
+    if (installation.chart.name.empty() && !group.made->configs.empty())
+      installation.chart.name = group.made->configs.back().back().tempo.chart;
+    if (!group.made->is_only_tenants_chart()) parts_.push_back({installation});
     for (const helm::PossibleConfigs& renderings : group.made->configs)
       for (const TenantFile& rendered_config : renderings)
-        add_made_file(source, group, known, rendered_config);
-    for (const TenantFile& file : group.made->files) add_made_file(source, group, known, file);
+        add_generated_file(source, group, installation, rendered_config);
+    for (const TenantFile& file : group.made->files)
+      add_generated_file(source, group, installation, file);
   }
 
-  void add_made_file(const SourceText& source, const InputGroup& group, Installation installation,
-                     const TenantFile& file) {
+  void add_generated_file(const SourceText& source, const InputGroup& group,
+                          Installation installation, const TenantFile& file) {
     if (!reaches_tempo(file)) return;
     if (group.installations.empty()) installation.place = source.place_of(file.position.line);
     if (group.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
@@ -197,21 +207,21 @@ class PartCollector {
            .is_from_newer_chart = std::ranges::any_of(group.gaps, &Gap::is_from_newer_chart) ||
                                   helm::is_after_records(file.chart)});
     const std::string label = effective_version_label(file);
-    ReadText text{.text = {.format = text_format_of(file),
-                           .bytes = file.text,
-                           .is_secret = group.is_secret,
-                           .is_whole = file.kind != TenantFile::Kind::config_part,
-                           .origin = file.origin,
-                           .is_written = file.is_written,
-                           .chart_tempo_version = tempo_of_rendering(file)},
-                  .source = source_of_made(file),
-                  .setup = {.image_tag = label.empty() ? file.tempo.image_tag : label,
-                            .likely_expand_env = file.tempo.some_expand_env,
-                            .containers = file.tempo.containers,
-                            .bundled_store = file.tempo.bundled_store,
-                            .tenant_ids = file.tempo.tenant_ids}};
+    UnassignedFile text{.text = {.format = text_format_of(file),
+                                 .bytes = file.text,
+                                 .is_secret = group.is_secret,
+                                 .is_whole = file.kind != TenantFile::Kind::config_part,
+                                 .origin = file.origin,
+                                 .is_written = file.is_written,
+                                 .chart_tempo_version = tempo_version_of_chart(file)},
+                        .source = source_of_generated_file(file),
+                        .setup = {.image_tag = label.empty() ? file.tempo.image_tag : label,
+                                  .likely_expand_env = file.tempo.some_expand_env,
+                                  .containers = file.tempo.containers,
+                                  .bundled_store = file.tempo.bundled_store,
+                                  .tenant_ids = file.tempo.tenant_ids}};
     for (const CheckInput& input : group.inputs)
-      if (input.subject->made.data() == &file) add_stand_in(input, text.source);
+      if (input.subject->made.data() == &file) set_placeholder_object(input, text.source);
     for (const JoinedFiles::File& part : source.parts->files())
       text.source.files[part.lines_before] = part.name;
     add_part(std::move(installation), std::move(text));

@@ -1,4 +1,5 @@
-// What some texts show of whole installations.
+// Extracts installation parts from the resolved files, so that join_parts() can assemble complete
+// installations.
 #pragma once
 
 #include <string>
@@ -11,11 +12,11 @@
 
 namespace tempo_admission::check {
 
-// Each part has at most one text. They borrow nothing.
+// Each returned part holds at most one file, and owns all of its data.
 [[nodiscard]] std::vector<ResolvedInstallation> collect_installation_parts(
     const policy::Policy& policy, const ResolvedInputs& resolved);
 
-// What rules select the file at this key by.
+// Returns the name, labels and data key that rule selectors are matched against.
 [[nodiscard]] kube::PlannedObject selector_metadata_of(const kube::Object& object,
                                                        const std::string& key);
 

@@ -36,22 +36,22 @@ std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const policy::Policy& policy, TextFormat format, const std::vector<Batch>& batches) {
   std::map<ReleaseName, std::vector<ReleaseFile>> files;
   kube::JsonReader reader;
-  for (std::size_t number = 0; number < batches.size(); ++number) {
-    const Creation* creation = config_map_of(batches[number]);
+  for (std::size_t index = 0; index < batches.size(); ++index) {
+    const Creation* creation = config_map_of(batches[index]);
     if (creation == nullptr || batches.size() < 2) continue;
     const auto json = reader.read({creation->object, 0});
     if (!json) continue;
     const kube::AdmissionRequest request = request_of(*creation, *json);
     const auto instance = request.object.labels().find("app.kubernetes.io/instance");
     if (!instance) continue;
-    const policy::Holder& holder = batches[number].groups.front().inputs.front().holder;
+    const policy::Holder& holder = batches[index].groups.front().inputs.front().holder;
     const std::vector<std::string> keys =
         policy::list_present_data_keys(policy, format, request.object);
     for (const std::string& key : judged_keys(policy, {.request = request, .holder = holder})) {
       const auto text = request.object.data().find(key);
       if (!text || !is_one_of(key, keys)) continue;
       files[{creation->namespace_name, std::string(*instance)}].push_back(
-          {.batch = number, .config_map = creation->name, .key = key, .text = std::string(*text)});
+          {.batch = index, .config_map = creation->name, .key = key, .text = std::string(*text)});
       break;
     }
   }

@@ -1,4 +1,4 @@
-// The ConfigMaps of one release: those with one namespace and one label app.kubernetes.io/instance.
+// Groups ConfigMaps by release, that is, by namespace and app.kubernetes.io/instance label.
 #pragma once
 
 #include <cstddef>
@@ -12,17 +12,18 @@
 
 namespace tempo_admission::check {
 
-// A file of Tempo in a ConfigMap of a release.
+// One of Tempo's files in a release's ConfigMap.
 struct ReleaseFile {
-  std::size_t batch = 0;  // the ConfigMap's, by its number
+  std::size_t batch = 0;  // the index of the ConfigMap's batch
   std::string config_map;
   std::string key;
   std::string text;
 };
 
-using ReleaseName = std::pair<std::string, std::string>;  // the namespace and the label
+using ReleaseName = std::pair<std::string, std::string>;  // the namespace and the instance label
 
-// The files of this format that rules judge, at most one of each ConfigMap.
+// Returns the files of this format that rules check, at most one for each ConfigMap. The result is
+// empty if there is only one batch.
 [[nodiscard]] std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const policy::Policy& policy, policy::TextFormat format, const std::vector<Batch>& batches);
 

@@ -29,7 +29,8 @@ namespace {
 
 using policy::TextFormat;
 
-// Manifests and Tempo's own files often have the same names, and each key would be a finding.
+// Detects a manifest passed as one of Tempo's own files. They often have the same file name, and
+// every key of the manifest would be reported as an error.
 bool is_manifest(const std::string& text) {
   const std::string lines = '\n' + text;
   return lines.find("\napiVersion:") != lines.npos && lines.find("\nkind:") != lines.npos;
@@ -41,92 +42,91 @@ class Resolver {
       : policy_(policy), options_(options), setups_(options), resolved_(resolved) {}
 
   void add_manifests(std::vector<NamedText> texts) {
-    for (NamedText& text : texts) add_manifest_file(keep(std::move(text)));
+    for (NamedText& text : texts) add_manifest_file(store_source(std::move(text)));
   }
 
-  void add_own_files(TextFormat format, std::vector<NamedText> texts) {
-    const std::string name(to_string(format));  // also of the flag for this kind of file
-    leave_encrypted(name, texts);
+  void add_loose_files(TextFormat format, std::vector<NamedText> texts) {
+    const std::string name(to_string(format));  // also the name of the command-line flag
+    skip_encrypted_files(name, texts);
     for (NamedText& text : texts) {
       if (is_manifest(text.text))
-        known_.failures.push_back(text.file + ": is a Kubernetes manifest; leave out --" + name);
+        run_.failures.push_back(text.file + ": is a Kubernetes manifest; leave out --" + name);
       else
-        add_own_file(format, keep(std::move(text)));
+        add_loose_file(format, store_source(std::move(text)));
     }
   }
 
-  // The encrypted layers of an installation are among its gaps.
+  // For discovered installations, encrypted values files are already recorded as gaps.
   void add_values(std::vector<NamedText> texts) {
-    if (options_.installations.empty()) leave_encrypted("values", texts);
+    if (options_.installations.empty()) skip_encrypted_files("values", texts);
     if (!texts.empty() || !options_.installations.empty())
       resolve_values(policy_, options_, texts, resolved_);
   }
 
-  void note_unjudged_parts() {
+  void report_unjudged_parts() {
     for (Batch& batch : resolved_.batches)
       for (InputGroup& group : batch.groups)
-        for (CheckInput& input : group.inputs) note_unjudged_parts(*batch.source, input);
+        for (CheckInput& input : group.inputs) report_unjudged_parts(*batch.source, input);
     if (resolved_.subjects.size() == 1 && !options_.is_search && !options_.tempo.is_stored)
-      note_missed_rules(resolved_.subjects.front());
+      report_missed_rules(resolved_.subjects.front());
   }
 
  private:
-  void note_missed_rules(const Subject& subject) {
+  void report_missed_rules(const Subject& subject) {
     const auto* creation = std::get_if<Creation>(&subject.asked);
     if (creation == nullptr || creation->kind != "Service") return;
     if (const auto request = reader_.read(subject))
-      known_.report.missed_rules = policy::explain_unmatched_user_rules(policy_, *request);
+      run_.report.missed_rules = policy::explain_unmatched_user_rules(policy_, *request);
   }
 
-  // Where several Tempos read a subject, the first input speaks for all.
-  void note_unjudged_parts(const SourceText& source, CheckInput& input) {
+  // If several installations read a subject, only its first input is reported.
+  void report_unjudged_parts(const SourceText& source, CheckInput& input) {
     if (!input.subject->is_object()) return;
-    UnjudgedParts found = find_unjudged_parts(policy_, input, options_.tempo, reader_);
-    input.is_encrypted = found.is_encrypted;
-    if (std::exchange(last_noted_, input.subject) == input.subject) return;
-    for (NotJudgedObject& part : found.parts) {
+    UnjudgedParts unjudged = find_unjudged_parts(policy_, input, options_.tempo, reader_);
+    input.is_encrypted = unjudged.is_encrypted;
+    if (std::exchange(last_reported_subject_, input.subject) == input.subject) return;
+    for (NotJudgedObject& part : unjudged.parts) {
       const Place place = source.place_of(part.line);
       part.file = place.file;
       part.line = place.line;
-      known_.report.not_judged.push_back(std::move(part));
+      run_.report.not_judged.push_back(std::move(part));
     }
-    if (!found.unselected) return;
-    const Place place = source.place_of(found.unselected->line);
-    found.unselected->file = place.file;
-    found.unselected->line = place.line;
-    known_.report.unselected.push_back(*std::move(found.unselected));
+    if (!unjudged.unselected) return;
+    const Place place = source.place_of(unjudged.unselected->line);
+    unjudged.unselected->file = place.file;
+    unjudged.unselected->line = place.line;
+    run_.report.unselected.push_back(*std::move(unjudged.unselected));
   }
 
-  const SourceText& keep(NamedText text) {
+  const SourceText& store_source(NamedText text) {
     return resolved_.sources.emplace_back(std::move(text.file), std::move(text.text));
   }
 
   void add_manifest_file(const SourceText& source) {
     auto subjects = read_manifests(source.text, source.lines, options_.namespace_name,
                                    options_.is_search ? Strays::skipped : Strays::refused);
-    if (!subjects) return known_.failures.push_back(describe(source.file, subjects.error()));
-    ++known_.report.files;
+    if (!subjects) return run_.failures.push_back(describe(source.file, subjects.error()));
+    ++run_.report.files;
     // This is not a finding, because other files may have objects.
-    if (subjects->empty()) known_.notes.push_back(source.file + ": has no Kubernetes object");
+    if (subjects->empty()) run_.notes.push_back(source.file + ": has no Kubernetes object");
     for (Subject& subject : *subjects) add_batch(Batch::Kind::object, source, std::move(subject));
     if (mentions_operator(has_utf16_mark(source.text) ? as_utf8(source.text).value_or("")
                                                       : source.text))
       resolve_operator_resources(policy_, options_, {source.file, source.text}, resolved_);
   }
 
-  void add_own_file(TextFormat format, const SourceText& source) {
+  void add_loose_file(TextFormat format, const SourceText& source) {
     const LooseFile file = make_loose_file(policy_, format, source.text);
-    ++known_.report.files;
+    ++run_.report.files;
     const bool is_config = format == TextFormat::config;
-    // This is not a finding, because tenants need not be in a ConfigMap.
+    // This is not a finding, because the tenants need not be stored in a ConfigMap.
     if (!is_config && refuse_size(source.text.size(), {}))
-      known_.notes.push_back(source.file +
-                             ": larger than 1 MiB; a ConfigMap holds it only gzipped");
+      run_.notes.push_back(source.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
     Subject subject{.asked = file,
                     .written = Written::file,
                     .name = std::string(to_string(format)),
                     .namespace_name = options_.namespace_name,
-                    .origins = {{file.key, yaml::TextOrigin()}}};  // the file is the string
+                    .origins = {{file.key, yaml::TextOrigin()}}};  // positions map one to one
     Batch& batch = add_batch(is_config ? Batch::Kind::config : Batch::Kind::object, source,
                              std::move(subject));
     for (InputGroup& group : batch.groups) set_holder_of_file(file, group.inputs.front());
@@ -137,30 +137,32 @@ class Resolver {
     if (holder.is == policy::Holder::Is::object) holder.is = policy::Holder::Is::file;
     holder.keys = {{file.format, file.key}};
     holder.has_namespace = !input.namespace_name.empty() || options_.has_explicit_namespace();
-    // Variables in a tempo.yaml that nothing is known to read are reported, not guessed at.
+    // If no reader of this tempo.yaml is known, assume that its variables are not expanded, so that
+    // they are reported.
     if (file.format == TextFormat::config && !input.setup.likely_expand_env)
       input.setup.likely_expand_env = false;
   }
 
   Batch& add_batch(Batch::Kind kind, const SourceText& source, Subject subject) {
     subject.file = source.file;
-    const Subject& kept = resolved_.subjects.emplace_back(std::move(subject));
+    const Subject& stored_subject = resolved_.subjects.emplace_back(std::move(subject));
     return resolved_.batches.emplace_back(
-        Batch{.kind = kind, .source = &source, .groups = setups_.input_groups_for(kept)});
+        Batch{.kind = kind, .source = &source, .groups = setups_.input_groups_for(stored_subject)});
   }
 
-  // SOPS leaves keys, but nobody knows what their values will be. `name` is that of the result.
-  void leave_encrypted(const std::string& name, std::vector<NamedText>& texts) {
-    std::erase_if(texts, [&](const NamedText& one) {
-      if (!is_encrypted(one.text)) return false;
-      ++known_.report.files;
-      known_.report.not_judged.push_back({.file = one.file,
-                                          .kind = "ConfigMap",
-                                          .namespace_name = options_.namespace_name,
-                                          .name = name,
-                                          .key = {},
-                                          .reason = "encrypted with SOPS; check the decrypted file",
-                                          .written = Written::file});
+  // Removes the files that SOPS encrypted from `texts`, and reports them as not checked under
+  // `name`. Their keys are readable, but their values are not.
+  void skip_encrypted_files(const std::string& name, std::vector<NamedText>& texts) {
+    std::erase_if(texts, [&](const NamedText& file) {
+      if (!is_encrypted(file.text)) return false;
+      ++run_.report.files;
+      run_.report.not_judged.push_back({.file = file.file,
+                                        .kind = "ConfigMap",
+                                        .namespace_name = options_.namespace_name,
+                                        .name = name,
+                                        .key = {},
+                                        .reason = "encrypted with SOPS; check the decrypted file",
+                                        .written = Written::file});
       return true;
     });
   }
@@ -169,9 +171,9 @@ class Resolver {
   const CheckOptions& options_;
   const SetupIndex setups_;
   ResolvedInputs& resolved_;
-  CheckRun& known_ = resolved_.initial_run;
+  CheckRun& run_ = resolved_.initial_run;
   RequestReader reader_;
-  const Subject* last_noted_ = nullptr;
+  const Subject* last_reported_subject_ = nullptr;
 };
 
 }  // namespace
@@ -185,16 +187,16 @@ ResolvedInputs resolve(const policy::Policy& policy, const CheckOptions& options
       resolver.add_manifests(std::move(texts));
       break;
     case InputKind::overrides:
-      resolver.add_own_files(TextFormat::overrides, std::move(texts));
+      resolver.add_loose_files(TextFormat::overrides, std::move(texts));
       break;
     case InputKind::config:
-      resolver.add_own_files(TextFormat::config, std::move(texts));
+      resolver.add_loose_files(TextFormat::config, std::move(texts));
       break;
     case InputKind::helm_values:
       resolver.add_values(std::move(texts));
       break;
   }
-  resolver.note_unjudged_parts();
+  resolver.report_unjudged_parts();
   return resolved;
 }
 

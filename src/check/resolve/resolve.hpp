@@ -1,5 +1,5 @@
-// The first step: makes one value of manifests, an overrides file, a tempo.yaml or Helm values.
-// The ways in differ only here.
+// The engine's first step: converts manifests, an overrides file, a tempo.yaml or Helm values into
+// one common form. It is the only step that depends on the kind of input.
 #pragma once
 
 #include <vector>
@@ -9,8 +9,8 @@
 
 namespace tempo_admission::check {
 
-// Helm values are merged in their order; any other text stands for itself. The policy only says
-// under which keys objects hold Tempo's files, and whether namespaces matter.
+// Helm values files are merged in order; other files are resolved one by one. The policy is used
+// only to find the data keys that hold Tempo's files, and to decide whether namespaces matter.
 [[nodiscard]] ResolvedInputs resolve(const policy::Policy& policy, const CheckOptions& options,
                                      std::vector<NamedText> texts);
 

@@ -26,14 +26,14 @@ using discovery::Content;
 using discovery::Installation;
 using policy::TextFormat;
 
-kube::PlannedObject holder_of(const discovery::TempoFile& file) {
+kube::PlannedObject planned_object_of(const discovery::TempoFile& file) {
   return {.name = file.object.substr(file.object.find('/') + 1),
           .key = file.key,
           .labels = file.labels,
           .may_have_more_labels = file.object.empty()};
 }
 
-// What is the same for all containers of the installation.
+// Returns the part of the setup that all containers of the installation share.
 policy::Setup common_setup(const Installation& installation) {
   policy::Setup setup{.image_tag = installation.tempo_version, .gaps = installation.gaps};
   if (!installation.config.empty()) {
@@ -47,32 +47,33 @@ policy::Setup common_setup(const Installation& installation) {
   if (!installation.overrides.empty() && !is_encrypted(installation.overrides))
     setup.texts.push_back({.format = TextFormat::overrides, .bytes = installation.overrides});
   for (const discovery::TempoFile& file : installation.files)
-    if (file.kind == Content::overrides) setup.overrides_object = holder_of(file);
+    if (file.kind == Content::overrides) setup.overrides_object = planned_object_of(file);
   if (installation.has_variables) setup.likely_expand_env = true;
   setup.containers = running_containers(installation);
   return setup;
 }
 
-// Processes that differ only in the value of their -target share a setup.
+// Returns the installation's distinct setups. Containers that differ only in the value of -target
+// share one.
 std::vector<policy::Setup> setups_of(const Installation& installation) {
   const policy::Setup common = common_setup(installation);
   if (installation.readers.empty()) return {common};
   std::map<std::pair<bool, bool>, policy::Setup> by_flags;
-  for (const discovery::WorkloadContainer& reader : installation.readers) {
-    const bool expands = reader.process.enables("config.expand-env");
-    const auto target = reader.process.value_of("target");
+  for (const discovery::WorkloadContainer& container : installation.readers) {
+    const bool expands = container.process.enables("config.expand-env");
+    const auto target = container.process.value_of("target");
     const bool has_target = !target.empty() && target.find('$') == target.npos;
     policy::Setup& setup = by_flags.try_emplace({expands, has_target}, common).first->second;
     setup.expand_env = expands;
     if (has_target) setup.targets.emplace_back(target);
   }
-  std::vector<policy::Setup> all;
-  for (auto& [flags, setup] : by_flags) all.push_back(std::move(setup));
-  return all;
+  std::vector<policy::Setup> setups;
+  for (auto& [flags, setup] : by_flags) setups.push_back(std::move(setup));
+  return setups;
 }
 
-// Notes in the group of a file or an object what the installation does with it.
-void add_use(const discovery::TempoFile& file, InputGroup& group) {
+// Records in `group` how the installation uses the file.
+void record_file_use(const discovery::TempoFile& file, InputGroup& group) {
   group.is_secret = file.is_secret;
   group.inputs.resize(1);
   CheckInput& input = group.inputs.front();
@@ -89,9 +90,10 @@ void add_use(const discovery::TempoFile& file, InputGroup& group) {
     input.holder.keys[format] = file.key;
 }
 
-// Without a container, the policy's selectors and the object's own labels decide, as they do in the
-// webhook. Only the other file is known besides.
-void forget_container(InputGroup& group) {
+// Resets the input for an object that no known container reads. As in the webhook, only the
+// policy's selectors and the object's labels then apply. The contents of Tempo's files and the
+// namespace are kept.
+void clear_container_setup(InputGroup& group) {
   CheckInput& input = group.inputs.front();
   group.gaps.clear();
   input = {.setup = {.texts = std::move(input.setup.texts),
@@ -99,7 +101,7 @@ void forget_container(InputGroup& group) {
            .namespace_name = std::move(input.namespace_name)};
 }
 
-bool read_alike(const InputGroup& a, const InputGroup& b) {
+bool can_share_group(const InputGroup& a, const InputGroup& b) {
   const CheckInput& x = a.inputs.front();
   const CheckInput& y = b.inputs.front();
   return a.gaps.empty() && b.gaps.empty() && x.setup == y.setup && x.holder.keys == y.holder.keys &&
@@ -107,22 +109,22 @@ bool read_alike(const InputGroup& a, const InputGroup& b) {
          x.seen_by_webhook == y.seen_by_webhook;
 }
 
-void add_group(InputGroup group, std::vector<InputGroup>& groups) {
-  const auto same = std::ranges::find_if(
-      groups, [&](const InputGroup& other) { return read_alike(group, other); });
-  if (same == groups.end()) return groups.push_back(std::move(group));
-  same->installations.push_back(group.installations.front());
-  same->is_secret |= group.is_secret;
+void add_or_merge_group(InputGroup group, std::vector<InputGroup>& groups) {
+  const auto match = std::ranges::find_if(
+      groups, [&](const InputGroup& other) { return can_share_group(group, other); });
+  if (match == groups.end()) return groups.push_back(std::move(group));
+  match->installations.push_back(group.installations.front());
+  match->is_secret |= group.is_secret;
   const auto holder = group.inputs.front().holder.is;
-  if (holder == policy::Holder::Is::config_map_to_be) same->inputs.front().holder.is = holder;
+  if (holder == policy::Holder::Is::config_map_to_be) match->inputs.front().holder.is = holder;
 }
 
 }  // namespace
 
 std::vector<TempoContainer> running_containers(const Installation& installation) {
   std::vector<TempoContainer> containers;
-  for (const discovery::WorkloadContainer& reader : installation.readers)
-    if (!reader.process.enables("config.verify")) containers.push_back(reader.process);
+  for (const discovery::WorkloadContainer& container : installation.readers)
+    if (!container.process.enables("config.verify")) containers.push_back(container.process);
   return containers;
 }
 
@@ -131,14 +133,15 @@ SetupIndex::SetupIndex(const CheckOptions& options) {
 }
 
 void SetupIndex::add(const Installation& installation, const CheckOptions& options) {
-  std::map<Name, InputGroup> uses;
+  std::map<SubjectKey, InputGroup> uses;
   for (const discovery::TempoFile& file : installation.files) {
     const bool takes_default = !file.object.empty() && file.namespace_name.empty();
-    const std::string& space = takes_default ? options.namespace_name : file.namespace_name;
-    add_use(file, uses[{file.file, file.object, space}]);
+    const std::string& namespace_name =
+        takes_default ? options.namespace_name : file.namespace_name;
+    record_file_use(file, uses[{file.file, file.object, namespace_name}]);
   }
   for (const policy::Setup& setup : setups_of(installation)) {
-    for (auto [name, group] : uses) {
+    for (auto [key, group] : uses) {
       group.installations = {&installation};
       group.gaps = installation.gaps;
       CheckInput& input = group.inputs.front();
@@ -148,17 +151,17 @@ void SetupIndex::add(const Installation& installation, const CheckOptions& optio
       input.namespace_name = installation.place.namespace_name;
       const bool is_object = input.holder.is == policy::Holder::Is::object;
       if (is_object) input.seen_by_webhook.emplace();
-      if (is_object && installation.readers.empty()) forget_container(group);
-      add_group(std::move(group), groups_[name]);
+      if (is_object && installation.readers.empty()) clear_container_setup(group);
+      add_or_merge_group(std::move(group), groups_[key]);
     }
   }
 }
 
 std::vector<InputGroup> SetupIndex::input_groups_for(const Subject& subject) const {
-  Name name{subject.file, {}, {}};
+  SubjectKey key{subject.file, {}, {}};
   if (const auto* creation = std::get_if<Creation>(&subject.asked))
-    name = {subject.file, creation->kind + '/' + creation->name, creation->namespace_name};
-  const auto found = groups_.find(name);
+    key = {subject.file, creation->kind + '/' + creation->name, creation->namespace_name};
+  const auto found = groups_.find(key);
   if (found == groups_.end()) return {InputGroup{.inputs = {{.subject = &subject}}}};
   std::vector<InputGroup> groups = found->second;
   for (InputGroup& group : groups) group.inputs.front().subject = &subject;

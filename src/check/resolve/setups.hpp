@@ -1,5 +1,5 @@
-// The setups with which installations read a file or an object. Derives nothing: the installations
-// say who reads what.
+// Indexes the setups with which installations read each file or object. Discovery has already
+// worked out which installation reads which file.
 #pragma once
 
 #include <map>
@@ -14,26 +14,28 @@
 
 namespace tempo_admission::check {
 
-// All but those that only verify their file, and start no module.
+// Returns the installation's Tempo containers, except those with -config.verify, which only
+// validate the file and exit.
 [[nodiscard]] std::vector<TempoContainer> running_containers(
     const discovery::Installation& installation);
 
 class SetupIndex {
  public:
-  // Borrows the installations of the options.
+  // Borrows the installations in `options`.
   explicit SetupIndex(const CheckOptions& options);
 
-  // Each group has one input of the subject, and that of the nearest installation is first.
-  // Without an installation that reads it, there is one group in which nothing is known.
+  // Returns one group for each distinct setup that reads `subject`, with the nearest installation
+  // first. Each group has one input. If no installation reads the subject, returns one group with
+  // an empty setup.
   [[nodiscard]] std::vector<InputGroup> input_groups_for(const Subject& subject) const;
 
  private:
-  // The file, "ConfigMap/NAME" and its namespace; the last two are empty for the file itself.
-  using Name = std::tuple<std::string, std::string, std::string>;
+  // (file, "ConfigMap/NAME", namespace). The last two are empty for a file outside an object.
+  using SubjectKey = std::tuple<std::string, std::string, std::string>;
 
   void add(const discovery::Installation& installation, const CheckOptions& options);
 
-  std::map<Name, std::vector<InputGroup>> groups_;
+  std::map<SubjectKey, std::vector<InputGroup>> groups_;
 };
 
 }  // namespace tempo_admission::check

@@ -24,16 +24,16 @@
 namespace tempo_admission::check {
 namespace {
 
-NotJudgedObject part_of(const kube::AdmissionRequest& request, std::uint32_t line,
-                        const std::string& key, const std::string& reason) {
-  const auto shown = [](std::string_view name) {
+NotJudgedObject make_unjudged_part(const kube::AdmissionRequest& request, std::uint32_t line,
+                                   const std::string& key, const std::string& reason) {
+  const auto display_name = [](std::string_view name) {
     return std::string(name.starts_with(encrypted_value) ? "<encrypted>" : name);
   };
   return {.file = {},
           .line = line,
-          .kind = shown(request.kind.kind),
-          .namespace_name = shown(request.namespace_name),
-          .name = shown(name_of(request)),
+          .kind = display_name(request.kind.kind),
+          .namespace_name = display_name(request.namespace_name),
+          .name = display_name(name_of(request)),
           .key = key,
           .reason = reason};
 }
@@ -45,36 +45,38 @@ bool has_encrypted_value(const kube::JsonValue& value) {
   return false;
 }
 
-// The keys of a ConfigMap or Secret that rules would judge, or else the whole object.
-std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
-                                                const policy::Question& question,
-                                                std::uint32_t line) {
+// For a ConfigMap or Secret, returns the encrypted keys that rules would check. For another kind,
+// returns the whole object if it may belong to Tempo.
+std::vector<NotJudgedObject> find_encrypted_parts(const policy::Policy& policy,
+                                                  const policy::Question& question,
+                                                  std::uint32_t line) {
   const kube::AdmissionRequest& request = question.request;
   const auto object = request.object.json();
   const std::string reason = "encrypted with SOPS; check the decrypted manifest";
-  std::vector<NotJudgedObject> found;
+  std::vector<NotJudgedObject> parts;
   for (const std::string& key : policy::judged_keys(policy, question)) {
-    const auto is_in = [&](auto map) { return has_encrypted_value(object[map][key]); };
-    if (is_in("data") || is_in("stringData") || is_in("binaryData"))
-      found.push_back(part_of(request, line, key, reason));
+    const auto is_encrypted_in = [&](auto map) { return has_encrypted_value(object[map][key]); };
+    if (is_encrypted_in("data") || is_encrypted_in("stringData") || is_encrypted_in("binaryData"))
+      parts.push_back(make_unjudged_part(request, line, key, reason));
   }
-  if (request.is_core("ConfigMap") || request.is_core("Secret")) return found;
-  const bool may_be_tempos = is_labelled_tempo(request.object) ||
-                             request.kind.kind.starts_with(encrypted_value) ||
-                             !policy::decide(policy, question).rules.empty();
-  if (may_be_tempos) found.push_back(part_of(request, line, {}, reason));
-  return found;
+  if (request.is_core("ConfigMap") || request.is_core("Secret")) return parts;
+  const bool may_belong_to_tempo = is_labelled_tempo(request.object) ||
+                                   request.kind.kind.starts_with(encrypted_value) ||
+                                   !policy::decide(policy, question).rules.empty();
+  if (may_belong_to_tempo) parts.push_back(make_unjudged_part(request, line, {}, reason));
+  return parts;
 }
 
-std::string hint_with_rule(const policy::Policy& policy, const kube::AdmissionRequest& request,
-                           const policy::NotJudged& file) {
+std::string format_rule_suggestion(const policy::Policy& policy,
+                                   const kube::AdmissionRequest& request,
+                                   const policy::NotJudged& file) {
   if (!file.under_other_key) return {};
   const auto rule =
       policy::suggest_rule_for_file(policy.model(), request, file.key, *file.under_other_key);
   return rule ? rule->advice + ":\n" + rule->item : "";
 }
 
-// Most objects need not be parsed.
+// A cheap test that avoids parsing most objects.
 bool may_have_unjudged_parts(const Subject& subject) {
   const auto* creation = std::get_if<Creation>(&subject.asked);
   return creation == nullptr || is_one_of(creation->kind, {"ConfigMap", "Secret", "Service"}) ||
@@ -92,26 +94,27 @@ UnjudgedParts find_unjudged_parts(const policy::Policy& policy, const CheckInput
   const Subject& subject = *input.subject;
   if (!may_have_unjudged_parts(subject)) return {};
   auto request = reader.read(subject);
-  if (!request) return {};  // the judge says why
+  if (!request) return {};  // the judge step reports the error
   if (!input.namespace_name.empty()) request->namespace_name = input.namespace_name;
   const policy::Question question{.request = *request, .holder = input.holder, .terms = terms};
   if (has_encrypted_value(request->object.json()))
-    if (auto parts = encrypted_parts_of(policy, question, subject.line); !parts.empty())
+    if (auto parts = find_encrypted_parts(policy, question, subject.line); !parts.empty())
       return {.parts = std::move(parts), .is_encrypted = true};
-  UnjudgedParts found;
+  UnjudgedParts unjudged;
   for (const policy::NotJudged& part : policy::not_judged(policy, question)) {
-    found.parts.push_back(part_of(*request, subject.line, part.key, part.reason));
-    found.parts.back().lacks_rule = part.lacks_rule;
-    if (terms.is_stored) found.parts.back().hint = hint_with_rule(policy, *request, part);
+    unjudged.parts.push_back(make_unjudged_part(*request, subject.line, part.key, part.reason));
+    unjudged.parts.back().lacks_rule = part.lacks_rule;
+    if (terms.is_stored)
+      unjudged.parts.back().hint = format_rule_suggestion(policy, *request, part);
   }
-  if (auto why = policy::explain_why_no_rule_selects(policy, question))
-    found.unselected = {.file = {},
-                        .line = subject.line,
-                        .namespace_name = std::string(request->namespace_name),
-                        .name = std::string(name_of(*request)),
-                        .reason = std::move(why->reason),
-                        .hint = std::move(why->hint)};
-  return found;
+  if (auto explanation = policy::explain_why_no_rule_selects(policy, question))
+    unjudged.unselected = {.file = {},
+                           .line = subject.line,
+                           .namespace_name = std::string(request->namespace_name),
+                           .name = std::string(name_of(*request)),
+                           .reason = std::move(explanation->reason),
+                           .hint = std::move(explanation->hint)};
+  return unjudged;
 }
 
 }  // namespace tempo_admission::check

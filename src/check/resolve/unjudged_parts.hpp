@@ -1,4 +1,4 @@
-// What looks like Tempo's in an object, and will not be judged.
+// Finds the parts of an object that look like they belong to Tempo, but that no rule will check.
 #pragma once
 
 #include <optional>
@@ -15,12 +15,12 @@ namespace tempo_admission::check {
 [[nodiscard]] bool is_labelled_tempo(const kube::Object& object);
 
 struct UnjudgedParts {
-  std::vector<NotJudgedObject> parts;  // without their file
-  bool is_encrypted = false;           // where rules would read it, so none of them is asked
-  std::optional<UnselectedService> unselected = {};  // without its file
+  std::vector<NotJudgedObject> parts;  // the caller fills in `file`
+  bool is_encrypted = false;  // SOPS has encrypted a part that rules would read, so no rule runs
+  std::optional<UnselectedService> unselected = {};  // the caller fills in `file`
 };
 
-// The input's subject must be a creation or a review.
+// The input's subject must be an object or an AdmissionReview.
 [[nodiscard]] UnjudgedParts find_unjudged_parts(const policy::Policy& policy,
                                                 const CheckInput& input, const policy::Terms& terms,
                                                 RequestReader& reader);

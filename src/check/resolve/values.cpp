@@ -48,69 +48,72 @@ namespace {
 
 using discovery::Installation;
 
-// A name is as good as any other string.
-bool takes_text(std::string_view field) {
+// Returns whether a tenant field accepts strings, by trying to decode the arbitrary string "name".
+bool field_accepts_strings(std::string_view field) {
   const auto value = tempo::read_field_text(field, "name");
   return value && (std::holds_alternative<std::string>(value->value) ||
                    std::holds_alternative<std::vector<std::string>>(value->value));
 }
 
-bool has_field(std::string_view path, std::string_view version) {
+bool tempo_has_field(std::string_view path, std::string_view version) {
   const auto parsed = tempo::parse_version(version);
   return parsed && tempo::is_config_field(path, parsed->version);
 }
 
-bool field_takes(std::string_view path, yaml::NodeKind kind, std::string_view version) {
+bool tempo_field_accepts(std::string_view path, yaml::NodeKind kind, std::string_view version) {
   const auto parsed = tempo::parse_version(version);
   return parsed && tempo::field_accepts_kind(path, kind, parsed->version);
 }
 
-JoinedFiles join(const std::vector<NamedText>& texts) {
+JoinedFiles join_files(const std::vector<NamedText>& texts) {
   JoinedFiles files;
   for (const auto& [name, text] : texts) files.add(name, as_utf8(text).value_or(text));
   return files;
 }
 
-// Notes where the keys and values are written, and the lines of strings that hold files.
-void note_lines(const yaml::Value& value, const discovery::Documents& documents,
-                InputGroup& group) {
-  const auto [file, first, unused] = documents.place(value);
+// Adds the lines of all keys and values in `value` to `group.lines`, including every line of a
+// multi-line string.
+void record_value_lines(const yaml::Value& value, const discovery::Documents& documents,
+                        InputGroup& group) {
+  const auto [file, first_line, unused] = documents.place(value);
   const auto* text = std::get_if<std::string>(&value.scalar);
-  const auto more = static_cast<std::uint32_t>(text ? std::ranges::count(*text, '\n') : 0);
-  for (auto line = first; line <= first + more; ++line) group.lines->emplace(file, line);
-  for (const yaml::Value& item : value.items) note_lines(item, documents, group);
+  const auto extra_lines = static_cast<std::uint32_t>(text ? std::ranges::count(*text, '\n') : 0);
+  for (auto line = first_line; line <= first_line + extra_lines; ++line)
+    group.lines->emplace(file, line);
+  for (const yaml::Value& item : value.items) record_value_lines(item, documents, group);
   for (const yaml::Member& member : value.members) {
     const Place key = documents.place(member);
     group.lines->emplace(key.file, key.line);
-    note_lines(member.value, documents, group);
+    record_value_lines(member.value, documents, group);
   }
 }
 
-// A parameter whose value is not known still replaces the one that is written.
-void forget_replaced(const Gap& gap, const std::string& subchart, yaml::Value& values) {
+// Removes the scalar that a Helm parameter overrides. The parameter's value is unknown, but the
+// value in the file no longer applies.
+void remove_overridden_value(const Gap& gap, const std::string& subchart, yaml::Value& values) {
   if (gap.kind != GapKind::values || gap.only_value.empty()) return;
   const std::string path = subchart.empty() ? gap.only_value : subchart + '.' + gap.only_value;
   const auto names = names_in_path(path);
-  yaml::Value* holder = &values;
+  yaml::Value* parent = &values;
   for (const std::string_view name : std::span(names).first(names.size() - 1)) {
-    const auto member = std::ranges::find(holder->members, name, &yaml::Member::key);
-    if (member == holder->members.end()) return;
-    holder = &member->value;
+    const auto member = std::ranges::find(parent->members, name, &yaml::Member::key);
+    if (member == parent->members.end()) return;
+    parent = &member->value;
   }
-  std::erase_if(holder->members, [&](const yaml::Member& member) {
+  std::erase_if(parent->members, [&](const yaml::Member& member) {
     return member.key == names.back() && member.value.kind == yaml::NodeKind::scalar;
   });
 }
 
-// The first value of an annotation below a key by which Tempo's charts name a Service; null if
-// there is none.
-const yaml::Value* service_annotations_in(const yaml::Value& values) {
+// Returns the value of the first annotation under a `service` or `serviceDiscovery` key, which is
+// where Tempo's charts configure Services. Returns null if there is none.
+const yaml::Value* find_service_annotation(const yaml::Value& values) {
   for (const yaml::Member& member : values.members) {
-    const yaml::Value* own = find_member(member.value, "annotations");
-    if (own != nullptr && !own->members.empty() &&
+    const yaml::Value* annotations = find_member(member.value, "annotations");
+    if (annotations != nullptr && !annotations->members.empty() &&
         is_one_of(member.key, {"service", "serviceDiscovery"}))
-      return &own->members.front().value;
-    if (const yaml::Value* below = service_annotations_in(member.value)) return below;
+      return &annotations->members.front().value;
+    if (const yaml::Value* nested = find_service_annotation(member.value)) return nested;
   }
   return nullptr;
 }
@@ -122,90 +125,94 @@ class ValuesResolver {
       : policy_(policy),
         options_(options),
         resolved_(resolved),
-        source_(resolved.sources.emplace_back(join(texts))),
-        read_(resolved.values.emplace_back()) {
+        source_(resolved.sources.emplace_back(join_files(texts))),
+        parsed_(resolved.values.emplace_back()) {
     for (const auto& file : files_.files()) {
-      read_.documents.add(file.name, file.text, file.lines_before);
+      parsed_.documents.add(file.name, file.text, file.lines_before);
       if (is_encrypted(file.text) || discovery::may_have_commands(file.name))
         source_.protected_files.insert(file.name);
     }
   }
 
   void add_releases();
-  void add_resources();
+  void add_operator_resources();
   void finish(Batch::Kind kind) {
     resolved_.batches.push_back({.kind = kind, .source = &source_, .groups = std::move(groups_)});
   }
 
  private:
-  // Otherwise the user has named the files, and they say themselves which releases they are.
+  // Returns false if the user listed the values files. The releases are then read from those files.
   [[nodiscard]] bool are_releases_discovered() const { return !options_.installations.empty(); }
-  [[nodiscard]] std::vector<const Installation*> releases();
-  [[nodiscard]] std::vector<const yaml::Value*> resources();
-  [[nodiscard]] helm::Settings settings_for(const Installation& installation,
-                                            const yaml::Value& values) const;
-  [[nodiscard]] helm::OperatorContext context_of(const yaml::Value& resource) const;
-  void apply_chart(const Installation& installation, bool is_shared,
-                   std::vector<RenderedRelease>& all);
-  void note_service_annotations(const yaml::Value& values);
+  [[nodiscard]] std::vector<const Installation*> find_releases();
+  [[nodiscard]] std::vector<const yaml::Value*> find_operator_resources();
+  [[nodiscard]] helm::Settings build_helm_settings(const Installation& installation,
+                                                   const yaml::Value& values) const;
+  [[nodiscard]] helm::OperatorContext build_operator_context(const yaml::Value& resource) const;
+  void apply_chart(const Installation& installation, bool shares_files,
+                   std::vector<RenderedRelease>& rendered_releases);
+  void report_unchecked_service_annotations(const yaml::Value& values);
   void add_release(RenderedRelease release);
-  void add_groups(const InputGroup& empty, const helm::TenantFiles& made);
-  void add_not_judged(const helm::UnreadValue& value, const InputGroup& group);
-  void add_notes(const helm::TenantFiles& made);
-  void note_assumed_tempo(const helm::TenantFiles& made);
+  void add_groups_by_image(const InputGroup& base_group, const helm::TenantFiles& generated);
+  void report_unread_value(const helm::UnreadValue& value, const InputGroup& group);
+  void add_chart_version_notes(const helm::TenantFiles& generated);
+  void report_assumed_tempo_version(const helm::TenantFiles& generated);
   [[nodiscard]] bool is_chart_guessed(const Installation& installation,
-                                      const helm::TenantFiles& made) const;
-  void list(const InputGroup& group, const helm::TenantFiles& made);
-  void say_once(std::string text, std::vector<std::string>& list) {
-    if (said_.insert(text).second) list.push_back(std::move(text));
+                                      const helm::TenantFiles& generated) const;
+  void list_in_report(const InputGroup& group, const helm::TenantFiles& generated);
+  void add_message_once(std::string message, std::vector<std::string>& messages) {
+    if (seen_messages_.insert(message).second) messages.push_back(std::move(message));
   }
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
   ResolvedInputs& resolved_;
-  CheckRun& known_ = resolved_.initial_run;
+  CheckRun& run_ = resolved_.initial_run;
   SourceText& source_;
   const JoinedFiles& files_ = *source_.parts;
-  ParsedValues& read_;
+  ParsedValues& parsed_;
   std::vector<InputGroup> groups_;
-  std::set<std::string> said_;
-  std::string why_empty_ = "no tenants in these values: nothing to judge";
+  std::set<std::string> seen_messages_;
+  std::string empty_input_note_ = "no tenants in these values: nothing to judge";
 };
 
-std::vector<const Installation*> ValuesResolver::releases() {
+std::vector<const Installation*> ValuesResolver::find_releases() {
   if (are_releases_discovered())
     return {options_.installations.begin(), options_.installations.end()};
   std::vector<std::string> names;
   for (const auto& file : files_.files()) names.push_back(file.name);
-  read_.named = discovery::survey_values(names, read_.documents);
-  for (const std::string& failure : read_.named.failures) say_once(failure, known_.failures);
-  std::vector<const Installation*> all;
-  for (const Installation& one : read_.named.installations) all.push_back(&one);
-  return all;
+  parsed_.survey = discovery::survey_values(names, parsed_.documents);
+  for (const std::string& failure : parsed_.survey.failures)
+    add_message_once(failure, run_.failures);
+  std::vector<const Installation*> installations;
+  for (const Installation& installation : parsed_.survey.installations)
+    installations.push_back(&installation);
+  return installations;
 }
 
 void ValuesResolver::add_releases() {
-  const std::vector<const Installation*> all = releases();
-  std::vector<RenderedRelease> made;
-  for (const Installation* one : all) apply_chart(*one, all.size() > 1, made);
-  move_limits_to_mounting_releases(made, source_);
-  for (RenderedRelease& release : made) add_release(std::move(release));
-  known_.report.files += files_.files().size() - read_.named.failures.size();
+  const std::vector<const Installation*> installations = find_releases();
+  std::vector<RenderedRelease> rendered_releases;
+  for (const Installation* installation : installations)
+    apply_chart(*installation, installations.size() > 1, rendered_releases);
+  move_limits_to_mounting_releases(rendered_releases, source_);
+  for (RenderedRelease& release : rendered_releases) add_release(std::move(release));
+  run_.report.files += files_.files().size() - parsed_.survey.failures.size();
   if (are_releases_discovered()) return;
-  add_resources();
-  if (!why_empty_.empty() && known_.failures.empty() && known_.report.not_judged.empty())
-    known_.notes.push_back(why_empty_);
+  add_operator_resources();
+  if (!empty_input_note_.empty() && run_.failures.empty() && run_.report.not_judged.empty())
+    run_.notes.push_back(empty_input_note_);
 }
 
-helm::Settings ValuesResolver::settings_for(const Installation& installation,
-                                            const yaml::Value& values) const {
+helm::Settings ValuesResolver::build_helm_settings(const Installation& installation,
+                                                   const yaml::Value& values) const {
   helm::Settings settings{.chart = options_.chart,
-                          .takes_text = takes_text,
-                          .has_field = has_field,
-                          .field_takes = field_takes,
+                          .takes_text = field_accepts_strings,
+                          .has_field = tempo_has_field,
+                          .field_takes = tempo_field_accepts,
                           .is_search = options_.is_search,
                           .image_tag = installation.tempo_version};
-  // Without --values, --chart is for the files that may be values of Tempo, and this one is not.
+  // Without --values, --chart applies only to files that may be values for a Tempo chart. A tenant
+  // declaration is not such a file.
   const bool is_declaration = helm::has_short_form(values) && helm::has_form_of_declaration(values);
   if (is_declaration && are_releases_discovered()) settings.chart = {};
   if (options_.tempo.upgraded_from && options_.tempo.version)
@@ -213,84 +220,93 @@ helm::Settings ValuesResolver::settings_for(const Installation& installation,
   return settings;
 }
 
-void ValuesResolver::apply_chart(const Installation& installation, bool is_shared,
-                                 std::vector<RenderedRelease>& all) {
-  discovery::MergedValues merged = merge_values(*installation.release, read_.documents);
-  for (std::string& failure : merged.failures) say_once(std::move(failure), known_.failures);
+void ValuesResolver::apply_chart(const Installation& installation, bool shares_files,
+                                 std::vector<RenderedRelease>& rendered_releases) {
+  discovery::MergedValues merged = merge_values(*installation.release, parsed_.documents);
+  for (std::string& failure : merged.failures) add_message_once(std::move(failure), run_.failures);
   InputGroup group{.installations = {&installation},
                    .gaps = installation.gaps,
                    .is_secret = merged.values.is_secret};
   std::ranges::copy(merged.gaps, std::back_inserter(group.gaps));
   if (!merged.is_enabled && group.gaps.empty()) return;
-  helm::ReleaseValues& values = read_.merged.emplace_back(std::move(merged.values));
-  // Values that a search finds on their own may be one file of several.
+  helm::ReleaseValues& values = parsed_.merged.emplace_back(std::move(merged.values));
+  // A values file that nothing refers to may be only one of several layers.
   const bool may_be_a_layer = options_.is_search && installation.tool == discovery::Tool::values;
   const auto is_about_file = [](const Gap& gap) { return gap.kind == GapKind::file; };
   values.release.is_complete = std::ranges::all_of(group.gaps, is_about_file) && !may_be_a_layer;
-  for (const Gap& gap : group.gaps) forget_replaced(gap, values.release.subchart, values.merged);
-  values.start = read_.documents.position(installation.place.file, installation.place.line);
-  if (is_shared) {
+  for (const Gap& gap : group.gaps)
+    remove_overridden_value(gap, values.release.subchart, values.merged);
+  values.start = parsed_.documents.position(installation.place.file, installation.place.line);
+  if (shares_files) {
     group.lines.emplace();
-    note_lines(values.merged, read_.documents, group);
+    record_value_lines(values.merged, parsed_.documents, group);
   }
-  helm::TenantFiles& made = read_.made.emplace_back(helm::tenant_files(
-      values, read_.documents.texts(), settings_for(installation, values.merged)));
+  helm::TenantFiles& generated = parsed_.generated.emplace_back(helm::tenant_files(
+      values, parsed_.documents.texts(), build_helm_settings(installation, values.merged)));
   if (merged.is_enabled && are_releases_discovered())
-    known_.exposed_services[&installation] = discovery::find_release_services(
-        {.installation = installation, .values = values, .values_gaps = merged.gaps, .made = made},
-        read_.documents);
-  if (!installation.is_rendered && !made.configs.empty()) note_service_annotations(values.merged);
-  all.push_back({std::move(group), &made});
+    run_.exposed_services[&installation] =
+        discovery::find_release_services({.installation = installation,
+                                          .values = values,
+                                          .values_gaps = merged.gaps,
+                                          .made = generated},
+                                         parsed_.documents);
+  if (!installation.is_rendered && !generated.configs.empty())
+    report_unchecked_service_annotations(values.merged);
+  rendered_releases.push_back({std::move(group), &generated});
 }
 
-void ValuesResolver::note_service_annotations(const yaml::Value& values) {
-  if (const yaml::Value* found = service_annotations_in(values))
-    say_once(
-        read_.documents.place(*found).text() +
+void ValuesResolver::report_unchecked_service_annotations(const yaml::Value& values) {
+  if (const yaml::Value* annotation = find_service_annotation(values))
+    add_message_once(
+        parsed_.documents.place(*annotation).text() +
             ": the annotations of Services are not checked in Helm values; --render checks them",
-        known_.notes);
+        run_.notes);
 }
 
 void ValuesResolver::add_release(RenderedRelease release) {
   InputGroup& group = release.group;
-  const helm::TenantFiles& made = *release.made;
+  const helm::TenantFiles& generated = *release.generated;
   if (group.installations.front()->is_rendered) {
-    add_helm_value_diagnostics(made, options_, resolved_, groups_.emplace_back(std::move(group)));
+    add_helm_value_diagnostics(generated, options_, resolved_,
+                               groups_.emplace_back(std::move(group)));
     return;
   }
-  add_groups(group, made);
-  add_notes(made);
-  note_assumed_tempo(made);
-  list(group, made);
+  add_groups_by_image(group, generated);
+  add_chart_version_notes(generated);
+  report_assumed_tempo_version(generated);
+  list_in_report(group, generated);
 }
 
-// Components with different images read the same files differently.
-void ValuesResolver::add_groups(const InputGroup& empty, const helm::TenantFiles& made) {
+// Adds one group for each image, because different Tempo versions read the same files differently.
+void ValuesResolver::add_groups_by_image(const InputGroup& base_group,
+                                         const helm::TenantFiles& generated) {
   const auto add = [&](const helm::TenantFiles& files) {
-    add_chart_generated_files(files, policy_, options_, resolved_, groups_.emplace_back(empty));
+    add_chart_generated_files(files, policy_, options_, resolved_,
+                              groups_.emplace_back(base_group));
   };
-  std::vector<helm::TenantFiles> by_image = helm::split_by_image(made);
-  if (by_image.empty()) add(made);
-  for (helm::TenantFiles& files : by_image) add(read_.made.emplace_back(std::move(files)));
+  std::vector<helm::TenantFiles> by_image = helm::split_by_image(generated);
+  if (by_image.empty()) add(generated);
+  for (helm::TenantFiles& files : by_image) add(parsed_.generated.emplace_back(std::move(files)));
 }
 
-std::vector<const yaml::Value*> ValuesResolver::resources() {
-  std::vector<const yaml::Value*> all;
+std::vector<const yaml::Value*> ValuesResolver::find_operator_resources() {
+  std::vector<const yaml::Value*> resources;
   for (const auto& file : files_.files())
-    if (const auto& parsed = read_.documents.parsed(file.name))
+    if (const auto& parsed = parsed_.documents.parsed(file.name))
       for (const yaml::Value& document : *parsed)
         for (const yaml::Value* object : helm::objects_in(document))
           if (helm::is_for_operator(*object) && !helm::kind_of_resource(*object).empty())
-            all.push_back(object);
-  return all;
+            resources.push_back(object);
+  return resources;
 }
 
-helm::OperatorContext ValuesResolver::context_of(const yaml::Value& resource) const {
+helm::OperatorContext ValuesResolver::build_operator_context(const yaml::Value& resource) const {
   helm::OperatorContext context{helm::tempo_of_resource(resource)};
-  const std::string place = read_.documents.place(resource).text();
-  for (const Installation* one : options_.installations)
-    if (one->place.text() == place)
-      context = {.tempo_version = one->tempo_version, .storage = one->storage_data};
+  const std::string place = parsed_.documents.place(resource).text();
+  for (const Installation* installation : options_.installations)
+    if (installation->place.text() == place)
+      context = {.tempo_version = installation->tempo_version,
+                 .storage = installation->storage_data};
   const auto chosen =
       policy::choose_config_versions(policy_, {.image_tag = context.tempo_version}, options_.tempo,
                                      {}, helm::text_at(resource, "metadata.namespace"))
@@ -301,103 +317,109 @@ helm::OperatorContext ValuesResolver::context_of(const yaml::Value& resource) co
   return context;
 }
 
-void ValuesResolver::add_resources() {
-  for (const yaml::Value* resource : resources()) {
-    add_groups({}, read_.made.emplace_back(helm::operator_files(*resource, read_.documents.texts(),
-                                                                context_of(*resource))));
-    why_empty_.clear();
+void ValuesResolver::add_operator_resources() {
+  for (const yaml::Value* resource : find_operator_resources()) {
+    add_groups_by_image(
+        {}, parsed_.generated.emplace_back(helm::operator_files(
+                *resource, parsed_.documents.texts(), build_operator_context(*resource))));
+    empty_input_note_.clear();
   }
 }
 
-void ValuesResolver::add_not_judged(const helm::UnreadValue& value, const InputGroup& group) {
+void ValuesResolver::report_unread_value(const helm::UnreadValue& value, const InputGroup& group) {
   const Place place = source_.place_of(value.position.line);
-  known_.report.not_judged.push_back({.file = place.file,
-                                      .line = place.line,
-                                      .kind = group.is_secret ? "Secret" : "ConfigMap",
-                                      .namespace_name = options_.namespace_name,
-                                      .name = value.path,
-                                      .key = {},
-                                      .reason = value.reason,
-                                      .written = Written::part_of_file});
+  run_.report.not_judged.push_back({.file = place.file,
+                                    .line = place.line,
+                                    .kind = group.is_secret ? "Secret" : "ConfigMap",
+                                    .namespace_name = options_.namespace_name,
+                                    .name = value.path,
+                                    .key = {},
+                                    .reason = value.reason,
+                                    .written = Written::part_of_file});
 }
 
-// In a search, the list of installations shows what is not known of each.
-void ValuesResolver::add_notes(const helm::TenantFiles& made) {
+// Discovered releases get no notes, because the list of installations already shows their gaps.
+void ValuesResolver::add_chart_version_notes(const helm::TenantFiles& generated) {
   if (are_releases_discovered()) return;
-  for (const std::string& charts : made.assumed)
-    say_once("read as values of " + charts + "; name another version with --chart", known_.notes);
-  // Where the chart's release is known, its tempo.yaml has a verdict, which says enough.
-  const bool knows_release = !made.configs.empty() && !made.newest_config().chart.empty();
-  if (!made.files.empty() || !made.objects.empty() || knows_release)
-    why_empty_.clear();
-  else if (!made.configs.empty() && !why_empty_.empty())
-    why_empty_ =
+  for (const std::string& charts : generated.assumed)
+    add_message_once("read as values of " + charts + "; name another version with --chart",
+                     run_.notes);
+  // If the chart version is known, the result for its tempo.yaml makes the note unnecessary.
+  const bool knows_release = !generated.configs.empty() && !generated.newest_config().chart.empty();
+  if (!generated.files.empty() || !generated.objects.empty() || knows_release)
+    empty_input_note_.clear();
+  else if (!generated.configs.empty() && !empty_input_note_.empty())
+    empty_input_note_ =
         "no tenants in these values; to check their keys, name the chart's version with --chart";
 }
 
-// A tag that is not a version counts as the chart's Tempo, unless the user has named another.
-void ValuesResolver::note_assumed_tempo(const helm::TenantFiles& made) {
-  if (made.configs.empty()) return;
-  const helm::TenantFile& config = made.newest_config();
-  const auto image = std::ranges::find_if(config.tempo.images, [](const helm::Image& one) {
-    return one.position.known() && !tempo::parse_version(one.tag);
+// Adds a note if an image tag is not a version, because the chart's default Tempo version is then
+// assumed. No note is needed if the user has specified the version.
+void ValuesResolver::report_assumed_tempo_version(const helm::TenantFiles& generated) {
+  if (generated.configs.empty()) return;
+  const helm::TenantFile& config = generated.newest_config();
+  const auto image = std::ranges::find_if(config.tempo.images, [](const helm::Image& candidate) {
+    return candidate.position.known() && !tempo::parse_version(candidate.tag);
   });
   if (config.chart.empty() || image == config.tempo.images.end()) return;
-  const auto is_named = [](const policy::ChosenVersion& chosen) {
+  const auto is_explicit = [](const policy::ChosenVersion& chosen) {
     return chosen.from == policy::VersionSource::flag || chosen.from == policy::VersionSource::rule;
   };
-  if (std::ranges::all_of(policy::choose_config_versions(policy_, {}, options_.tempo), is_named))
+  if (std::ranges::all_of(policy::choose_config_versions(policy_, {}, options_.tempo), is_explicit))
     return;
-  say_once(source_.place_of(image->position.line).text() +
-               ": the image's tag is not a version, so the chart's Tempo " + config.tempo.of_chart +
-               " is assumed; name the version with tempo.version in the policy, or with "
-               "--tempo-version",
-           known_.notes);
+  add_message_once(source_.place_of(image->position.line).text() +
+                       ": the image's tag is not a version, so the chart's Tempo " +
+                       config.tempo.of_chart +
+                       " is assumed; name the version with tempo.version in the policy, or with "
+                       "--tempo-version",
+                   run_.notes);
 }
 
-// With --values, a note says the same.
+// This is always false with --values, where a note reports the guess instead.
 bool ValuesResolver::is_chart_guessed(const Installation& installation,
-                                      const helm::TenantFiles& made) const {
-  return are_releases_discovered() && !made.configs.empty() && options_.chart.name.empty() &&
+                                      const helm::TenantFiles& generated) const {
+  return are_releases_discovered() && !generated.configs.empty() && options_.chart.name.empty() &&
          !helm::is_in_table(installation.chart.name);
 }
 
-// Grafana's repository keeps each chart in charts/NAME. Such a path says more about the chart than
-// the keys of the values do, because one stray key can decide that guess.
-std::string chart_to_suggest(const Installation& installation, const helm::TenantFiles& made) {
+// Grafana's repository keeps each chart in charts/NAME. Such a path identifies the chart more
+// reliably than the keys in the values do, where one stray key can change the guess.
+std::string chart_to_suggest(const Installation& installation, const helm::TenantFiles& generated) {
   constexpr std::string_view folder = "charts/";
   const std::string path = installation.release ? installation.release->chart_directory : "";
   std::string name(helm::base_name(path));
   if (path.ends_with(std::string(folder) + name) && helm::is_in_table(name)) return name;
-  return std::string(made.configs.front().back().tempo.chart);
+  return std::string(generated.configs.front().back().tempo.chart);
 }
 
-// The chart and the values say which Tempo it is.
-void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made) {
-  CheckReport& report = known_.report;
+// Lists the release in the report, with its gaps and the Tempo version that follows from its chart
+// and values.
+void ValuesResolver::list_in_report(const InputGroup& group, const helm::TenantFiles& generated) {
+  CheckReport& report = run_.report;
   std::vector<Gap> gaps = group.gaps;
-  if (gaps.empty() && is_chart_guessed(*group.installations.front(), made))
+  if (gaps.empty() && is_chart_guessed(*group.installations.front(), generated))
     gaps.push_back({{},
                     "its chart is a guess, so its keys are not checked; pass --chart, or add a "
                     "comment such as '# tempo-admission/chart: " +
-                        chart_to_suggest(*group.installations.front(), made) + "@VERSION'",
+                        chart_to_suggest(*group.installations.front(), generated) + "@VERSION'",
                     GapKind::file});
-  if (gaps.empty() && !made.configs.empty() && helm::is_after_records(made.newest_config().chart))
+  if (gaps.empty() && !generated.configs.empty() &&
+      helm::is_after_records(generated.newest_config().chart))
     gaps.push_back({{},
                     "the templates of this chart's release are not known here, so new keys are not "
                     "checked; try --render",
                     GapKind::file});
   add_installation_to_report(*group.installations.front(), gaps, options_.namespace_name, report);
-  ListedInstallation& listed = report.installations.back();
-  if (!made.unread.empty()) listed.is_complete = false;
-  for (const helm::UnreadValue& value : made.unread) add_not_judged(value, group);
-  if (made.configs.empty()) {
-    if (!are_releases_discovered() || made.has_tenants_chart) report.installations.pop_back();
+  ListedInstallation& listed_installation = report.installations.back();
+  if (!generated.unread.empty()) listed_installation.is_complete = false;
+  for (const helm::UnreadValue& value : generated.unread) report_unread_value(value, group);
+  if (generated.configs.empty()) {
+    if (!are_releases_discovered() || generated.has_tenants_chart) report.installations.pop_back();
     return;
   }
-  const helm::TenantFile& config = made.newest_config();
+  const helm::TenantFile& config = generated.newest_config();
   const auto label = effective_version_label(config);
-  listed.tempo_version = label.empty() ? config.tempo.image_tag : label;
+  listed_installation.tempo_version = label.empty() ? config.tempo.image_tag : label;
 }
 
 }  // namespace
@@ -412,7 +434,7 @@ void resolve_values(const policy::Policy& policy, const CheckOptions& options,
 void resolve_operator_resources(const policy::Policy& policy, const CheckOptions& options,
                                 const NamedText& manifest, ResolvedInputs& resolved) {
   ValuesResolver resolver(policy, options, {manifest}, resolved);
-  resolver.add_resources();
+  resolver.add_operator_resources();
   resolver.finish(Batch::Kind::resources);
 }
 

@@ -1,5 +1,5 @@
-// Resolves what others make of what people write: Tempo's charts of Helm values, and tempo-operator
-// of its resources.
+// Resolves inputs from which a tool generates Tempo's files: Helm values, and the resources of
+// tempo-operator.
 #pragma once
 
 #include <string>
@@ -10,11 +10,11 @@
 
 namespace tempo_admission::check {
 
-// Adds one batch for all releases of the values, which are merged in their order.
+// Merges the values files in order, and adds one batch for all releases in them.
 void resolve_values(const policy::Policy& policy, const CheckOptions& options,
                     const std::vector<NamedText>& values, ResolvedInputs& resolved);
 
-// Whether the text may have a TempoStack or TempoMonolithic.
+// A cheap test for whether the text may contain a TempoStack or TempoMonolithic.
 [[nodiscard]] inline bool mentions_operator(const std::string& text) {
   return text.find("tempo.grafana.com/") != std::string::npos;
 }
