@@ -17,14 +17,15 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Empty if it cannot be found out; then nothing below it is found either.
+// Returns an empty path on error. Later lookups below that path then find nothing.
 fs::path working_directory() {
   std::error_code ignored;
   return fs::current_path(ignored);
 }
 
-// True if the base lacks the file's directory, and has a file of that name at its top.
-bool is_copy_of_its_directory(const fs::path& base, const fs::path& file) {
+// Returns true if `base` looks like a copy of the directory that contains `file`: it lacks that
+// directory, but directly contains a file of the same name.
+bool is_copy_of_parent_directory(const fs::path& base, const fs::path& file) {
   std::error_code ignored;
   return !fs::exists(base / file.parent_path(), ignored) &&
          fs::is_regular_file(base / file.filename(), ignored);
@@ -33,30 +34,34 @@ bool is_copy_of_its_directory(const fs::path& base, const fs::path& file) {
 }  // namespace
 
 BaseTree::BaseTree(const CheckCommand& command)
-    : in_base_(command), here_(working_directory()), base_(here_ / command.base), today_(here_) {}
+    : base_command_(command),
+      working_directory_(working_directory()),
+      base_root_(working_directory_ / command.base),
+      current_root_(working_directory_) {}
 
 void BaseTree::exclude_base(CheckCommand& command) const {
   std::error_code ignored;
-  command.excluded.push_back("./" + fs::proximate(base_, today_, ignored).string());
+  command.excluded.push_back("./" + fs::proximate(base_root_, current_root_, ignored).string());
 }
 
 Result<BaseTree> BaseTree::open(CheckCommand& command) {
   BaseTree tree(command);
   std::error_code ignored;
-  for (std::string& file : tree.in_base_.files) {
-    fs::path given = std::exchange(file, fs::proximate(file, ignored));
-    const bool is_outside = given == "-" || (file + '/').starts_with("../");
-    const bool is_only_directory = command.files.size() == 1 && fs::is_directory(given, ignored);
-    if (is_only_directory && (is_outside || !fs::exists(tree.base_ / file, ignored))) {
-      tree.today_ = tree.here_ / std::exchange(file, ".");
+  for (std::string& file : tree.base_command_.files) {
+    fs::path argument = std::exchange(file, fs::proximate(file, ignored));
+    const bool is_outside = argument == "-" || (file + '/').starts_with("../");
+    const bool is_only_directory = command.files.size() == 1 && fs::is_directory(argument, ignored);
+    if (is_only_directory && (is_outside || !fs::exists(tree.base_root_ / file, ignored))) {
+      tree.current_root_ = tree.working_directory_ / std::exchange(file, ".");
     } else if (is_outside) {
       return failure("--base: name one directory, or paths below the current one, not " +
-                     given.string());
-    } else if (command.files.size() == 1 && is_copy_of_its_directory(tree.base_, file)) {
-      tree.today_ = (tree.here_ / std::exchange(file, given.filename())).parent_path();
-      given.remove_filename();
+                     argument.string());
+    } else if (command.files.size() == 1 && is_copy_of_parent_directory(tree.base_root_, file)) {
+      tree.current_root_ =
+          (tree.working_directory_ / std::exchange(file, argument.filename())).parent_path();
+      argument.remove_filename();
     }
-    if (file != given.string()) tree.prefix_ = (given / "").lexically_normal();
+    if (file != argument.string()) tree.prefix_ = (argument / "").lexically_normal();
   }
   tree.exclude_base(command);
   return tree;
@@ -64,34 +69,39 @@ Result<BaseTree> BaseTree::open(CheckCommand& command) {
 
 BaseTree BaseTree::open_for_first_path(CheckCommand& command) {
   BaseTree tree(command);
-  tree.in_base_.files = {"."};
-  tree.today_ = tree.here_ / command.files.front();
+  tree.base_command_.files = {"."};
+  tree.current_root_ = tree.working_directory_ / command.files.front();
   std::error_code ignored;
-  if (!fs::is_directory(tree.today_, ignored)) tree.today_ = tree.today_.parent_path();
+  if (!fs::is_directory(tree.current_root_, ignored))
+    tree.current_root_ = tree.current_root_.parent_path();
   tree.exclude_base(command);
   return tree;
 }
 
 Result<void> BaseTree::visit(const std::function<void(const CheckCommand&)>& visit) const {
   std::error_code error;
-  fs::current_path(base_, error);
+  fs::current_path(base_root_, error);
   if (!error) {
-    visit(in_base_);
-    fs::current_path(here_, error);
+    visit(base_command_);
+    fs::current_path(working_directory_, error);
   }
   if (error == std::errc::no_such_file_or_directory)
     return failure(
-        "--base " + in_base_.base + ": " + error.message() + "; for a branch or a commit, run: " +
-        ShellCommand{"git", "worktree", "add", "--detach", "../base", in_base_.base}.text() +
+        "--base " + base_command_.base + ": " + error.message() +
+        "; for a branch or a commit, run: " +
+        ShellCommand{"git", "worktree", "add", "--detach", "../base", base_command_.base}.text() +
         ", and give --base ../base");
-  if (error) return failure("--base " + in_base_.base + ": " + error.message());
+  if (error) return failure("--base " + base_command_.base + ": " + error.message());
   return {};
 }
 
-// It asks no file system, because a repository may have thousands of installations.
+// Works on the path strings without touching the file system, because a repository may have
+// thousands of installations.
 std::string BaseTree::name_of(const std::string& file, Side side) const {
   if (side == Side::base) return fs::path(file).lexically_normal();
-  return (here_ / file).lexically_normal().lexically_proximate(today_.lexically_normal());
+  return (working_directory_ / file)
+      .lexically_normal()
+      .lexically_proximate(current_root_.lexically_normal());
 }
 
 bool BaseTree::has(const std::string& name, Side side) const {

@@ -1,4 +1,5 @@
-// The older copy of the files that --base names, and which of today's directories it stands for.
+// The directory given with --base, which holds the files from before a change, and the current
+// directory tree that it corresponds to.
 #pragma once
 
 #include <filesystem>
@@ -12,39 +13,41 @@ namespace tempo_admission::app {
 
 class BaseTree {
  public:
-  // The base stands for the current directory, or else for the only one that is named, or for
-  // that of the only file. Adds the base to what the command excludes, so that it is not searched
-  // as a part of today's files.
+  // Matches the base with the working directory. If the command has a single path that the base
+  // does not contain, the base may match that directory, or that file's directory, instead. Adds
+  // the base to the command's excludes, so that it is not searched as part of the current files.
   [[nodiscard]] static Result<BaseTree> open(CheckCommand& command);
-  // The same for a base that stands for the command's first path, whatever that is.
+  // Like open(), but always matches the base with the command's first path, or with its directory
+  // if that path is a file.
   [[nodiscard]] static BaseTree open_for_first_path(CheckCommand& command);
 
-  // Calls `visit` with the command as it is meant in the base, and with the base as the working
-  // directory. No other thread may run.
+  // Changes into the base directory, and calls `visit` with a copy of the command whose paths are
+  // relative to the base. No other thread may run meanwhile.
   [[nodiscard]] Result<void> visit(const std::function<void(const CheckCommand&)>& visit) const;
 
   enum class Side : bool { base, today };
-  // The name of a file of that side below its top directory.
+  // Returns the path of `file` relative to the root directory of `side`.
   [[nodiscard]] std::string name_of(const std::string& file, Side side) const;
   [[nodiscard]] bool has(const std::string& name, Side side) const;
-  // Lets the state name and read the files of that side. It borrows this tree.
+  // Sets the callbacks through which `state` reads the files of `side`. They borrow this tree.
   void attach(check::State& state, Side side) const;
 
-  // What today's file names start with, and those of the base lack; may be empty.
+  // Returns the directory prefix that current file names have and the base's names lack. It may be
+  // empty.
   [[nodiscard]] const std::string& prefix() const { return prefix_; }
 
  private:
   explicit BaseTree(const CheckCommand& command);
 
   [[nodiscard]] const std::filesystem::path& root_directory(Side side) const {
-    return side == Side::base ? base_ : today_;
+    return side == Side::base ? base_root_ : current_root_;
   }
   void exclude_base(CheckCommand& command) const;
 
-  CheckCommand in_base_;
-  std::filesystem::path here_;
-  std::filesystem::path base_;
-  std::filesystem::path today_;
+  CheckCommand base_command_;
+  std::filesystem::path working_directory_;
+  std::filesystem::path base_root_;
+  std::filesystem::path current_root_;
   std::string prefix_;
 };
 

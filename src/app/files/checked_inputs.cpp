@@ -26,11 +26,11 @@
 namespace tempo_admission::app {
 namespace {
 
-// Any thread may call it, but with --fix, which prints, only the main one.
+// Any thread may call this, except with --fix, which prints and so needs the main thread.
 check::CheckRun check_group(const CheckCommand& command, const policy::Policy& policy,
                             const Inputs& inputs, const check::Group& group, GitIgnore& git) {
-  std::vector<std::string> unread;
-  auto texts = read(group.files, inputs, unread);
+  std::vector<std::string> read_failures;
+  auto texts = read(group.files, inputs, read_failures);
   const auto options = check::options_for_group(group, command.options);
   check::CheckRun run;
   if (command.plans_upgrade)
@@ -42,51 +42,53 @@ check::CheckRun check_group(const CheckCommand& command, const policy::Policy& p
   if (group.is_rendered && command.fix != FixMode::none && summarize(run.report).errors > 0)
     run.fix_notes.push_back(group.files.front() +
                             ": not fixed: --fix edits nothing that --render reads or makes");
-  run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
+  run.failures.insert(run.failures.begin(), read_failures.begin(), read_failures.end());
   run.report.files = std::min(run.report.files, group.new_files);
   return run;
 }
 
-std::size_t count_clients(const Inputs& inputs, std::span<const discovery::Link> links) {
-  std::set<std::string> waiting = inputs.possible_clients;
-  for (const discovery::Link& link : links) waiting.erase(link.reference.place.file);
-  return inputs.possible_clients.size() - waiting.size();
+std::size_t count_client_files(const Inputs& inputs, std::span<const discovery::Link> links) {
+  std::set<std::string> unlinked_files = inputs.possible_clients;
+  for (const discovery::Link& link : links) unlinked_files.erase(link.reference.place.file);
+  return inputs.possible_clients.size() - unlinked_files.size();
 }
 
 }  // namespace
 
 CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& policy,
-                          const Inputs& inputs, const RunConsumer& take, StateReader* state) {
-  CheckCommand asked = command;
+                          const Inputs& inputs, const RunConsumer& consume, StateReader* state) {
+  CheckCommand group_command = command;
   const check::Plan& plan = inputs.plan;
-  // A Tempo and its declaration, or two Tempos on one bucket, may be in different groups.
+  // Tempo and its declared tenants, or two installations that share a bucket, may be in different
+  // groups.
   std::vector<check::ResolvedInstallation> parts;
-  for (const discovery::Installation& one : plan.installations)
-    if (one.provisioning.is_used() && !command.plans_upgrade) parts.push_back({one});
+  for (const discovery::Installation& installation : plan.installations)
+    if (installation.provisioning.is_used() && !command.plans_upgrade)
+      parts.push_back({installation});
   const bool joins_groups =
       !parts.empty() || (plan.installations.size() > 1 && !command.plans_upgrade);
-  asked.options.include_installation_parts = state != nullptr || joins_groups;
+  group_command.options.include_installation_parts = state != nullptr || joins_groups;
   GitIgnore git;
-  check::ServicesByRelease of_releases;
+  check::ServicesByRelease release_services;
   auto group = plan.groups.begin();
   work_in_order(
       plan.groups.size(), threads_of(command),
       [&](std::size_t index) {
-        return check_group(asked, policy, inputs, plan.groups[index], git);
+        return check_group(group_command, policy, inputs, plan.groups[index], git);
       },
       [&](check::CheckRun run) {
-        of_releases.merge(run.exposed_services);
+        release_services.merge(run.exposed_services);
         if (joins_groups) parts.insert(parts.end(), run.parts.begin(), run.parts.end());
         if (state != nullptr) state->add(run, *group);
         if (group->is_rendered) check::map_findings_to_sources(plan, reader_of(inputs), run);
-        take(std::move(run), *group++);
+        consume(std::move(run), *group++);
       });
   const auto links = check::links_in({.installations = plan.installations,
                                       .external_references = plan.surroundings,
-                                      .of_releases = of_releases});
+                                      .of_releases = release_services});
   check::CheckReport report = check::check_links(policy, command.options, links);
   check::check_installations(policy, command.options, std::move(parts), report);
-  return {in_users_files(std::move(report), inputs), count_clients(inputs, links)};
+  return {in_users_files(std::move(report), inputs), count_client_files(inputs, links)};
 }
 
 check::CheckReport in_users_files(check::CheckReport report, const Inputs& inputs) {
@@ -98,7 +100,7 @@ check::CheckReport in_users_files(check::CheckReport report, const Inputs& input
 }
 
 std::size_t threads_of(const CheckCommand& command) {
-  if (command.fix != FixMode::none) return 1;  // files are written and named in their order
+  if (command.fix != FixMode::none) return 1;  // --fix writes and reports files in order
   return command.jobs > 0 ? command.jobs : std::max(1U, std::thread::hardware_concurrency());
 }
 

@@ -1,4 +1,4 @@
-// Checks the groups of files of a run, and then how their installations fit together.
+// Checks each group of input files, and then runs the checks that span several installations.
 #pragma once
 
 #include <cstddef>
@@ -12,21 +12,22 @@
 
 namespace tempo_admission::app {
 
-// What the addresses of clients and rings show.
+// The result of checking the addresses by which clients and ring members reach Tempo.
 struct CheckedLinks {
   check::CheckReport report;
-  std::size_t client_files = 0;  // that the search took for skipped, and that lead to a Tempo
+  // The number of files that the search counted as skipped, but that contain a Tempo's address.
+  std::size_t client_files = 0;
 };
 
 using RunConsumer = std::function<void(check::CheckRun, const check::Group&)>;
 
-// Calls `take` for each group, in their order and on this thread. If there is a `state`, it gets
-// the installations from the same pass.
+// Checks each group and passes its result to `consume`, in order and on the calling thread. If
+// `state` is not null, it collects the installations during the same pass.
 [[nodiscard]] CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& policy,
-                                        const Inputs& inputs, const RunConsumer& take,
+                                        const Inputs& inputs, const RunConsumer& consume,
                                         StateReader* state = nullptr);
 
-// Moves findings in what --render has made to the files that it was made of.
+// Maps findings in the output of --render back to the user's source files.
 [[nodiscard]] check::CheckReport in_users_files(check::CheckReport report, const Inputs& inputs);
 
 [[nodiscard]] std::size_t threads_of(const CheckCommand& command);

@@ -26,7 +26,8 @@
 namespace tempo_admission::app {
 namespace {
 
-// Prints the changes or the text, or replaces the file.
+// Prints a diff in diff mode, prints the fixed contents for standard input, and otherwise replaces
+// the file.
 Result<void> write_fixed(FixMode mode, const NamedText& before, const std::string& after) {
   if (mode == FixMode::diff)
     print_text(check::line_diff(one_terminal_line(before.file), as_utf8(before.text).value_or(""),
@@ -38,10 +39,10 @@ Result<void> write_fixed(FixMode mode, const NamedText& before, const std::strin
   return {};
 }
 
-bool is_named(const std::string& file, const CheckCommand& command) {
+bool is_on_command_line(const std::string& file, const CheckCommand& command) {
   std::error_code ignored;
-  return std::ranges::any_of(command.files, [&](const auto& named) {
-    return std::filesystem::equivalent(named, file, ignored);
+  return std::ranges::any_of(command.files, [&](const auto& argument) {
+    return std::filesystem::equivalent(argument, file, ignored);
   });
 }
 
@@ -50,33 +51,34 @@ bool is_named(const std::string& file, const CheckCommand& command) {
 check::CheckRun fix_files(const CheckCommand& command, GitIgnore& git, const policy::Policy& policy,
                           const check::CheckOptions& options, std::vector<NamedText> texts) {
   const bool is_preview = command.fix == FixMode::diff;
-  std::vector<NamedText> outcome;
+  std::vector<NamedText> final_texts;
   std::vector<std::string> notes;
-  bool has_left = false;
+  bool has_skipped_file = false;
   bool has_changed = false;
   const auto write = [&](const NamedText& before, const std::string& after) -> Result<void> {
-    outcome.push_back(before);
-    if (before.text != after && git.ignores(before.file) && !is_named(before.file, command)) {
-      has_left = true;
+    final_texts.push_back(before);
+    if (before.text != after && git.ignores(before.file) &&
+        !is_on_command_line(before.file, command)) {
+      has_skipped_file = true;
       notes.push_back(before.file + ": not fixed: Git ignores it; name the file to fix it");
       return {};
     }
     return write_fixed(command.fix, before, after).map([&] {
-      if (std::exchange(outcome.back().text, after) == after) return;
+      if (std::exchange(final_texts.back().text, after) == after) return;
       has_changed = true;
       notes.push_back(before.file + (is_preview ? ": can be fixed" : ": fixed"));
     });
   };
   auto run = check::fix_all(policy, options, std::move(texts), {write, is_preview});
-  if (!has_left) return run;
-  // That report assumes that every text was written.
-  run.report = check::check_all(policy, options, std::move(outcome)).report;
+  if (!has_skipped_file) return run;
+  // The report of fix_all() assumes that every fix was written, so check the files again.
+  run.report = check::check_all(policy, options, std::move(final_texts)).report;
   run.fix_notes = std::move(notes);
   for (check::CheckResult& result : run.report.results) {
     result.is_preview = is_preview && has_changed;
-    for (check::ReportedFinding& found : result.findings)
-      if (found.finding.what.code == code::manifest_unfinished_fix.code)
-        found.finding.what.severity = Severity::error;
+    for (check::ReportedFinding& reported : result.findings)
+      if (reported.finding.what.code == code::manifest_unfinished_fix.code)
+        reported.finding.what.severity = Severity::error;
   }
   return run;
 }

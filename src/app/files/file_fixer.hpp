@@ -1,5 +1,4 @@
-// What --fix does with corrected texts: it replaces the files, or prints the texts or their
-// changes.
+// Writes the result of --fix: replaces the files, or prints the fixed contents or a diff.
 #pragma once
 
 #include <vector>
@@ -12,8 +11,9 @@
 
 namespace tempo_admission::app {
 
-// As check::fix_all(), on the main thread only. Leaves what Git ignores and so cannot bring back,
-// unless the command names it. The report has the findings of the files that were left, too.
+// Runs check::fix_all() and writes the results. Skips files that Git ignores, because Git could not
+// restore them, unless they are listed on the command line. The report includes the findings of
+// skipped files. Call this only on the main thread.
 [[nodiscard]] check::CheckRun fix_files(const CheckCommand& command, GitIgnore& git,
                                         const policy::Policy& policy,
                                         const check::CheckOptions& options,

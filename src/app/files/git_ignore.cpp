@@ -24,8 +24,9 @@ namespace {
 
 using Names = std::span<const std::string>;
 
-// After a mismatch, only the last "**" has to take one more name.
-bool matches_names(Names pattern, Names names) {
+// Matches a path against a glob pattern, component by component. On a mismatch, it is enough to
+// backtrack to the most recent "**" and let it consume one more component.
+bool matches_path_components(Names pattern, Names names) {
   std::optional<std::pair<Names, Names>> retry;
   while (!names.empty()) {
     if (!pattern.empty() && pattern.front() == "**") {
@@ -41,7 +42,7 @@ bool matches_names(Names pattern, Names names) {
       return false;
     }
   }
-  return pattern.empty();  // a "**" at the end needs at least one name
+  return pattern.empty();  // a trailing "**" must match at least one component
 }
 
 }  // namespace
@@ -59,7 +60,7 @@ void GitIgnore::add_pattern(std::string_view whole_line, std::vector<Pattern>& p
     pattern.names.emplace_back(part.begin(), part.end());
 }
 
-const std::vector<GitIgnore::Pattern>& GitIgnore::patterns_in(
+const std::vector<GitIgnore::Pattern>& GitIgnore::load_patterns(
     const std::filesystem::path& directory) {
   const auto [entry, is_new] = patterns_.try_emplace(directory);
   if (!is_new) return entry->second;
@@ -77,19 +78,19 @@ bool GitIgnore::ignores(const std::string& file) {
   std::error_code error;
   auto directory = std::filesystem::canonical(file, error);
   std::vector<std::string> names;
-  std::vector<const std::vector<Pattern>*> patterns;  // of the directory that has each name
+  std::vector<const std::vector<Pattern>*> patterns;  // patterns[i] is from the parent of names[i]
   while (directory.has_relative_path() && !std::filesystem::exists(directory / ".git", error)) {
     names.insert(names.begin(), directory.filename());
     directory = directory.parent_path();
-    patterns.insert(patterns.begin(), &patterns_in(directory));
+    patterns.insert(patterns.begin(), &load_patterns(directory));
   }
-  // The last pattern that matches decides, and nothing below an ignored directory comes back.
+  // The last matching pattern wins, and a file inside an ignored directory cannot be re-included.
   for (std::size_t last = 0; last < names.size(); ++last) {
     bool is_ignored = false;
     for (std::size_t first = 0; first <= last; ++first)
       for (const Pattern& pattern : *patterns[first])
         if ((!pattern.is_for_directories || last + 1 < names.size()) &&
-            matches_names(pattern.names, Names(names).subspan(first, last + 1 - first)))
+            matches_path_components(pattern.names, Names(names).subspan(first, last + 1 - first)))
           is_ignored = !pattern.is_negated;
     if (is_ignored) return true;
   }

@@ -30,166 +30,175 @@ namespace fs = std::filesystem;
 
 using Paths = std::set<fs::path>;
 
-std::optional<std::string> text_of(const std::string& file) {
+std::optional<std::string> read_utf8_file(const std::string& file) {
   const auto text = read_input(file, input_limit_bytes, FileKind::regular);
   return text ? std::optional(as_utf8(*text).value_or(*text)) : std::nullopt;
 }
 
-// As the search writes names: from the current directory, and without a slash at the end.
-fs::path normal(const fs::path& path) {
+// Normalizes a path to the form that the file search uses, which has no trailing slash.
+fs::path normalize_path(const fs::path& path) {
   const fs::path with_slash = (path / "").lexically_normal();
   return with_slash.has_filename() ? with_slash : with_slash.parent_path();
 }
 
 fs::path directory_of(const fs::path& file) {
-  return normal(file / "..");
+  return normalize_path(file / "..");
 }
 
 fs::path absolute_path(const fs::path& path) {
   std::error_code ignored;
-  return normal(fs::absolute(path, ignored));
+  return normalize_path(fs::absolute(path, ignored));
 }
 
 fs::path real_path(const fs::path& path) {
   std::error_code ignored;
-  return normal(fs::weakly_canonical(fs::absolute(path, ignored), ignored));
+  return normalize_path(fs::weakly_canonical(fs::absolute(path, ignored), ignored));
 }
 
-Paths included_by(const fs::path& kustomization) {
-  discovery::Documents documents(text_of);
+Paths paths_included_by(const fs::path& kustomization) {
+  discovery::Documents documents(read_utf8_file);
   Paths paths;
   for (const std::string& path : discovery::included_paths(kustomization, documents))
     if (!path.empty() && !path.starts_with('/'))
-      paths.insert(normal(kustomization.parent_path() / path));
+      paths.insert(normalize_path(kustomization.parent_path() / path));
   return paths;
 }
 
-// The file that kustomize reads for the path, unless a link is on the way from the overlay.
-std::optional<fs::path> file_for(const fs::path& path, const fs::path& overlay,
-                                 const fs::path& root) {
-  const fs::path way = absolute_path(path).lexically_relative(absolute_path(overlay));
-  const fs::path straight = normal(real_path(overlay) / way);
-  if (real_path(path) != straight) return std::nullopt;
+// Returns the file that kustomize reads for `path`: the file itself, or the directory's
+// kustomization. Returns nullopt if the repository has no such file, or if the path from `overlay`
+// to it contains a symlink.
+std::optional<fs::path> resolve_included_file(const fs::path& path, const fs::path& overlay,
+                                              const fs::path& root) {
+  const fs::path relative_path = absolute_path(path).lexically_relative(absolute_path(overlay));
+  const fs::path path_without_links = normalize_path(real_path(overlay) / relative_path);
+  if (real_path(path) != path_without_links) return std::nullopt;
   std::error_code ignored;
   const auto is_usable = [&](const fs::path& file) {
     return is_file_in_repository(file, root) && !fs::is_symlink(file, ignored);
   };
   if (is_usable(path)) return path;
   for (const std::string_view name : discovery::kustomization_names)
-    if (is_usable(path / name)) return normal(path / name);
+    if (is_usable(path / name)) return normalize_path(path / name);
   return std::nullopt;
 }
 
-// Whether a search of just these files would report anything.
-bool has_tempo(const std::vector<std::string>& files, const fs::path& root) {
+// Returns whether a search of only these files would report anything.
+bool contains_tempo(const std::vector<std::string>& files, const fs::path& root) {
   check::Planner planner("default");
   for (const std::string& file : files) {
-    const NamedText text{file, text_of(file).value_or("")};
+    const NamedText text{file, read_utf8_file(file).value_or("")};
     const std::string path = real_path(file).lexically_relative(root);
-    // An empty word is in every text.
+    // The empty word matches every file, so no file is filtered out.
     if (auto facts = check::look_at(text, path, discovery::Chosen::by_search, {""}))
       planner.add(*std::move(facts));
   }
-  const check::Plan plan = planner.plan({files.begin(), files.end()}, text_of);
+  const check::Plan plan = planner.plan({files.begin(), files.end()}, read_utf8_file);
   return !plan.installations.empty() || !plan.report.not_judged.empty();
 }
 
-// Leaves out the directories that are in another one.
-std::string as_arguments(const Paths& directories) {
-  ShellCommand words{};
+// Formats the directories as shell arguments, omitting any that is inside another.
+std::string format_directory_arguments(const Paths& directories) {
+  ShellCommand arguments{};
   for (const fs::path& directory : directories) {
-    const auto is_above = [&](const fs::path& other) {
+    const auto is_ancestor = [&](const fs::path& other) {
       const fs::path inner = absolute_path(directory);
       return inner != absolute_path(other) && is_within(inner, absolute_path(other));
     };
-    if (std::ranges::none_of(directories, is_above)) words.add({path_argument(directory.native())});
+    if (std::ranges::none_of(directories, is_ancestor))
+      arguments.add({path_argument(directory.native())});
   }
-  return words.text();
+  return arguments.text();
 }
 
-class Bases {
+class MissingBaseFinder {
  public:
-  Bases(const CheckCommand& command, const FoundFiles& found) : command_(command), found_(found) {
-    for (const FoundFile& file : found.files)
-      if (file.is_named || file.root_size == 0) files_.insert(normal(file.name).native());
+  MissingBaseFinder(const CheckCommand& command, const FoundFiles& found_files)
+      : command_(command), found_files_(found_files) {
+    for (const FoundFile& file : found_files.files)
+      if (file.is_named || file.root_size == 0)
+        listed_files_.insert(normalize_path(file.name).native());
   }
 
-  // The directories to give besides the kustomization's own; none if it lacks nothing of Tempo's.
-  Paths lacked_by(const fs::path& kustomization) {
-    Paths lacked;
-    for (const fs::path& path : included_by(kustomization)) {
-      if (is_given(path)) continue;
-      const auto [known, is_new] = behind_.try_emplace(path);
-      if (is_new) known->second = behind(path, directory_of(kustomization));
-      lacked.insert(known->second.begin(), known->second.end());
+  // Returns the directories that the user must pass in addition to the kustomization's own. The
+  // result is empty if no base that contains Tempo is missing.
+  Paths missing_directories_of(const fs::path& kustomization) {
+    Paths missing;
+    for (const fs::path& path : paths_included_by(kustomization)) {
+      if (is_covered_by_arguments(path)) continue;
+      const auto [cached, is_new] = missing_by_path_.try_emplace(path);
+      if (is_new) cached->second = find_missing_directories(path, directory_of(kustomization));
+      missing.insert(cached->second.begin(), cached->second.end());
     }
-    return lacked;
+    return missing;
   }
 
  private:
-  [[nodiscard]] bool is_given(const fs::path& path) const {
+  [[nodiscard]] bool is_covered_by_arguments(const fs::path& path) const {
     const std::string name = path == "." ? "" : path.native() + '/';
     for (auto end = name.size();; end = name.rfind('/', end - 2) + 1) {
       const auto rest = std::string_view(name).substr(end);
       if (rest.starts_with("../") || rest.starts_with('/')) break;
-      if (found_.directories.contains(name.substr(0, end))) return true;
+      if (found_files_.directories.contains(name.substr(0, end))) return true;
       if (end < 2) break;
     }
-    return files_.contains(path.native());
+    return listed_files_.contains(path.native());
   }
 
   [[nodiscard]] bool is_excluded(const fs::path& path) const {
     return find_files({path}, Searched::nothing, command_.excluded).files.empty();
   }
 
-  // All files that kustomize reads for the path, as far as they give objects.
-  [[nodiscard]] std::vector<std::string> files_behind(const fs::path& path, const fs::path& overlay,
-                                                      const fs::path& root) const {
+  // Returns the files with objects that kustomize reads for `path`, following nested
+  // kustomizations.
+  [[nodiscard]] std::vector<std::string> collect_included_files(const fs::path& path,
+                                                                const fs::path& overlay,
+                                                                const fs::path& root) const {
     std::vector<std::string> files;
     Paths seen;
     for (Paths todo{path}; !todo.empty();) {
-      const auto file = file_for(todo.extract(todo.begin()).value(), overlay, root);
+      const auto file = resolve_included_file(todo.extract(todo.begin()).value(), overlay, root);
       if (!file || is_excluded(*file) || !seen.insert(*file).second) continue;
       files.push_back(*file);
-      if (discovery::is_kustomization(file->native())) todo.merge(included_by(*file));
+      if (discovery::is_kustomization(file->native())) todo.merge(paths_included_by(*file));
     }
     return files;
   }
 
-  [[nodiscard]] Paths behind(const fs::path& path, const fs::path& overlay) const {
-    const auto git = find_git_root(real_path(overlay));
-    const fs::path root = git.value_or(real_path("."));
-    if (!git && !is_within(real_path(path), root)) {
-      const bool leads_up = !is_within(absolute_path(path), absolute_path(overlay));
-      return leads_up && !is_excluded(path) ? Paths{path} : Paths();
+  [[nodiscard]] Paths find_missing_directories(const fs::path& path,
+                                               const fs::path& overlay) const {
+    const auto git_root = find_git_root(real_path(overlay));
+    const fs::path root = git_root.value_or(real_path("."));
+    if (!git_root && !is_within(real_path(path), root)) {
+      const bool leaves_overlay = !is_within(absolute_path(path), absolute_path(overlay));
+      return leaves_overlay && !is_excluded(path) ? Paths{path} : Paths();
     }
-    const auto files = files_behind(path, overlay, root);
+    const auto files = collect_included_files(path, overlay, root);
     Paths directories;
     for (const std::string& file : files)
-      if (!is_given(file)) directories.insert(directory_of(file));
-    return !directories.empty() && has_tempo(files, root) ? directories : Paths();
+      if (!is_covered_by_arguments(file)) directories.insert(directory_of(file));
+    return !directories.empty() && contains_tempo(files, root) ? directories : Paths();
   }
 
   const CheckCommand& command_;
-  const FoundFiles& found_;
-  std::set<std::string> files_;  // that were named or matched
-  std::map<fs::path, Paths> behind_;
+  const FoundFiles& found_files_;
+  std::set<std::string> listed_files_;  // given on the command line, by name or pattern
+  std::map<fs::path, Paths> missing_by_path_;
 };
 
 }  // namespace
 
-std::vector<Gap> missing_bases(const CheckCommand& command, const FoundFiles& found) {
-  std::optional<Bases> bases;  // most searches have no kustomization
+std::vector<Gap> missing_bases(const CheckCommand& command, const FoundFiles& found_files) {
+  std::optional<MissingBaseFinder> finder;  // most searches have no kustomization
   std::vector<Gap> gaps;
-  for (const FoundFile& file : found.files) {
+  for (const FoundFile& file : found_files.files) {
     if (!discovery::is_kustomization(file.name)) continue;
-    if (!bases) bases.emplace(command, found);
-    Paths paths = bases->lacked_by(file.name);
+    if (!finder) finder.emplace(command, found_files);
+    Paths paths = finder->missing_directories_of(file.name);
     if (paths.empty()) continue;
     paths.insert(directory_of(file.name));
     gaps.push_back({.place = {file.name},
                     .reason = "builds on files outside the given paths; give all of these: " +
-                              as_arguments(paths),
+                              format_directory_arguments(paths),
                     .kind = GapKind::file});
   }
   return gaps;

@@ -1,5 +1,6 @@
-// Finds the kustomizations that build on a Tempo outside the given paths. It reads what they
-// include only to tell Tempo from other programs, and never leaves the repository.
+// Finds kustomizations whose bases contain Tempo but are outside the paths on the command line. It
+// reads those bases only to distinguish Tempo from other programs, and never reads outside the
+// repository.
 #pragma once
 
 #include <vector>
@@ -9,8 +10,10 @@
 
 namespace tempo_admission::app {
 
-// A gap for each such kustomization, with the paths that include its bases. Outside git, the
-// current directory stands for the repository, and whatever lies beyond it may be Tempo's.
-[[nodiscard]] std::vector<Gap> missing_bases(const CheckCommand& command, const FoundFiles& found);
+// Returns a gap for each kustomization with such a base. The gap lists the paths that the user
+// should pass. Outside a Git repository, the working directory counts as the repository, and any
+// base beyond it is assumed to contain Tempo.
+[[nodiscard]] std::vector<Gap> missing_bases(const CheckCommand& command,
+                                             const FoundFiles& found_files);
 
 }  // namespace tempo_admission::app

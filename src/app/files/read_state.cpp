@@ -22,45 +22,46 @@ namespace {
 
 check::CheckRun resolve_group(const policy::Policy& policy, const check::CheckOptions& options,
                               const Inputs& inputs, const check::Group& group) {
-  std::vector<std::string> unread;
-  auto texts = read(group.files, inputs, unread);
+  std::vector<std::string> read_failures;
+  auto texts = read(group.files, inputs, read_failures);
   auto run = check::resolve_all(policy, check::options_for_group(group, options), std::move(texts));
-  run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
+  run.failures.insert(run.failures.begin(), read_failures.begin(), read_failures.end());
   return run;
 }
 
-void note_unjudged(const check::CheckReport& report, ReadState& read) {
-  for (const check::NotJudgedObject& one : report.not_judged) {
-    if (!one.installation.empty()) continue;
-    read.warnings.push_back(one.file + ": " + one.reason);
-    read.state.unjudged.insert(one.file);
+void record_unjudged_files(const check::CheckReport& report, ReadState& result) {
+  for (const check::NotJudgedObject& object : report.not_judged) {
+    if (!object.installation.empty()) continue;
+    result.warnings.push_back(object.file + ": " + object.reason);
+    result.state.unjudged.insert(object.file);
   }
 }
 
 }  // namespace
 
 StateReader::StateReader(const check::Plan& plan) : plan_(plan) {
-  for (const discovery::Installation& one : plan.installations)
-    if (!one.is_rendered) parts_.push_back({one});
-  note_unjudged(plan.report, read_);
+  for (const discovery::Installation& installation : plan.installations)
+    if (!installation.is_rendered) parts_.push_back({installation});
+  record_unjudged_files(plan.report, result_);
 }
 
 void StateReader::add(check::CheckRun& run, const check::Group& group) {
-  // What a chart has made of a Secret's values is as secret.
-  const auto made = plan_.rendered.find(group.files.front());
-  const bool has_secrets = made != plan_.rendered.end() && made->second.render.has_secrets;
+  // Output that a chart rendered from the values in a Secret is secret too.
+  const auto rendered_file = plan_.rendered.find(group.files.front());
+  const bool has_secrets =
+      rendered_file != plan_.rendered.end() && rendered_file->second.render.has_secrets;
   for (check::ResolvedInstallation& part : std::exchange(run.parts, {})) {
     for (policy::Text& text : part.setup.texts) text.is_secret |= has_secrets;
     parts_.push_back(std::move(part));
   }
-  if (!run.failures.empty()) read_.state.unjudged.insert(group.files.begin(), group.files.end());
-  std::ranges::copy(run.failures, std::back_inserter(read_.failures));
-  note_unjudged(run.report, read_);
+  if (!run.failures.empty()) result_.state.unjudged.insert(group.files.begin(), group.files.end());
+  std::ranges::copy(run.failures, std::back_inserter(result_.failures));
+  record_unjudged_files(run.report, result_);
 }
 
 ReadState StateReader::finish(const policy::Policy& policy, const check::CheckOptions& options) && {
-  read_.state.installed = check::join_parts(policy, options.tempo, std::move(parts_));
-  return std::move(read_);
+  result_.state.installed = check::join_parts(policy, options.tempo, std::move(parts_));
+  return std::move(result_);
 }
 
 ReadState read_state(const policy::Policy& policy, const check::CheckOptions& options,

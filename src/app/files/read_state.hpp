@@ -1,4 +1,4 @@
-// Reads whole installations from files.
+// Builds complete installations from the input files.
 #pragma once
 
 #include <cstddef>
@@ -16,16 +16,16 @@ namespace tempo_admission::app {
 
 struct ReadState {
   check::State state;
-  std::vector<std::string> failures;  // why a file cannot be read
-  std::vector<std::string> warnings;  // why something outside of the installations is not judged
+  std::vector<std::string> failures;  // one message for each unreadable file
+  std::vector<std::string> warnings;  // about unchecked input that belongs to no installation
 };
 
-// Joins what the runs of a plan's groups have resolved. Borrows the plan.
+// Collects the installation parts from each group of a plan, and joins them. Borrows the plan.
 class StateReader {
  public:
   explicit StateReader(const check::Plan& plan);
 
-  // Takes the parts of installations out of the run.
+  // Moves the installation parts out of `run`, and records its failures.
   void add(check::CheckRun& run, const check::Group& group);
   [[nodiscard]] ReadState finish(const policy::Policy& policy,
                                  const check::CheckOptions& options) &&;
@@ -33,7 +33,7 @@ class StateReader {
  private:
   const check::Plan& plan_;
   std::vector<check::ResolvedInstallation> parts_;
-  ReadState read_;
+  ReadState result_;
 };
 
 // Resolves the files without checking them. Up to `threads` groups of files are read at a time.

@@ -41,17 +41,19 @@ namespace fs = std::filesystem;
 using discovery::ToolRun;
 using Arguments = std::vector<std::string>;
 
-constexpr std::string_view stage_prefix = "tempo-admission-stage-";  // TMPDIR may be in a chart
+// Staging directories have this prefix. Copying skips them, because TMPDIR may be inside a chart.
+constexpr std::string_view stage_prefix = "tempo-admission-stage-";
 
-// The ways to call a tool, in the order in which they are tried.
-std::vector<Arguments> spellings_of(Renderer renderer) {
+// Returns the commands that can run the tool, in the order in which they are tried.
+std::vector<Arguments> candidate_commands(Renderer renderer) {
   if (renderer == Renderer::helm) return {Arguments{"helm"}};
   if (renderer == Renderer::compose)
     return {Arguments{"docker-compose"}, Arguments{"docker", "compose"}};
   return {Arguments{"kustomize", "build"}, Arguments{"kubectl", "kustomize"}};
 }
 
-// A relative directory in PATH could lead into the repository.
+// Searches PATH, and returns "" if the program is not found. Relative directories are skipped,
+// because they could point into the repository being checked.
 std::string find_program(const std::string& name) {
   const char* path = std::getenv("PATH");
   std::istringstream directories(path == nullptr ? "" : path);
@@ -60,34 +62,36 @@ std::string find_program(const std::string& name) {
   return {};
 }
 
-// Compose would fill in any variable that a file names. Helm gets no directory of plugins.
+// Compose gets only PATH and HOME, because it would substitute any variable that a file refers to.
+// Helm runs with its plugins disabled.
 Arguments environment_for(Renderer renderer) {
-  Arguments kept;
+  Arguments variables;
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view variable = *entry;
     if (renderer == Renderer::compose
             ? variable.starts_with("PATH=") || variable.starts_with("HOME=")
             : !variable.starts_with("HELM_PLUGINS="))
-      kept.emplace_back(variable);
+      variables.emplace_back(variable);
   }
-  if (renderer == Renderer::helm) kept.emplace_back("HELM_PLUGINS=/dev/null");
-  return kept;
+  if (renderer == Renderer::helm) variables.emplace_back("HELM_PLUGINS=/dev/null");
+  return variables;
 }
 
-// A link keeps its target, and the tool treats it as it would in the repository.
+// A symlink is recreated with the same target, so the tool treats it as it would in the repository.
 void copy_file_to_stage(const fs::path& from, fs::file_status status, const fs::path& to) {
   fs::create_directories(to.parent_path());
   if (is_symlink(status)) fs::create_symlink(fs::weakly_canonical(fs::absolute(from)), to);
   if (is_regular_file(status)) fs::copy_file(from, to);
 }
 
-// Leaves what is there, so nothing is written through a link.
+// Copies recursively. Existing entries are never overwritten, so nothing is written through a
+// symlink.
 void copy_to_stage(const fs::path& from, const fs::path& to) {
   if (DeferredEnd::is_requested()) return;
   const auto status = fs::symlink_status(from);
-  const auto there = fs::symlink_status(to);
-  const bool merges_directories = is_directory(there) && is_directory(status);
-  if (exists(there) && !merges_directories) return;
+  const auto destination_status = fs::symlink_status(to);
+  const bool merges_directories = is_directory(destination_status) && is_directory(status);
+  if (exists(destination_status) && !merges_directories) return;
   if (!is_directory(status)) return copy_file_to_stage(from, status, to);
   fs::create_directories(to);
   for (const fs::directory_entry& entry : fs::directory_iterator(from)) {
@@ -96,7 +100,7 @@ void copy_to_stage(const fs::path& from, const fs::path& to) {
   }
 }
 
-// One render, with its stage and one deadline for all its runs.
+// Runs the commands of one render, with a temporary staging directory and a shared deadline.
 class RenderJob {
  public:
   explicit RenderJob(std::chrono::milliseconds limit) : deadline_(Clock::now() + limit) {}
@@ -104,23 +108,23 @@ class RenderJob {
   RenderJob& operator=(const RenderJob&) = delete;
   ~RenderJob() {
     std::error_code ignored;
-    if (!stage_.empty()) fs::remove_all(stage_, ignored);
+    if (!staging_directory_.empty()) fs::remove_all(staging_directory_, ignored);
   }
 
   Result<check::RenderOutput> render(const discovery::Render& render) try {
     if (DeferredEnd::is_requested()) return failure("interrupted");
     for (const auto& [path, text] : render.texts) write(path, text);
     for (const auto& [path, from] : render.copies)
-      copy_to_stage(from.empty() ? "." : from, stage() / path);
+      copy_to_stage(from.empty() ? "." : from, staging_directory() / path);
     Result<std::string> output;
-    for (const ToolRun& one : render.runs) {
+    for (const ToolRun& tool_run : render.runs) {
       errors_.clear();
-      output = run(one);
-      if (!output) output = download_otherwise(one, output);
+      output = run(tool_run);
+      if (!output) output = retry_download(tool_run, output);
       if (!output) return tl::unexpected(output.error());
-      if (!one.output_file.empty()) write(one.output_file, *output);
+      if (!tool_run.output_file.empty()) write(tool_run.output_file, *output);
     }
-    return check::RenderOutput{*std::move(output), has_said("variable is not set")};
+    return check::RenderOutput{*std::move(output), stderr_contains("variable is not set")};
   } catch (const std::system_error& error) {
     return failure("cannot write a temporary copy: " + error.code().message());
   }
@@ -130,81 +134,88 @@ class RenderJob {
  private:
   using Clock = std::chrono::steady_clock;
 
-  [[nodiscard]] bool has_said(std::string_view words) const {
-    return errors_.find(words) != std::string::npos;
+  [[nodiscard]] bool stderr_contains(std::string_view text) const {
+    return errors_.find(text) != std::string::npos;
   }
 
-  // Only the user can read it.
-  const fs::path& stage() {
-    if (!stage_.empty()) return stage_;
+  // Creates the directory on first use. Only the current user can read it.
+  const fs::path& staging_directory() {
+    if (!staging_directory_.empty()) return staging_directory_;
     std::string name =
         fs::absolute(fs::temp_directory_path()) / (std::string(stage_prefix) + "XXXXXX");
     if (::mkdtemp(name.data()) == nullptr) throw std::system_error(errno, std::generic_category());
-    return stage_ = name;
+    return staging_directory_ = name;
   }
 
   void write(const std::string& path, const std::string& text) {
-    fs::create_directories((stage() / path).parent_path());
-    if (!(std::ofstream(stage() / path) << text << std::flush))
+    fs::create_directories((staging_directory() / path).parent_path());
+    if (!(std::ofstream(staging_directory() / path) << text << std::flush))
       throw std::system_error(errno, std::generic_category());
   }
 
   Result<std::string> run(const ToolRun& run) {
-    const auto spellings = spellings_of(run.renderer);
-    Result<std::string> output = failure(spellings[0][0] + " is not in PATH");
-    for (Arguments words : spellings) {
-      const auto program = find_program(words[0]);
+    const auto commands = candidate_commands(run.renderer);
+    Result<std::string> output = failure(commands[0][0] + " is not in PATH");
+    for (Arguments command_line : commands) {
+      const auto program = find_program(command_line[0]);
       if (program.empty()) continue;
-      words.insert(words.end(), run.arguments.begin(), run.arguments.end());
+      command_line.insert(command_line.end(), run.arguments.begin(), run.arguments.end());
       ChildProcess child(
-          words, DetachedOptions{program, run.directory ? fs::path(".") / *run.directory : stage(),
-                                 environment_for(run.renderer), run.input});
+          command_line,
+          DetachedOptions{program,
+                          run.directory ? fs::path(".") / *run.directory : staging_directory(),
+                          environment_for(run.renderer), run.input});
       output = child.read(std::chrono::ceil<std::chrono::milliseconds>(deadline_ - Clock::now()));
       errors_ += child.errors();
-      // docker-compose may be version 1, which lacks a flag. Any other failure would be repeated.
+      // Only Compose falls back to the next command: docker-compose may be version 1, which lacks a
+      // flag. The other tools would fail in the same way again.
       if (run.renderer != Renderer::compose || !child.has_failed()) break;
     }
     return output;
   }
 
-  // A second try for a download that has failed; `failed` if there is no other way. As for Docker,
-  // a registry on this machine need not have TLS.
-  Result<std::string> download_otherwise(ToolRun again, const Result<std::string>& failed) {
-    Arguments& arguments = again.arguments;
+  // Retries a failed chart download in another way, or returns `first_failure` if there is none. As
+  // in Docker, a registry on localhost may use plain HTTP.
+  Result<std::string> retry_download(ToolRun retry, const Result<std::string>& first_failure) {
+    Arguments& arguments = retry.arguments;
     const auto is_local = arguments.back().starts_with("oci://127.0.0.1:") ||
                           arguments.back().starts_with("oci://localhost:");
-    if (is_local && has_said("HTTP response to HTTPS client")) {
+    if (is_local && stderr_contains("HTTP response to HTTPS client")) {
       arguments.insert(arguments.begin() + 1, "--plain-http");
-      return run(again);
+      return run(retry);
     }
-    const bool may_lack_credentials = has_said(": 401") || has_said(": 403") || has_said(": 404");
-    return may_lack_credentials ? download_by_name(std::move(again), failed) : failed;
+    const bool may_lack_credentials =
+        stderr_contains(": 401") || stderr_contains(": 403") || stderr_contains(": 404");
+    return may_lack_credentials ? retry_with_repository_name(std::move(retry), first_failure)
+                                : first_failure;
   }
 
-  // Helm sends stored credentials only to a repository that is called by its name.
-  Result<std::string> download_by_name(ToolRun again, const Result<std::string>& failed) {
-    Arguments& arguments = again.arguments;
-    const auto flag =
-        std::ranges::find_if(arguments, [](auto& one) { return one.starts_with("--repo="); });
-    if (flag == arguments.end()) return failed;
-    const std::string name = name_of_repository(flag->substr(flag->find('=') + 1));
-    if (name.empty()) return failed;
+  // Retries with the repository's name in place of its URL, because Helm sends stored credentials
+  // only when a repository is referred to by name.
+  Result<std::string> retry_with_repository_name(ToolRun retry,
+                                                 const Result<std::string>& first_failure) {
+    Arguments& arguments = retry.arguments;
+    const auto flag = std::ranges::find_if(
+        arguments, [](auto& argument) { return argument.starts_with("--repo="); });
+    if (flag == arguments.end()) return first_failure;
+    const std::string name = find_repository_name(flag->substr(flag->find('=') + 1));
+    if (name.empty()) return first_failure;
     arguments.erase(flag);
     arguments.back().insert(0, name + '/');
     const auto updated = run({.arguments = {"repo", "update", "--", name}});
-    return updated ? run(again) : updated;
+    return updated ? run(retry) : updated;
   }
 
-  // The name under which the user has added the address to Helm; empty if there is none.
-  std::string name_of_repository(const std::string& address) {
-    std::istringstream known(run({.arguments = {"repo", "list"}}).value_or(""));
-    for (std::string name, url; known >> name >> url;)
+  // Returns the name that the user gave this URL with `helm repo add`, or "" if there is none.
+  std::string find_repository_name(const std::string& address) {
+    std::istringstream repositories(run({.arguments = {"repo", "list"}}).value_or(""));
+    for (std::string name, url; repositories >> name >> url;)
       if (url == address || url == address + '/' || url + '/' == address) return name;
     return {};
   }
 
   Clock::time_point deadline_;
-  fs::path stage_;
+  fs::path staging_directory_;
   std::string errors_;
 };
 
@@ -221,18 +232,19 @@ void print_errors(const discovery::Render& render, std::string_view errors) {
 
 std::vector<Result<check::RenderOutput>> run_renders(const CheckCommand& command,
                                                      std::span<const discovery::Render> renders) {
-  // More threads than jobs are started, so that a slow render does not hold up those behind it.
-  constexpr std::size_t waiting = 64;
+  // More threads than jobs are started, so that a slow render does not block the later ones.
+  constexpr std::size_t extra_threads = 64;
   const std::size_t jobs =
       command.jobs > 0 ? command.jobs : std::max(1U, std::thread::hardware_concurrency());
-  const DeferredEnd deferred_end;  // each job removes its stage before a signal ends the process
-  sem_t slots{};                   // GCC 12's own semaphore can miss a release
+  // Delays termination by a signal until each job has removed its staging directory.
+  const DeferredEnd deferred_end;
+  sem_t slots{};  // GCC 12's std::counting_semaphore can miss a release
   ::sem_init(&slots, 0, static_cast<unsigned>(jobs));
   Progress progress(renders.size(), "rendered", "installation");
   progress.show("");
   std::vector<Result<check::RenderOutput>> outputs;
   work_in_order(
-      renders.size(), jobs + waiting,
+      renders.size(), jobs + extra_threads,
       [&](std::size_t index) {
         while (::sem_wait(&slots) != 0) continue;
         RenderJob job(command.render_timeout);
@@ -240,11 +252,11 @@ std::vector<Result<check::RenderOutput>> run_renders(const CheckCommand& command
         ::sem_post(&slots);
         return std::pair(std::move(output), job.errors());
       },
-      [&](auto done) {
+      [&](auto outcome) {
         progress.clear();
         if (DeferredEnd::is_requested()) return;
-        if (!done.first) print_errors(renders[outputs.size()], done.second);
-        outputs.push_back(std::move(done.first));
+        if (!outcome.first) print_errors(renders[outputs.size()], outcome.second);
+        outputs.push_back(std::move(outcome.first));
         progress.add(1);
         progress.show("");
       });

@@ -1,4 +1,4 @@
-// Runs Helm, kustomize and Compose, without a shell. Knows nothing of what they print.
+// Runs Helm, kustomize and Compose, without a shell. It does not parse their output.
 #pragma once
 
 #include <span>
@@ -10,8 +10,9 @@
 
 namespace tempo_admission::app {
 
-// Runs up to --jobs renders at a time, and returns a result for each. What a tool says when it
-// fails may quote values, so it goes to standard error and into no result. Main thread only.
+// Runs up to --jobs renders at a time, and returns a result for each. A failing tool's error output
+// may quote values, so it is printed to standard error and kept out of the results. Call this only
+// on the main thread.
 [[nodiscard]] std::vector<Result<check::RenderOutput>> run_renders(
     const CheckCommand& command, std::span<const discovery::Render> renders);
 

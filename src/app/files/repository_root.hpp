@@ -1,4 +1,4 @@
-// Where a repository ends, for whoever reads a file that another file names.
+// Finds the boundary of a repository, so that a path read from a file cannot lead outside it.
 #pragma once
 
 #include <filesystem>
@@ -6,15 +6,16 @@
 
 namespace tempo_admission::app {
 
-// Compares the names only.
+// Compares the paths lexically, without accessing the file system.
 [[nodiscard]] bool is_within(const std::filesystem::path& path,
                              const std::filesystem::path& directory);
 
-// The nearest directory with .git, from this absolute one upwards.
+// Returns the nearest directory at or above `directory` that contains .git, or nullopt if there is
+// none. `directory` must be absolute.
 [[nodiscard]] std::optional<std::filesystem::path> find_git_root(std::filesystem::path directory);
 
-// Whether it is a regular file below `root`, also after links are followed. .git is not part of the
-// repository's files, and may hold the token of a CI job. `root` is absolute and has no links.
+// Returns whether `file`, with symlinks resolved, is a regular file below `root`. Files in .git are
+// excluded, because they may hold a CI job's token. `root` must be absolute and free of symlinks.
 [[nodiscard]] bool is_file_in_repository(const std::filesystem::path& file,
                                          const std::filesystem::path& root);
 

@@ -18,32 +18,34 @@
 namespace tempo_admission::app {
 namespace {
 
-// Other charts have a value `policy` too. An empty one loads, and is the built-in policy.
-bool is_own_policy(const std::string& file) {
+// Returns whether the file holds a valid policy that differs from the built-in one. Loading alone
+// proves little: other charts have a `policy` value too, and an empty one loads as the built-in
+// policy.
+bool is_custom_policy(const std::string& file) {
   PolicyChoice choice;
   choice.values = ValueFiles::left_out;
   const auto text = read_policy_text(file, FileKind::regular);
   if (!text) return false;
-  const auto found = compile_policy(*text, choice);
+  const auto compiled = compile_policy(*text, choice);
   const auto built_in = compile_policy({file, "policy: {}"}, choice);
-  return found && built_in && !policy::judge_alike(found->merged, built_in->merged);
+  return compiled && built_in && !policy::judge_alike(compiled->merged, built_in->merged);
 }
 
 }  // namespace
 
 bool may_be_policy(std::string_view text) {
   constexpr std::array keys = {"preset:", "tenants:", "services:", "configs:", "retention:"};
-  const auto has = [text](std::string_view word) { return text.find(word) != text.npos; };
-  return (has("Policy") && has("tempo-admission.io/v1alpha1")) ||
-         (has("policy:") && std::ranges::any_of(keys, has));
+  const auto contains = [text](std::string_view word) { return text.find(word) != text.npos; };
+  return (contains("Policy") && contains("tempo-admission.io/v1alpha1")) ||
+         (contains("policy:") && std::ranges::any_of(keys, contains));
 }
 
 Lines note_on_unused_policies(const std::set<std::string>& files) {
-  constexpr std::size_t max_named = 3;
+  constexpr std::size_t max_listed = 3;
   Lines policies;
-  std::ranges::copy_if(files, std::back_inserter(policies), is_own_policy);
+  std::ranges::copy_if(files, std::back_inserter(policies), is_custom_policy);
   if (policies.empty()) return {};
-  return {"using the built-in policy, and not " + first_few(policies, max_named) +
+  return {"using the built-in policy, and not " + first_few(policies, max_listed) +
           "; to apply yours, add " +
           ShellCommand{"--policy", path_argument(policies.front())}.text()};
 }

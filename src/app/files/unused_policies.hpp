@@ -1,4 +1,5 @@
-// Finds the policies among the searched files, which `check` does not apply unless it is told to.
+// Finds policy files among the searched files. `check` does not apply them unless the user selects
+// one, so it points them out.
 #pragma once
 
 #include <set>
@@ -9,10 +10,10 @@
 
 namespace tempo_admission::app {
 
-// False for most other files, without parsing them.
+// A cheap test without parsing. It returns false for most files that are not policies.
 [[nodiscard]] bool may_be_policy(std::string_view text);
 
-// Returns one note that names those of the files that are policies, or no note if none is.
+// Returns one note that lists the policies among `files`, or nothing if there are none.
 [[nodiscard]] Lines note_on_unused_policies(const std::set<std::string>& files);
 
 }  // namespace tempo_admission::app

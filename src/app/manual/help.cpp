@@ -39,7 +39,8 @@ std::string subcommands_section(const CLI::App& parent) {
   return lines.view().empty() ? "" : "\nSubcommands:\n" + lines.str();
 }
 
-// The releases of CLI11 differ in their headings and in what they wrap, so the layout is our own.
+// Defines the help layout itself, because CLI11's headings and line wrapping vary between its
+// releases.
 class HelpFormatter : public CLI::Formatter {
   std::string make_help(const CLI::App* command, std::string name,
                         CLI::AppFormatMode mode) const override {
@@ -76,7 +77,7 @@ class HelpFormatter : public CLI::Formatter {
       const bool fits_in_head = head.size() + note.size() + tail.size() <= help_columns;
       (fits_in_head ? head : description) += note;
     }
-    std::set<std::string> excluded;  // CLI11 has them in the order of their addresses
+    std::set<std::string> excluded;  // sorted by name; CLI11 orders them by pointer value
     for (const CLI::Option* other : option->get_excludes()) excluded.insert(other->get_name());
     if (!excluded.empty()) description += " (not with " + joined(excluded, " or ") + ')';
     return head + tail + '\n' + wrap_and_indent(description);

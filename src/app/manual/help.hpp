@@ -1,5 +1,5 @@
-// What the command line says about itself: --help, the manual page and completion. Knows nothing
-// of which commands and flags exist.
+// Generates --help, the manual page and shell completion from the CLI11 definitions. It knows no
+// specific command or flag.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -8,15 +8,15 @@
 
 namespace tempo_admission::app {
 
-// Each flag has one line with its default and its variable, which programs read. Its description
-// follows, wrapped at 100 columns.
+// Returns the formatter for --help. Each flag gets one machine-readable line with its default and
+// its environment variable. The description follows, wrapped at 100 columns.
 [[nodiscard]] std::shared_ptr<CLI::FormatterBase> help_formatter();
 
-// A description below its flag.
+// Formats a flag's description, to be printed below the flag.
 [[nodiscard]] std::string wrap_and_indent(const std::string& description);
 
-// For -h: the common flags and two examples of the command that has been parsed, in at most 40
-// lines.
+// Returns the text for -h, in at most 40 lines: the common flags of the parsed command, and two
+// examples.
 [[nodiscard]] std::string short_help(const CLI::App& program);
 
 // The flags that are added to the command from now on are listed under this heading.
@@ -24,11 +24,11 @@ inline void begin_group(CLI::App& command, const std::string& heading) {
   command.option_defaults()->group(heading);
 }
 
-// The manual page: roff with the macros of man(7), for section 1.
+// Returns the manual page for section 1, as roff with the macros of man(7).
 [[nodiscard]] std::string man_page(const CLI::App& program);
 
-// Scripts that complete a command line, and run without the program. That for zsh is the one for
-// bash, through its bashcompinit.
+// These return completion scripts that work without running the program. zsh uses the bash script,
+// through bashcompinit.
 [[nodiscard]] std::string bash_completion(const CLI::App& program, bool for_zsh);
 [[nodiscard]] std::string fish_completion(const CLI::App& program);
 

@@ -1,4 +1,4 @@
-// What -h prints: the flags that most runs of a command need, and two examples.
+// Builds the text for -h: a command's most common flags, and two examples.
 #include <CLI/App.hpp>
 #include <CLI/Option.hpp>
 #include <algorithm>
@@ -13,14 +13,14 @@
 namespace tempo_admission::app {
 namespace {
 
-struct CommonUse {
+struct CommonUsage {
   std::string_view command = {};
-  std::vector<std::string_view> flags = {};  // empty: all
+  std::vector<std::string_view> flags = {};  // if empty, all flags are shown
   std::vector<std::string_view> examples = {};
 };
 
-CommonUse common_use_of(std::string_view command) {
-  static const std::vector<CommonUse> all{
+CommonUsage find_common_usage(std::string_view command) {
+  static const std::vector<CommonUsage> usages{
       {"", {}, {"check .", "scan --policy installed"}},
       {"serve",
        {"--tls-cert", "--tls-key", "--policy", "--mode", "--listen", "--read-configmaps",
@@ -60,11 +60,11 @@ CommonUse common_use_of(std::string_view command) {
       {"schema", {}, {"schema overrides --tempo-version 2.10", "schema tests"}},
       {"health", {}, {"health", "health --health-listen 127.0.0.1:9090"}},
   };
-  const auto found = std::ranges::find(all, command, &CommonUse::command);
-  return found == all.end() ? CommonUse() : *found;
+  const auto found = std::ranges::find(usages, command, &CommonUsage::command);
+  return found == usages.end() ? CommonUsage() : *found;
 }
 
-std::string list_of_commands(const CLI::App& command) {
+std::string format_subcommand_list(const CLI::App& command) {
   constexpr std::size_t name_columns = 14;
   std::string text;
   for (const CLI::App* sub : command.get_subcommands(nullptr)) {
@@ -75,11 +75,11 @@ std::string list_of_commands(const CLI::App& command) {
   return text;
 }
 
-std::string list_of_flags(const CLI::App& command, const CommonUse& use) {
+std::string format_flag_list(const CLI::App& command, const CommonUsage& usage) {
   std::string text;
   for (const CLI::Option* option : command.get_options()) {
-    const bool is_common =
-        option->get_positional() || use.flags.empty() || is_one_of(option->get_name(), use.flags);
+    const bool is_common = option->get_positional() || usage.flags.empty() ||
+                           is_one_of(option->get_name(), usage.flags);
     if (!is_common || option == command.get_help_ptr()) continue;
     text += "  " + option->get_name(option->get_positional(), true);
     if (option->get_type_size() != 0 && !option->get_type_name().empty())
@@ -98,16 +98,16 @@ std::string short_help(const CLI::App& program) {
     command = command->get_subcommands().front();
     words.push_back(command->get_name());
   }
-  const CommonUse use = common_use_of(joined(words, " "));
+  const CommonUsage usage = find_common_usage(joined(words, " "));
   words.insert(words.begin(), program.get_name());
-  const std::string commands = list_of_commands(*command);
+  const std::string commands = format_subcommand_list(*command);
   std::string text = command->get_description() + "\nUsage: " + joined(words, " ") +
                      (commands.empty() ? " [OPTIONS]" : " COMMAND");
   for (const CLI::Option* option : command->get_options())
     if (option->get_positional()) text += ' ' + option->get_name();
-  text += "\n\n" + commands + list_of_flags(*command, use);
-  if (!use.examples.empty()) text += "\nExamples:\n";
-  for (const std::string_view example : use.examples)
+  text += "\n\n" + commands + format_flag_list(*command, usage);
+  if (!usage.examples.empty()) text += "\nExamples:\n";
+  for (const std::string_view example : usage.examples)
     text += "  " + program.get_name() + ' ' + std::string(example) + '\n';
   return text + "\nAll flags, their variables and the exit codes: " + joined(words, " ") +
          " --help\n";

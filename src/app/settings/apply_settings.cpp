@@ -25,7 +25,7 @@ namespace {
 namespace fs = std::filesystem;
 using FoundSettings = std::optional<SettingsFile>;
 
-Result<FoundSettings, Lines> settings_in(const SettingsSearchRange& range) {
+Result<FoundSettings, Lines> find_and_read_settings(const SettingsSearchRange& range) {
   const auto path = find_upwards(range, settings_file_name);
   if (!path) return FoundSettings();
   auto file = read_settings(*path, range.root);
@@ -33,14 +33,14 @@ Result<FoundSettings, Lines> settings_in(const SettingsSearchRange& range) {
   return FoundSettings(*std::move(file));
 }
 
-void warn_of_unused_settings(const CheckCommand& command, const SettingsSearchRange& range) {
+void warn_about_unused_settings(const CheckCommand& command, const SettingsSearchRange& range) {
   const auto used = find_upwards(range, settings_file_name);
   std::set<std::string> warnings;
   for (const std::string& path : command.files)
-    if (const auto own = find_upwards(search_range_from(deepest_common_directory({&path, 1})),
-                                      settings_file_name);
-        own && own != used)
-      warnings.insert(path_from_working_directory(*own) +
+    if (const auto nearest = find_upwards(search_range_from(deepest_common_directory({&path, 1})),
+                                          settings_file_name);
+        nearest && nearest != used)
+      warnings.insert(path_from_working_directory(*nearest) +
                       " is not used, because some paths are outside its directory");
   const auto misnamed = find_upwards(range, fs::path(settings_file_name).replace_extension(".yml"));
   if (misnamed && !used)
@@ -49,8 +49,10 @@ void warn_of_unused_settings(const CheckCommand& command, const SettingsSearchRa
   print_warnings({warnings.begin(), warnings.end()});
 }
 
-// Absolute patterns, which mean the same from every directory.
-std::vector<std::string> patterns_below(const fs::path& directory, const Settings& settings) {
+// Anchors the exclude patterns at `directory`, so that they match the same files from any working
+// directory.
+std::vector<std::string> absolute_exclude_patterns(const fs::path& directory,
+                                                   const Settings& settings) {
   std::string prefix;
   for (const char c : (directory / "").string()) {
     if (c == '*' || c == '?' || c == '[' || c == '\\') prefix += '\\';
@@ -65,16 +67,19 @@ std::vector<std::string> patterns_below(const fs::path& directory, const Setting
   return patterns;
 }
 
-// `directory` is where the file is, or would be, among today's files.
-void apply_gate(const SettingsFile& file, const fs::path& directory, CheckCommand& command) {
-  const GivenSettings& given = command.settings.given;
-  if (!given.fail_on) command.fail_on = file.settings.fail_on.value_or(command.fail_on);
-  if (given.excluded) return;
-  command.excluded = patterns_below(directory, file.settings);
-  command.settings.excluded_in_base = patterns_below(file.path.parent_path(), file.settings);
+// `directory` is the location of the settings file in the current tree, even if `file` is from the
+// base.
+void apply_fail_on_and_excludes(const SettingsFile& file, const fs::path& directory,
+                                CheckCommand& command) {
+  const GivenSettings& set_by_flags = command.settings.given;
+  if (!set_by_flags.fail_on) command.fail_on = file.settings.fail_on.value_or(command.fail_on);
+  if (set_by_flags.excluded) return;
+  command.excluded = absolute_exclude_patterns(directory, file.settings);
+  command.settings.excluded_in_base =
+      absolute_exclude_patterns(file.path.parent_path(), file.settings);
 }
 
-Result<void> apply_version(const SettingsFile& file, CheckCommand& command) {
+Result<void> apply_tempo_version(const SettingsFile& file, CheckCommand& command) {
   const auto& version = file.settings.tempo_version;
   if (command.settings.given.tempo_version || !version) return {};
   command.policy.tempo_version_text = file.settings.tempo_version_text;
@@ -92,47 +97,50 @@ Result<void> apply_version(const SettingsFile& file, CheckCommand& command) {
   return {};
 }
 
-Result<void> apply_judging(const SettingsFile& file, CheckCommand& command) {
+Result<void> apply_policy_and_version(const SettingsFile& file, CheckCommand& command) {
   command.settings.file = path_from_working_directory(file.path);
   if (!command.settings.given.policy && !file.settings.policy.empty()) {
     const auto policy = read_configured_policy(file);
     if (!policy) return tl::unexpected(policy.error());
     command.policy.source = policy->name;
   }
-  return apply_version(file, command);
+  return apply_tempo_version(file, command);
 }
 
-Lines changes_between(const FoundSettings& before, const FoundSettings& after,
-                      const fs::path& place_before) {
-  const std::string rule = "; fail-on and exclude are those of the base";
+Lines describe_settings_changes(const FoundSettings& before, const FoundSettings& after,
+                                const fs::path& old_path) {
+  const std::string suffix = "; fail-on and exclude are those of the base";
   if (!before && !after) return {};
-  if (!before) return {"this change adds " + path_from_working_directory(after->path) + rule};
-  if (!after) return {"this change removes " + path_from_working_directory(place_before) + rule};
+  if (!before) return {"this change adds " + path_from_working_directory(after->path) + suffix};
+  if (!after) return {"this change removes " + path_from_working_directory(old_path) + suffix};
   Lines changes;
-  if (after->path != place_before)
-    changes.push_back("this change replaces " + path_from_working_directory(place_before) +
-                      " with " + path_from_working_directory(after->path) + rule);
+  if (after->path != old_path)
+    changes.push_back("this change replaces " + path_from_working_directory(old_path) + " with " +
+                      path_from_working_directory(after->path) + suffix);
   else if (after->text != before->text)
-    changes.push_back("this change edits " + path_from_working_directory(after->path) + rule);
-  const auto old = read_configured_policy(*before);
-  const auto now = read_configured_policy(*after);
-  if (now && (!old || old->yaml != now->yaml))
-    changes.push_back("this change edits the policy " + now->name + "; the new policy is used");
+    changes.push_back("this change edits " + path_from_working_directory(after->path) + suffix);
+  const auto old_policy = read_configured_policy(*before);
+  const auto new_policy = read_configured_policy(*after);
+  if (new_policy && (!old_policy || old_policy->yaml != new_policy->yaml))
+    changes.push_back("this change edits the policy " + new_policy->name +
+                      "; the new policy is used");
   return changes;
 }
 
-// The roots of two repositories correspond even if the base lacks the directory that is searched.
-fs::path place_today(const fs::path& file, const SettingsSearchRange& base,
-                     const SettingsSearchRange& today) {
-  if (file.parent_path() == base.root && base.is_in_git() && today.is_in_git())
-    return today.root / settings_file_name;
-  return (today.start / file.lexically_relative(base.start)).lexically_normal();
+// Returns the path in the current tree that corresponds to the base's settings file. Two repository
+// roots correspond even if the base lacks the searched directory.
+fs::path map_to_current_tree(const fs::path& file, const SettingsSearchRange& base_range,
+                             const SettingsSearchRange& current_range) {
+  if (file.parent_path() == base_range.root && base_range.is_in_git() && current_range.is_in_git())
+    return current_range.root / settings_file_name;
+  return (current_range.start / file.lexically_relative(base_range.start)).lexically_normal();
 }
 
-// Wrong settings in the base do not end the run, or no change could ever correct them.
-void apply_base(const SettingsSearchRange& range, const SettingsSearchRange& today,
-                const FoundSettings& after, CheckCommand& command) {
-  const auto before = settings_in(range);
+// Invalid settings in the base do not fail the run, because otherwise no change could fix them.
+void apply_base_settings(const SettingsSearchRange& base_range,
+                         const SettingsSearchRange& current_range, const FoundSettings& after,
+                         CheckCommand& command) {
+  const auto before = find_and_read_settings(base_range);
   if (!before) {
     command.settings.changes = {
         "the settings of the base are not valid, so fail-on and exclude "
@@ -140,24 +148,25 @@ void apply_base(const SettingsSearchRange& range, const SettingsSearchRange& tod
         before.error().front()};
     return;
   }
-  fs::path place;
+  fs::path old_path;
   if (const FoundSettings& file = *before) {
-    place = place_today(file->path, range, today);
-    apply_gate(*file, place.parent_path(), command);
+    old_path = map_to_current_tree(file->path, base_range, current_range);
+    apply_fail_on_and_excludes(*file, old_path.parent_path(), command);
     command.settings.tempo_version_in_base = file->settings.tempo_version;
   }
-  command.settings.changes = changes_between(*before, after, place);
+  command.settings.changes = describe_settings_changes(*before, after, old_path);
 }
 
-Result<SettingsSearchRange> range_of_base(CheckCommand command, const OpenBase& open_base) {
-  const bool compares = !command.base.empty();
-  if (!compares) command.base = command.settings.base;
+Result<SettingsSearchRange> find_base_search_range(CheckCommand command,
+                                                   const OpenBase& open_base) {
+  const bool is_comparing = !command.base.empty();
+  if (!is_comparing) command.base = command.settings.base;
   std::error_code ignored;
-  if (!compares && !fs::is_directory(command.settings.base, ignored))
+  if (!is_comparing && !fs::is_directory(command.settings.base, ignored))
     return failure("--settings-base: " + in_quotes(command.settings.base) + " is not a directory");
   const fs::path top = deepest_common_directory(command.files);
   auto tree = open_base(command);
-  if (!tree && !compares) {  // such paths as standard input cannot be compared, but have settings
+  if (!tree && !is_comparing) {  // e.g. standard input has no base, but settings still apply
     command.files = {top};
     tree = open_base(command);
   }
@@ -170,19 +179,20 @@ Result<SettingsSearchRange> range_of_base(CheckCommand command, const OpenBase& 
 Result<void, Lines> apply_settings(CheckCommand& command, const OpenBase& open_base) {
   if (command.settings.is_ignored) return {};
   const SettingsSearchRange range = search_range_from(deepest_common_directory(command.files));
-  warn_of_unused_settings(command, range);
-  const auto found = settings_in(range);
-  if (!found) return tl::unexpected(found.error());
-  const FoundSettings& file = *found;
-  if (const auto applied = file ? apply_judging(*file, command) : Result<void>(); !applied)
+  warn_about_unused_settings(command, range);
+  const auto settings_file = find_and_read_settings(range);
+  if (!settings_file) return tl::unexpected(settings_file.error());
+  const FoundSettings& file = *settings_file;
+  if (const auto applied = file ? apply_policy_and_version(*file, command) : Result<void>();
+      !applied)
     return tl::unexpected(Lines{applied.error().message});
   if (command.base.empty() && command.settings.base.empty()) {
-    if (file) apply_gate(*file, file->path.parent_path(), command);
+    if (file) apply_fail_on_and_excludes(*file, file->path.parent_path(), command);
     return {};
   }
-  const auto in_base = range_of_base(command, open_base);
-  if (!in_base) return tl::unexpected(Lines{in_base.error().message});
-  apply_base(*in_base, range, file, command);
+  const auto base_range = find_base_search_range(command, open_base);
+  if (!base_range) return tl::unexpected(Lines{base_range.error().message});
+  apply_base_settings(*base_range, range, file, command);
   return {};
 }
 

@@ -1,4 +1,5 @@
-// Fills in what a command's flags leave open from the settings of its repository.
+// Applies the repository's .tempo-admission.yaml to the options that a command's flags have not
+// set.
 #pragma once
 
 #include <functional>
@@ -11,18 +12,20 @@
 
 namespace tempo_admission::app {
 
-// How a command opens its base. It gets a copy of the command.
+// Opens the base directory of a command. The argument is a copy, so the callee may modify it.
 using OpenBase = std::function<Result<BaseTree>(CheckCommand&)>;
 
-// If there is a base, `fail-on` and the excludes are those of the base, so that a change cannot let
-// itself pass. Warns of settings that are not used. Error: a line for each mistake.
+// If there is a base, `fail-on` and the excludes come from the base's settings, so that a change
+// cannot relax the check that it must pass. Warns about settings files that are not used. On
+// failure, returns one line for each error.
 [[nodiscard]] Result<void, Lines> apply_settings(CheckCommand& command, const OpenBase& open_base);
 
-// The base is read with its own settings: a change of the Tempo version must not turn what the new
-// version refuses into old findings.
+// Returns the command with the base's excludes and Tempo version. If the base were checked against
+// a changed version, errors caused by that change would look like existing findings.
 [[nodiscard]] CheckCommand with_settings_of_base(CheckCommand command);
 
-// The command's policy for the Tempo version of the base; nullopt if that is today's version.
+// Loads the command's policy for the base's Tempo version. Returns nullopt if the version has not
+// changed.
 [[nodiscard]] Result<std::optional<ReadyPolicy>, Lines> policy_for_base(
     const CheckCommand& command);
 

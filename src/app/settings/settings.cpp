@@ -25,13 +25,15 @@
 namespace tempo_admission::app {
 namespace {
 
-// Every file of a search is matched against every pattern.
+// These limits bound the work, because every searched file is matched against every pattern.
 constexpr std::size_t max_setting_items = 256;
 constexpr std::size_t max_setting_bytes = 1'024;
 
-std::string choice_among(std::span<const std::string_view> known, std::string_view written) {
-  const auto near = nearest_name(written, known);
-  return near ? "did you mean " + in_quotes(*near) + '?' : "write one of " + joined(known);
+std::string suggest_valid_word(std::span<const std::string_view> valid_words,
+                               std::string_view word) {
+  const auto nearest = nearest_name(word, valid_words);
+  return nearest ? "did you mean " + in_quotes(*nearest) + '?'
+                 : "write one of " + joined(valid_words);
 }
 
 Result<void> store_policy(const yaml::Node& value, Settings& settings) {
@@ -58,17 +60,17 @@ Result<void> store_fail_on(const yaml::Node& value, Settings& settings) {
     const auto causes = parse_fail_on_word(word);
     if (!causes)
       return failure("unknown word " + in_quotes(word) + " in 'fail-on' (" +
-                     choice_among(fail_on_names(), word) + ')');
-    FailOn all = settings.fail_on.value_or(*causes);
-    if (all.is_never() != causes->is_never())
+                     suggest_valid_word(fail_on_names(), word) + ')');
+    FailOn combined = settings.fail_on.value_or(*causes);
+    if (combined.is_never() != causes->is_never())
       return failure("'never' cannot be combined with another word");
-    all.add(*causes);
-    settings.fail_on = all;
+    combined.add(*causes);
+    settings.fail_on = combined;
   }
   return {};
 }
 
-// The text is taken as written, so 2.10 needs no quotes.
+// The scalar's source text is used, so an unquoted 2.10 is not read as the number 2.1.
 Result<void> store_tempo_version(const yaml::Node& value, Settings& settings) {
   const auto version = tempo::parse_version(value.text());
   if (!version) return failure(version.error().message);
@@ -79,7 +81,7 @@ Result<void> store_tempo_version(const yaml::Node& value, Settings& settings) {
 
 enum class SettingShape : bool { string, string_or_list };
 
-// One row for each key: reading, "did you mean" and the schema come from it.
+// Describes one settings key. Parsing, "did you mean" hints and the JSON Schema all use these rows.
 struct SettingRow {
   std::string_view key;
   SettingShape shape;
@@ -120,7 +122,7 @@ struct SettingsReader {
   Settings settings;
   Diagnostics errors;
 
-  void refuse(const yaml::Node& node, std::string message) {
+  void report_error(const yaml::Node& node, std::string message) {
     Diagnostic& error = errors.emplace_back();
     error.message = std::move(message);
     error.position = node.written_at();
@@ -130,12 +132,12 @@ struct SettingsReader {
     const bool is_list =
         row.shape == SettingShape::string_or_list && value.kind() == yaml::NodeKind::sequence;
     if (is_list && value.size() > max_setting_items)
-      return refuse(value,
-                    in_quotes(row.key) + " has more than " + counted(max_setting_items, "item"));
+      return report_error(
+          value, in_quotes(row.key) + " has more than " + counted(max_setting_items, "item"));
     for (std::size_t i = 0; i < (is_list ? value.size() : 1); ++i) {
       const yaml::Node item = is_list ? value.item(i) : value;
       if (const auto stored = store_string(row, item, settings); !stored)
-        refuse(item, stored.error().message);
+        report_error(item, stored.error().message);
     }
   }
 
@@ -143,20 +145,20 @@ struct SettingsReader {
     std::vector<std::string_view> keys;
     for (const SettingRow& row : setting_rows) keys.push_back(row.key);
     if (root.kind() != yaml::NodeKind::mapping)
-      return refuse(root, "expected a mapping (its keys are " + joined(keys) + ')');
+      return report_error(root, "expected a mapping (its keys are " + joined(keys) + ')');
     for (std::size_t i = 0; i < root.size(); ++i) {
       const auto [key, value] = root.entry(i);
       const auto* row = std::ranges::find(setting_rows, key.text(), &SettingRow::key);
       if (row == setting_rows.end())
-        refuse(key, "unknown key " + in_quotes(key.text()) + " (" + choice_among(keys, key.text()) +
-                        ')');
+        report_error(key, "unknown key " + in_quotes(key.text()) + " (" +
+                              suggest_valid_word(keys, key.text()) + ')');
       else if (!has_no_value(value))
         read_value(*row, value);
     }
   }
 };
 
-nlohmann::ordered_json schema_of_string(std::string_view key) {
+nlohmann::ordered_json string_value_schema(std::string_view key) {
   nlohmann::ordered_json schema{{"type", nlohmann::ordered_json::array({"string"})},
                                 {"minLength", 1},
                                 {"maxLength", max_setting_bytes}};
@@ -179,7 +181,7 @@ Result<Settings, Diagnostics> parse_settings(std::string_view text) {
   for (const yaml::Document& document : *documents) {
     if (has_no_value(document.root())) continue;
     if (!std::exchange(is_first, false)) {
-      reader.refuse(document.root(), "a second YAML document (remove the '---' above it)");
+      reader.report_error(document.root(), "a second YAML document (remove the '---' above it)");
       break;
     }
     reader.errors = yaml::duplicate_keys(document);
@@ -195,12 +197,12 @@ std::string settings_schema() {
                                 {"type", nlohmann::ordered_json::array({"object", "null"})},
                                 {"additionalProperties", false}};
   for (const SettingRow& row : setting_rows) {
-    auto value = schema_of_string(row.key);
+    auto value = string_value_schema(row.key);
     value["description"] = row.description;
     value["type"].push_back("null");
     if (row.shape == SettingShape::string_or_list) {
       value["type"].push_back("array");
-      value["items"] = schema_of_string(row.key);
+      value["items"] = string_value_schema(row.key);
       value["maxItems"] = max_setting_items;
     }
     schema["properties"][std::string(row.key)] = std::move(value);

@@ -1,4 +1,4 @@
-// What .tempo-admission.yaml says. Knows nothing of directories or flags.
+// Parses the contents of .tempo-admission.yaml. It does not deal with directories or flags.
 #pragma once
 
 #include <cstddef>
@@ -18,20 +18,20 @@ namespace tempo_admission::app {
 inline constexpr std::string_view settings_file_name = ".tempo-admission.yaml";
 inline constexpr std::size_t settings_limit_bytes = 64U << 10;
 
-// A pull request may have written these, so none may run a program or write a file.
+// The settings may come from an untrusted pull request, so none may run a program or write a file.
 struct Settings {
   std::string policy;  // "preset:NAME" or a path, as written; empty: not set
   Position policy_position;
-  std::vector<std::string> excluded;  // patterns that stay below the file's directory
+  std::vector<std::string> excluded;  // glob patterns, confined to the file's directory
   std::optional<FailOn> fail_on;
   std::optional<tempo::ParsedVersion> tempo_version;
   std::string tempo_version_text;
 };
 
-// A key without a value is not set. Error: every mistake, with its position.
+// A key with a null value counts as unset. On failure, returns every error with its position.
 [[nodiscard]] Result<Settings, Diagnostics> parse_settings(std::string_view text);
 
-// The JSON Schema of the file, in draft 7; ends with a line break.
+// Returns the JSON Schema (draft 7) of the settings file, with a trailing newline.
 [[nodiscard]] std::string settings_schema();
 
 }  // namespace tempo_admission::app

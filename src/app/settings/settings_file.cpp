@@ -25,19 +25,19 @@ bool has_entry(const fs::path& directory, const fs::path& name) {
   return fs::exists(fs::symlink_status(directory / name, ignored));
 }
 
-// Without a slash at its end, so that parent_path() is the directory above.
+// The result has no trailing slash, so that parent_path() returns the parent directory.
 fs::path absolute_directory(const fs::path& path) {
   std::error_code ignored;
   return (fs::current_path(ignored) / path / "").lexically_normal().parent_path();
 }
 
-fs::path without_links(const fs::path& directory) {
+fs::path resolve_symlinks(const fs::path& directory) {
   std::error_code error;
   const fs::path real = fs::weakly_canonical(directory, error);
   return error ? directory : real;
 }
 
-fs::path directory_of_path(const std::string& path) {
+fs::path directory_of_argument(const std::string& path) {
   std::error_code ignored;
   if (path == "-" || path == "/dev/stdin" || fs::is_fifo(path, ignored))
     return absolute_directory(".");
@@ -46,13 +46,14 @@ fs::path directory_of_path(const std::string& path) {
   return absolute_directory(fs::path(path.substr(0, wildcard)).parent_path());
 }
 
-// A missing file gets the same answer as one outside, so no answer tells what the machine has.
-Result<PolicyText> read_policy_of(const SettingsFile& file) {
-  const std::string& written = file.settings.policy;
-  if (written.starts_with(preset_prefix)) return read_policy_text(written);
-  const fs::path path = (file.path.parent_path() / written).lexically_normal();
-  if (written.starts_with('/') || !is_file_in_repository(path, file.root))
-    return failure("policy " + in_quotes(written) +
+// A missing file and a file outside the repository give the same error, so that the message does
+// not reveal which files exist on the machine.
+Result<PolicyText> read_policy_or_preset(const SettingsFile& file) {
+  const std::string& policy_name = file.settings.policy;
+  if (policy_name.starts_with(preset_prefix)) return read_policy_text(policy_name);
+  const fs::path path = (file.path.parent_path() / policy_name).lexically_normal();
+  if (policy_name.starts_with('/') || !is_file_in_repository(path, file.root))
+    return failure("policy " + in_quotes(policy_name) +
                    " is not a file in the repository (write its path relative to this file)");
   return read_policy_text(path_from_working_directory(path), FileKind::regular);
 }
@@ -64,31 +65,34 @@ bool SettingsSearchRange::is_in_git() const {
 }
 
 fs::path deepest_common_directory(std::span<const std::string> paths) {
-  fs::path top = directory_of_path(paths.empty() ? "." : paths.front());
+  fs::path top = directory_of_argument(paths.empty() ? "." : paths.front());
   for (const std::string& path : paths) {
-    const fs::path directory = directory_of_path(path);
+    const fs::path directory = directory_of_argument(path);
     while (!is_within(directory, top) && top.has_relative_path()) top = top.parent_path();
   }
   return top;
 }
 
 SettingsSearchRange search_range_from(const fs::path& top) {
-  const fs::path start = without_links(top);
+  const fs::path start = resolve_symlinks(top);
   return {start, find_git_root(start).value_or(start)};
 }
 
 SettingsSearchRange search_range_in_base(const fs::path& top, const fs::path& base,
-                                         const fs::path& name) {
-  const fs::path copy = without_links(absolute_directory(base));
-  const fs::path start = absolute_directory(copy / name);
-  const SettingsSearchRange today = search_range_from(top);
+                                         const fs::path& relative_path) {
+  const fs::path base_directory = resolve_symlinks(absolute_directory(base));
+  const fs::path start = absolute_directory(base_directory / relative_path);
+  const SettingsSearchRange current_range = search_range_from(top);
   SettingsSearchRange range{start, start};
-  if (!today.is_in_git()) return range;
-  for (fs::path twin = today.start; range.root.has_relative_path(); twin = twin.parent_path()) {
-    const bool is_below_copy = range.root != copy && is_within(range.root, copy);
-    const bool has_twin_above = twin != today.root && is_within(twin, today.root) &&
-                                twin.filename() == range.root.filename();
-    if (range.is_in_git() || !(is_below_copy || has_twin_above)) break;
+  if (!current_range.is_in_git()) return range;
+  for (fs::path counterpart = current_range.start; range.root.has_relative_path();
+       counterpart = counterpart.parent_path()) {
+    const bool is_below_base =
+        range.root != base_directory && is_within(range.root, base_directory);
+    const bool has_matching_parent = counterpart != current_range.root &&
+                                     is_within(counterpart, current_range.root) &&
+                                     counterpart.filename() == range.root.filename();
+    if (range.is_in_git() || !(is_below_base || has_matching_parent)) break;
     range.root = range.root.parent_path();
   }
   return range;
@@ -120,7 +124,7 @@ Result<SettingsFile, Lines> read_settings(const fs::path& file, const fs::path& 
 }
 
 Result<PolicyText> read_configured_policy(const SettingsFile& file) {
-  auto policy = read_policy_of(file);
+  auto policy = read_policy_or_preset(file);
   if (policy) return policy;
   Diagnostic error;
   error.message = policy.error().message;

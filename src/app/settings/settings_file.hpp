@@ -1,4 +1,4 @@
-// Finds and reads a repository's settings, and never a file outside the repository.
+// Finds and reads a repository's settings file. It never reads a file outside the repository.
 #pragma once
 
 #include <filesystem>
@@ -12,7 +12,7 @@
 
 namespace tempo_admission::app {
 
-// Where settings are looked for: in `start`, and above it up to `root`. Both are absolute.
+// The directories to search for settings: `start` and its parents up to `root`. Both are absolute.
 struct SettingsSearchRange {
   std::filesystem::path start;
   std::filesystem::path root;
@@ -20,25 +20,29 @@ struct SettingsSearchRange {
   [[nodiscard]] bool is_in_git() const;
 };
 
-// The deepest directory that has all of these files, directories and patterns. What is piped counts
-// as a file of the current directory. Links are not resolved.
+// Returns the deepest directory that contains all of these files, directories and patterns. Piped
+// input counts as a file in the working directory. Symlinks are not resolved.
 [[nodiscard]] std::filesystem::path deepest_common_directory(std::span<const std::string> paths);
 
-// Up to the root of the git repository. Outside one, it is only `top`.
+// Returns the range from `top` up to the root of its Git repository. Outside a repository, the
+// range is only `top`.
 [[nodiscard]] SettingsSearchRange search_range_from(const std::filesystem::path& top);
 
-// The same in `base`, an older copy in which `top` has the path `name`. It goes above the base only
-// through directories of the same names as today's, so it never arrives at today's settings.
-// It is only that directory if today's files are outside git.
+// Returns the search range in `base`, an older copy of the tree in which `top` is at
+// `relative_path`. The range extends above `base` only through directories whose names match those
+// in the current tree, so it never reaches the current settings. If the current files are outside
+// Git, the range is only its start directory.
 [[nodiscard]] SettingsSearchRange search_range_in_base(const std::filesystem::path& top,
                                                        const std::filesystem::path& base,
-                                                       const std::filesystem::path& name);
+                                                       const std::filesystem::path& relative_path);
 
-// The nearest file of this name, whatever its type.
+// Returns the nearest directory entry with this name, of any file type, or nullopt if there is
+// none.
 [[nodiscard]] std::optional<std::filesystem::path> find_upwards(const SettingsSearchRange& range,
                                                                 const std::filesystem::path& name);
 
-// A path from the current directory, which cannot be taken for a preset or for standard input.
+// Returns the path relative to the working directory. Adds "./" if the path could be mistaken for a
+// preset or for standard input.
 [[nodiscard]] std::string path_from_working_directory(const std::filesystem::path& file);
 
 struct SettingsFile {
@@ -48,11 +52,12 @@ struct SettingsFile {
   Settings settings;
 };
 
-// Error: a line for each mistake, with its place.
+// On failure, returns one line for each error, with its location.
 [[nodiscard]] Result<SettingsFile, Lines> read_settings(const std::filesystem::path& file,
                                                         const std::filesystem::path& root);
 
-// The policy that the file names; its name is what --policy takes. Error: one line with its place.
+// Reads the policy that the settings specify. The result's `name` is a valid argument for --policy.
+// An error message includes the location of the setting.
 [[nodiscard]] Result<PolicyText> read_configured_policy(const SettingsFile& file);
 
 }  // namespace tempo_admission::app

@@ -18,19 +18,19 @@
 namespace tempo_admission::app {
 namespace {
 
-std::vector<std::string> notes_on_settings(const CheckCommand& command) {
+std::vector<std::string> build_settings_notes(const CheckCommand& command) {
   std::vector<std::string> notes = command.settings.changes;
   if (!command.settings.file.empty() && !command.is_quiet)
     notes.insert(notes.begin(), "using the settings of " + command.settings.file);
   return notes;
 }
 
-std::string with_first_member(std::string object, const std::string& key,
-                              const nlohmann::ordered_json& value) {
+std::string prepend_json_member(std::string object, const std::string& key,
+                                const nlohmann::ordered_json& value) {
   return object.insert(object.find('{') + 1, "\n  \"" + key + "\": " + json_part(value, 1) + ',');
 }
 
-std::string with_last_suite(std::string report, const std::string& output) {
+std::string append_junit_settings_suite(std::string report, const std::string& output) {
   std::string escaped;
   for (const char c : output)
     escaped += c == '&' || c == '<' || c == '>' ? "&#" + std::to_string(c) + ';' : std::string{c};
@@ -48,21 +48,21 @@ nlohmann::ordered_json settings_as_json(const SettingsUse& use) {
 }
 
 std::string with_settings(std::string start, const CheckCommand& command) {
-  const nlohmann::ordered_json facts = settings_as_json(command.settings);
-  if (facts.is_null()) return start;
+  const nlohmann::ordered_json settings_json = settings_as_json(command.settings);
+  if (settings_json.is_null()) return start;
   std::string lines;
-  for (const std::string& note : notes_on_settings(command))
+  for (const std::string& note : build_settings_notes(command))
     lines += command.format == ReportFormat::markdown ? markdown_text(note) + "\n\n"
                                                       : one_terminal_line(note) + '\n';
   switch (command.format) {
     case ReportFormat::json:
-      return with_first_member(std::move(start), "settings", facts);
+      return prepend_json_member(std::move(start), "settings", settings_json);
     case ReportFormat::sarif:
-      return with_first_member(std::move(start), "properties", {{"settings", facts}});
+      return prepend_json_member(std::move(start), "properties", {{"settings", settings_json}});
     case ReportFormat::junit:
-      return with_last_suite(std::move(start), lines);
+      return append_junit_settings_suite(std::move(start), lines);
     case ReportFormat::html:
-      return add_notes_to_header(std::move(start), notes_on_settings(command));
+      return add_notes_to_header(std::move(start), build_settings_notes(command));
     case ReportFormat::code_quality:
       return start;
     case ReportFormat::text:
@@ -73,7 +73,7 @@ std::string with_settings(std::string start, const CheckCommand& command) {
 }
 
 void print_settings_beside(const CheckCommand& command) {
-  print_notes(notes_on_settings(command));
+  print_notes(build_settings_notes(command));
 }
 
 void print_settings(const CheckCommand& command) {

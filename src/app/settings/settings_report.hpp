@@ -1,4 +1,4 @@
-// How reports say which settings they use, and what a change does to them.
+// Reports which settings file is in use, and how a change modifies it.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -8,17 +8,20 @@
 
 namespace tempo_admission::app {
 
-// The value of `settings` in JSON; null if there is no file, and the base had none.
+// Returns the `settings` member of a JSON report. It is null if neither the current tree nor the
+// base has a settings file.
 [[nodiscard]] nlohmann::ordered_json settings_as_json(const SettingsUse& use);
 
-// The start of a report in the command's format, with the settings in it; unchanged without any.
-// Code Quality has no place for them. A report in JUnit or HTML must be whole.
+// Inserts the notes about the settings, if there are any, into `start`, the first chunk of a
+// report. For JUnit and HTML, `start` must be the whole report. Code Quality reports are returned
+// unchanged, because that format has no field for the notes.
 [[nodiscard]] std::string with_settings(std::string start, const CheckCommand& command);
 
-// The same on standard error, where standard output has no place for them.
+// Prints the notes about the settings to standard error, for when the report cannot contain them.
 void print_settings_beside(const CheckCommand& command);
 
-// For --show-settings: a line for each setting, after flags, variables and the base had their say.
+// Implements --show-settings: prints each setting's effective value, after flags, environment
+// variables and the base have been applied.
 void print_settings(const CheckCommand& command);
 
 }  // namespace tempo_admission::app
