@@ -5,7 +5,7 @@
 // offers. A cause is one setting whose change loses traces, with its values `before` and `after`.
 //
 // A name or a value is "hidden" if the webhook knows it only from a ConfigMap that it fetched. Any
-// pod can ask the webhook, so an offered entry must not show anything hidden.
+// pod can call the webhook, so an offered entry must not show anything hidden.
 #include "policy/change/confirmations.hpp"
 
 #include <algorithm>
@@ -36,15 +36,16 @@
 namespace tempo_admission::policy {
 namespace {
 
-// This bounds the tenants' names in one offered entry, because a finding's texts are cut at 4 KiB.
-constexpr std::size_t max_confirmed_bytes = 3000;
-// An offered entry expires after this time.
-constexpr std::chrono::days time_to_confirm{7};
+// Limits the total length of the tenant names in one suggested confirmation, because each string of
+// a finding is truncated at 4 KiB.
+constexpr std::size_t max_tenant_list_bytes = 3000;
+// A suggested confirmation expires after this time.
+constexpr std::chrono::days confirmation_lifetime{7};
 
 // Returns whether the retention shrinks within the range that the entry confirms. An entry for 30d
 // to 7d also covers 30d to 14d, and 14d to 7d. A cut may come in such steps, because the overrides
 // and tempo.yaml are written one after the other.
-bool is_within_cut(const Suppression& entry, const LossCause& cause) {
+bool is_within_confirmed_range(const Suppression& entry, const LossCause& cause) {
   const auto lowest_confirmed = retention_in(entry.new_value);
   return cause.before->is_known() && lowest_confirmed && cause.after->number >= *lowest_confirmed &&
          retention_in(entry.old_value) >= cause.before->number;
@@ -55,7 +56,7 @@ bool has_known_new_retention(const LossCause& cause) {
 }
 
 // Returns whether `text` is one of the three accepted ways to write the value after the change.
-bool spells_new_value(const std::string& text, const LossCause& cause) {
+bool matches_new_value(const std::string& text, const LossCause& cause) {
   // A retention may be a Go duration, such as "48h".
   if (has_known_new_retention(cause) && parse_go_duration(text) == cause.after->number) return true;
   // Any value may be written as the refusal suggests, such as "2d".
@@ -66,17 +67,19 @@ bool spells_new_value(const std::string& text, const LossCause& cause) {
 }
 
 // Returns whether the entry's `oldValue` and `newValue` match the change.
-bool has_value_of(const Suppression& entry, const LossCause& cause) {
+bool matches_old_and_new_value(const Suppression& entry, const LossCause& cause) {
   const bool confirms_range = !entry.old_value.empty();
-  if (confirms_range) return has_known_new_retention(cause) && is_within_cut(entry, cause);
+  if (confirms_range)
+    return has_known_new_retention(cause) && is_within_confirmed_range(entry, cause);
   const bool confirms_any_value = entry.new_value.empty();
-  return confirms_any_value || spells_new_value(entry.new_value, cause);
+  return confirms_any_value || matches_new_value(entry.new_value, cause);
 }
 
-// Returns whether the entry's list of tenants covers the cause. `cause.tenant` loses the traces,
-// while `cause.edited_tenant` says whose overrides the user has edited. For example, "shop" can
-// lose traces by an edit of the wildcard tenant "*". An edit of tempo.yaml has no edited tenant.
-bool is_for_tenant(const Suppression& entry, const LossCause& cause) {
+// Returns whether the suppression's list of tenants covers the cause. `cause.tenant` is the tenant
+// that loses traces, and `cause.edited_tenant` is the tenant whose overrides were edited. They can
+// differ: "shop" can lose traces by an edit of the wildcard tenant "*". An edit of tempo.yaml has
+// no edited tenant.
+bool matches_affected_tenant(const Suppression& entry, const LossCause& cause) {
   const bool confirms_one_edit = !entry.new_value.empty();
   if (confirms_one_edit)
     return entry.tenants.empty() ? cause.edited_tenant.empty()
@@ -98,51 +101,53 @@ bool confirms_variable(const Suppression& entry, const LossCause& cause) {
 
 // Returns whether the entry matches the cause by its tenant, field and values.
 bool confirms_values(const Suppression& entry, const LossCause& cause) {
-  if (!is_for_tenant(entry, cause) ||
+  if (!matches_affected_tenant(entry, cause) ||
       !(entry.paths.empty() || is_one_of(cause.after->field, entry.paths)))
     return false;
-  return (entry.code == finding_code_of(cause) && has_value_of(entry, cause)) ||
+  return (entry.code == finding_code_of(cause) && matches_old_and_new_value(entry, cause)) ||
          confirms_variable(entry, cause);
 }
 
-// An entry cannot always spell out the change, as when the values are hidden. Its new value is then
-// a digest of what the request writes: "write-0123456789ab", or "rollout-0123456789ab" for a
-// workload. Returns such a word.
-std::string digest_word(const char* prefix, const ChangeContext& context) {
+// Returns the `newValue` for a confirmation that cannot quote the change, as when the values are
+// hidden. It is a digest of the written contents: "write-0123456789ab", or "rollout-0123456789ab"
+// for a workload.
+std::string format_write_digest(const char* prefix, const ChangeContext& context) {
   constexpr std::size_t digits = 12;
   return prefix + context.digest_of_write.substr(0, digits);
 }
 
-// Returns whether the entry names this very write by its digest.
+// Returns whether the suppression identifies exactly this write by its digest.
 bool confirms_write(const Suppression& entry, const LossCause& cause,
                     const ChangeContext& context) {
   if (context.digest_of_write.empty() || entry.code != finding_code_of(cause)) return false;
-  // This shortcut only saves building the two words, which both have a hyphen.
+  // Fast path: both digest formats contain a hyphen, so a value without one cannot match.
   if (entry.new_value.find('-') == std::string::npos) return false;
   // A workload's digest leaves out the volumes, so that one entry serves all of Tempo's components.
   // That digest therefore cannot confirm a change of volumes.
-  const bool has_word =
-      entry.new_value == digest_word("write-", context) ||
-      (entry.new_value == digest_word("rollout-", context) && !cause.is_about_volume());
-  return has_word && (entry.tenants.empty() || is_one_of(cause.edited_tenant, entry.tenants));
+  const bool has_matching_digest =
+      entry.new_value == format_write_digest("write-", context) ||
+      (entry.new_value == format_write_digest("rollout-", context) && !cause.is_about_volume());
+  return has_matching_digest &&
+         (entry.tenants.empty() || is_one_of(cause.edited_tenant, entry.tenants));
 }
 
-bool is_by_removal(const LossCause& cause, const ChangeContext& context) {
+bool is_caused_by_entry_removal(const LossCause& cause, const ChangeContext& context) {
   return context.removals != nullptr && cause.removes_overrides &&
          (cause.tenant.empty() || cause.tenant == cause.edited_tenant);
 }
 
-// Returns whether the entry names the removal of this very entry by its digest.
+// Returns whether the suppression has the digest that identifies this removal of a tenant's
+// overrides.
 bool confirms_removal(const Suppression& entry, const LossCause& cause,
                       const ChangeContext& context) {
-  return is_by_removal(cause, context) && entry.new_value.starts_with("removal-") &&
+  return is_caused_by_entry_removal(cause, context) && entry.new_value.starts_with("removal-") &&
          entry.code == finding_code_of(cause) && is_one_of(cause.edited_tenant, entry.tenants) &&
          entry.new_value == context.removals->confirmation_value(entry.tenants);
 }
 
-// Returns whether the entry is for this namespace, ConfigMap and Helm release. Each is compared
-// only if both the entry and the context name it.
-bool holds_in(const Suppression& entry, const ChangeContext& context) {
+// Returns whether the suppression applies to this namespace, ConfigMap and Helm release. Each is
+// compared only if both the suppression and the context specify it.
+bool matches_change_context(const Suppression& entry, const ChangeContext& context) {
   const bool is_for_namespace = entry.namespaces.empty() || context.namespace_name.empty() ||
                                 matches_any(entry.namespaces, context.namespace_name);
   const bool is_for_object = entry.config_map.empty() || context.config_map.empty() ||
@@ -153,55 +158,57 @@ bool holds_in(const Suppression& entry, const ChangeContext& context) {
 }
 
 // Returns whether the entry confirms the cause, whether or not it has expired.
-bool covers(const Suppression& entry, const LossCause& cause, const ChangeContext& context) {
-  return entry.code.starts_with("change/") && holds_in(entry, context) &&
+bool confirms_loss_cause(const Suppression& entry, const LossCause& cause,
+                         const ChangeContext& context) {
+  return entry.code.starts_with("change/") && matches_change_context(entry, context) &&
          (confirms_values(entry, cause) || confirms_write(entry, cause, context) ||
           confirms_removal(entry, cause, context));
 }
 
-// Adds the edited tenants to the entry, unless their names are hidden. Returns how many names do
-// not fit.
+// Adds the edited tenants to the confirmation, unless their names are hidden. Returns how many
+// names were omitted because the list would get too long.
 std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& entry) {
   std::size_t bytes = 0;
-  std::size_t left_out = 0;
+  std::size_t omitted_count = 0;
   for (const LossCause& cause : causes) {
     if (cause.edited_tenant.empty() || hides_edited_tenant(cause)) continue;
     bytes += cause.edited_tenant.size() + std::string_view(R"("", )").size();
-    if (bytes <= max_confirmed_bytes)
+    if (bytes <= max_tenant_list_bytes)
       entry.tenants.emplace_back(cause.edited_tenant);
     else
-      ++left_out;
+      ++omitted_count;
   }
-  return left_out;
+  return omitted_count;
 }
 
 // Adds the new value to the entry. A retention also gets its old value, unless that value is hidden
 // or the loss is only a possibility.
 void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry) {
-  const LossCause& first = causes.front();
+  const LossCause& first_cause = causes.front();
   const auto hides_old_value = [](const LossCause& cause) { return cause.hidden.before; };
-  entry.new_value = suggested_new_value(first);
-  if (first.kind == LossCause::Kind::retention && first.is_certain() &&
+  entry.new_value = suggested_new_value(first_cause);
+  if (first_cause.kind == LossCause::Kind::retention && first_cause.is_certain() &&
       std::ranges::none_of(causes, hides_old_value))
-    entry.old_value = format_retention(*first.before);
+    entry.old_value = format_retention(*first_cause.before);
 }
 
-// A new value such as "14d" or "unknown" fits several fields of tempo.yaml. This narrows such an
-// entry to the one field that changes.
+// Restricts the confirmation to the one field of tempo.yaml that changes. Otherwise a new value
+// such as "14d" or "unknown" would also confirm changes of other fields.
 void add_confirmed_field(std::span<const LossCause> causes, Suppression& entry) {
-  const LossCause& first = causes.front();
+  const LossCause& first_cause = causes.front();
   const auto has_same_field = [&](const LossCause& cause) {
-    return cause.after->field == first.after->field;
+    return cause.after->field == first_cause.after->field;
   };
-  const bool is_in_one_field = entry.tenants.empty() && !first.after->field.empty() &&
+  const bool is_in_one_field = entry.tenants.empty() && !first_cause.after->field.empty() &&
                                std::ranges::all_of(causes, has_same_field);
   const bool value_fits_other_fields =
-      first.kind == LossCause::Kind::retention || !first.after->is_known();
-  if (is_in_one_field && value_fits_other_fields) entry.paths = {std::string(first.after->field)};
+      first_cause.kind == LossCause::Kind::retention || !first_cause.after->is_known();
+  if (is_in_one_field && value_fits_other_fields)
+    entry.paths = {std::string(first_cause.after->field)};
 }
 
 // Returns the names as a JSON list, which is valid YAML whatever characters they contain.
-std::string quoted_list(const std::vector<std::string>& names) {
+std::string format_json_string_list(const std::vector<std::string>& names) {
   TextBuffer out;
   JsonWriter json(out);
   json.begin_list();
@@ -210,12 +217,13 @@ std::string quoted_list(const std::vector<std::string>& names) {
   return out.take();
 }
 
-std::string as_policy_entry(const Suppression& entry) {
+std::string format_policy_confirmation(const Suppression& entry) {
   std::string text = "- {code: " + entry.code;
-  if (!entry.namespaces.empty()) text += ", namespaces: " + quoted_list(entry.namespaces);
+  if (!entry.namespaces.empty())
+    text += ", namespaces: " + format_json_string_list(entry.namespaces);
   if (!entry.release.empty()) text += ", release: \"" + entry.release + '"';
   if (!entry.config_map.empty()) text += ", configMap: \"" + entry.config_map + '"';
-  if (!entry.tenants.empty()) text += ", tenants: " + quoted_list(entry.tenants);
+  if (!entry.tenants.empty()) text += ", tenants: " + format_json_string_list(entry.tenants);
   if (!entry.paths.empty()) text += ", path: " + entry.paths.front();
   if (!entry.old_value.empty()) text += ", oldValue: \"" + entry.old_value + '"';
   text += ", newValue: \"" + entry.new_value + '"';
@@ -223,10 +231,10 @@ std::string as_policy_entry(const Suppression& entry) {
   return text + ", reason: intended}";
 }
 
-// The owners of a namespace can confirm without editing the policy, in a ConfigMap there. Returns
-// the entry in that ConfigMap's format of KEY=VALUE words. Returns "" if the entry has no date, or
+// Formats the confirmation as KEY=VALUE pairs, for the ConfigMap in which a namespace's owners can
+// confirm a loss without editing the policy. Returns "" if the confirmation has no expiry date, or
 // if a tenant's name would need quotes.
-std::string as_owners_entry(const Suppression& entry) {
+std::string format_owners_confirmation(const Suppression& entry) {
   const auto is_plain = [](char c) {
     return is_letter_or_digit(c) || std::string_view("!-_.*()").find(c) != std::string_view::npos;
   };
@@ -248,7 +256,8 @@ std::string as_owners_entry(const Suppression& entry) {
 const Suppression* find_confirmation(const LossCause& cause, const Model& model,
                                      const ChangeContext& context) {
   for (const Suppression& entry : model.suppressions)
-    if (!entry.has_expired(context.now) && covers(entry, cause, context)) return &entry;
+    if (!entry.has_expired(context.now) && confirms_loss_cause(entry, cause, context))
+      return &entry;
   return nullptr;
 }
 
@@ -256,11 +265,9 @@ std::size_t count_expired_confirmations(const LossCause& cause, const Model& mod
                                         const ChangeContext& context) {
   return static_cast<std::size_t>(std::ranges::count_if(
       model.ignored_confirmations.expired,
-      [&](const Suppression& entry) { return covers(entry, cause, context); }));
+      [&](const Suppression& entry) { return confirms_loss_cause(entry, cause, context); }));
 }
 
-// Builds the narrowest entry that confirms the causes, and stores it in the finding in both
-// formats.
 void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
                         const ChangeContext& context, Finding& finding) {
   Suppression entry;
@@ -269,11 +276,12 @@ void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle sty
   if (kube::is_dns_subdomain(context.config_map)) entry.config_map = context.config_map;
   entry.release = context.release;
   if (context.now)
-    entry.until = std::chrono::floor<std::chrono::days>(*context.now) + time_to_confirm;
-  const std::size_t left_out = add_edited_tenants(causes, entry);
-  // The digest of a fetched entry would let anybody guess its values.
+    entry.until = std::chrono::floor<std::chrono::days>(*context.now) + confirmation_lifetime;
+  const std::size_t omitted_count = add_edited_tenants(causes, entry);
+  // The digest of a fetched tenant entry is never shown, because anybody could use it to guess the
+  // entry's values.
   const auto is_visible_removal = [&](const LossCause& cause) {
-    return is_by_removal(cause, context) && !hides_edited_tenant(cause) &&
+    return is_caused_by_entry_removal(cause, context) && !hides_edited_tenant(cause) &&
            !context.has_fetched_entries;
   };
   if (style == ConfirmationStyle::by_values) {
@@ -282,14 +290,14 @@ void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle sty
   } else if (std::ranges::all_of(causes, is_visible_removal)) {
     entry.new_value = context.removals->confirmation_value(entry.tenants);
   } else {
-    const bool is_of_workload = causes.front().evidence.has(Evidence::workload);
-    entry.new_value = digest_word(is_of_workload ? "rollout-" : "write-", context);
+    const bool is_workload_change = causes.front().evidence.has(Evidence::workload);
+    entry.new_value = format_write_digest(is_workload_change ? "rollout-" : "write-", context);
   }
-  finding.owners_entry = as_owners_entry(entry);
-  finding.confirmation = as_policy_entry(entry);
-  if (left_out > 0)
+  finding.owners_entry = format_owners_confirmation(entry);
+  finding.confirmation = format_policy_confirmation(entry);
+  if (omitted_count > 0)
     finding.confirmation +=
-        "  # the next run prints an entry for " + counted(left_out, "other tenant");
+        "  # the next run prints an entry for " + counted(omitted_count, "other tenant");
 }
 
 }  // namespace tempo_admission::policy

@@ -21,7 +21,7 @@
 
 namespace tempo_admission::policy {
 
-// Returns the `code` that an entry needs in order to confirm the cause. A definite loss and a
+// Returns the `code` that a suppression needs in order to confirm the cause. A certain loss and a
 // merely possible loss have different codes.
 [[nodiscard]] inline std::string_view finding_code_of(const LossCause& cause) {
   return cause.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
@@ -34,21 +34,22 @@ namespace tempo_admission::policy {
   return cause.hidden.tenant && cause.edited_tenant == cause.tenant;
 }
 
-// Returns the first unexpired entry that covers the cause, or null if none does.
+// Returns the first unexpired suppression that confirms the cause, or null if none does.
 [[nodiscard]] const Suppression* find_confirmation(const LossCause& cause, const Model& model,
                                                    const ChangeContext& context);
 
-// Returns how many entries in the owners' ConfigMap would cover the cause, but have expired.
+// Returns how many confirmations in the namespace owners' ConfigMap would cover the cause, but have
+// expired.
 [[nodiscard]] std::size_t count_expired_confirmations(const LossCause& cause, const Model& model,
                                                       const ChangeContext& context);
 
-// This says how an entry identifies the change. `by_values` uses the old and new values, as in the
-// example above. `by_digest` uses a digest of what the request writes, for values that cannot be
-// printed.
+// How a confirmation identifies the change. `by_values` uses the old and new values, such as "30d"
+// and "14d". `by_digest` uses a digest of the written contents, for values that cannot be printed.
 enum class ConfirmationStyle : bool { by_values, by_digest };
 
-// Builds the narrowest entry that confirms these causes, for the user to copy. Stores it in the
-// finding in two formats: as YAML for the policy, and as KEY=VALUE words for the owners' ConfigMap.
+// Builds the narrowest confirmation of these causes, for the user to copy. Stores it in the finding
+// in two formats: as YAML for the policy, and as KEY=VALUE pairs for the namespace owners'
+// ConfigMap.
 void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
                         const ChangeContext& context, Finding& finding);
 

@@ -12,12 +12,12 @@
 namespace tempo_admission::policy {
 namespace {
 
-void cut_ending(std::string& text, std::string_view ending) {
-  if (text.ends_with(ending)) text.resize(text.size() - ending.size());
+void strip_endpoint_suffix(std::string& text, std::string_view suffix) {
+  if (text.ends_with(suffix)) text.resize(text.size() - suffix.size());
 }
 
 // A bucket's name is unique across Amazon's regions, so their hosts all count as one store.
-// GovCloud is left out, because it has bucket names of its own.
+// GovCloud is excluded, because it has a separate namespace of buckets.
 bool is_amazon_s3(const std::string& host) {
   return host.starts_with("s3.") && host.ends_with(".amazonaws.com") &&
          host.find("-gov-") == host.npos;
@@ -25,7 +25,7 @@ bool is_amazon_s3(const std::string& host) {
 
 }  // namespace
 
-// Tempo needs HOST or HOST:PORT. A slash before the last character shows a URL instead.
+// Tempo needs HOST or HOST:PORT. A slash before the last character indicates a URL instead.
 bool has_unusable_endpoint(const RetentionAndStorage& state) {
   const std::string& text = state.endpoint.text;
   return state.backend.text == "s3" && state.endpoint.is_known() &&
@@ -39,11 +39,12 @@ bool has_unusable_endpoint(const RetentionAndStorage& state) {
 std::string normalized_endpoint(const RetentionAndStorage& state, std::string_view namespace_name) {
   if (state.backend.text != "s3" || !state.endpoint.is_known()) return state.endpoint.text;
   std::string endpoint = lower_case(state.endpoint.text);
-  cut_ending(endpoint, "/");
-  cut_ending(endpoint, state.is_plain_http ? ":80" : ":443");
+  strip_endpoint_suffix(endpoint, "/");
+  strip_endpoint_suffix(endpoint, state.is_plain_http ? ":80" : ":443");
   const auto colon = std::min(endpoint.rfind(':'), endpoint.size());
   std::string host = endpoint.substr(0, colon);
-  for (const char* ending : {".", ".svc.cluster.local", ".svc"}) cut_ending(host, ending);
+  for (const char* suffix : {".", ".svc.cluster.local", ".svc"})
+    strip_endpoint_suffix(host, suffix);
   if (!host.empty() && host.find('.') == host.npos) host.append(".").append(namespace_name);
   return (is_amazon_s3(host) ? "s3.amazonaws.com" : host) + endpoint.substr(colon);
 }

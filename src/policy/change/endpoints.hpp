@@ -1,8 +1,8 @@
-// tempo.yaml names its object store by an endpoint, such as "minio:9000". One store can have
+// tempo.yaml identifies its object store by an endpoint, such as "minio:9000". One store can have
 // several spellings, and one spelling can mean different stores in different clusters. These
-// functions help to tell whether two endpoints mean the same store.
+// functions help to decide whether two endpoints mean the same store.
 //
-// `state` holds the storage settings of one Tempo, including its endpoint.
+// `state` holds the storage settings of one Tempo installation, including its endpoint.
 #pragma once
 
 #include <cstdint>
@@ -23,11 +23,11 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::string normalized_endpoint(const RetentionAndStorage& state,
                                               std::string_view namespace_name);
 
-// Suppose that two Tempos have equal endpoints. The scope says whether they reach the same store.
+// Describes whether two Tempo installations with the same endpoint string reach the same store.
 enum class EndpointScope : std::uint8_t {
-  unknown,  // There is no telling, as for "localhost" or a Service in an unknown namespace.
-  cluster,  // They do if they run in the same cluster, as for "minio.ns:9000".
-  global    // They do wherever they run, as for "s3.amazonaws.com".
+  unknown,  // It cannot be known, as for "localhost" or a Service in an unknown namespace.
+  cluster,  // The store is the same within one cluster, as for "minio.ns:9000".
+  global    // The store is the same everywhere, as for "s3.amazonaws.com".
 };
 
 // Returns the scope of `endpoint`, which must be a result of normalized_endpoint().

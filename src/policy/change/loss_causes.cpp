@@ -3,7 +3,7 @@
 //
 // Each compared value is a Setting, with a `text` or a `number`. A value can be unknown, as for
 // ${BUCKET}, and the loss is then uncertain. In both a Setting and a LossCause, the member
-// `missing` gives the reason for such a doubt.
+// `missing` holds the reason for the uncertainty.
 //
 // A "block" is one tenant's part of the overrides file. A tenant without a block uses the block
 // "*", or else the tenants' defaults in tempo.yaml.
@@ -27,15 +27,17 @@ namespace {
 using Kind = LossCause::Kind;
 
 // Returns why one of the two values is unknown, or "" if both are known.
-std::string_view reason_for_doubt(const Setting& before, const Setting& after) {
+std::string_view reason_value_is_unknown(const Setting& before, const Setting& after) {
   return after.is_known() ? before.missing : after.missing;
 }
 
-// Returns the cause for a changed setting. No review can see what is behind a variable, an endpoint
-// or a volume, so such a change is marked as unverifiable.
-LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
-  LossCause cause{
-      .kind = kind, .before = &before, .after = &after, .missing = reason_for_doubt(before, after)};
+// Returns the cause for a changed setting. No review can see the value of a variable, or the data
+// at an endpoint or on a volume. Such a change counts as a certain loss under `strictUpdates`.
+LossCause cause_for_changed_setting(Kind kind, const Setting& before, const Setting& after) {
+  LossCause cause{.kind = kind,
+                  .before = &before,
+                  .after = &after,
+                  .missing = reason_value_is_unknown(before, after)};
   if (before.has_variable || after.has_variable || kind == Kind::endpoint || kind == Kind::volume)
     cause.evidence.add(Evidence::certain_if_strict);
   return cause;
@@ -61,9 +63,9 @@ std::string_view text_without_variables(const Setting& setting) {
 // Compares two retentions, whose `number` is their length in nanoseconds.
 bool may_get_shorter(const Setting& before, const Setting& after) {
   if (before.is_known() && after.is_known()) return after.number < before.number;
-  const bool keeps_all = after.is_known() && after.number == infinite_retention;
-  const bool kept_nothing = before.is_known() && before.number == 0;
-  return !before.is_same(after) && !keeps_all && !kept_nothing;
+  const bool is_now_unlimited = after.is_known() && after.number == infinite_retention;
+  const bool was_zero = before.is_known() && before.number == 0;
+  return !before.is_same(after) && !is_now_unlimited && !was_zero;
 }
 
 bool have_same_block_retention(const TenantBlock* before, const TenantBlock* after) {
@@ -73,35 +75,36 @@ bool have_same_block_retention(const TenantBlock* before, const TenantBlock* aft
 }
 
 // Returns the name that sorts first in two sorted lists. At least one of the lists has a block.
-std::string_view first_name(std::span<const TenantBlock> old_blocks,
-                            std::span<const TenantBlock> new_blocks) {
+std::string_view smallest_tenant_name(std::span<const TenantBlock> old_blocks,
+                                      std::span<const TenantBlock> new_blocks) {
   if (old_blocks.empty()) return new_blocks.front().tenant;
   if (new_blocks.empty()) return old_blocks.front().tenant;
   return std::min(old_blocks.front().tenant, new_blocks.front().tenant);
 }
 
 // Removes and returns the first block if it is this tenant's. Returns null otherwise.
-const TenantBlock* take_block_of(std::string_view tenant, std::span<const TenantBlock>& blocks) {
+const TenantBlock* pop_tenant_block(std::string_view tenant, std::span<const TenantBlock>& blocks) {
   if (blocks.empty() || blocks.front().tenant != tenant) return nullptr;
   const TenantBlock* first = &blocks.front();
   blocks = blocks.subspan(1);
   return first;
 }
 
-// A Comparison collects the causes of loss between two states, which it borrows.
-class Comparison {
+// Collects the causes of loss between two states, which it borrows.
+class LossCauseFinder {
  public:
-  Comparison(const RetentionAndStorage& before, const RetentionAndStorage& after,
-             std::string_view namespace_name)
+  LossCauseFinder(const RetentionAndStorage& before, const RetentionAndStorage& after,
+                  std::string_view namespace_name)
       : before_(before), after_(after), namespace_name_(namespace_name) {}
 
-  std::vector<LossCause> causes() && {
+  std::vector<LossCause> find_causes() && {
     compare_storage();
     const bool storage_certainly_moves =
         !causes_.empty() && causes_[0].kind == Kind::storage && causes_[0].is_certain();
     if (storage_certainly_moves) causes_[0].new_storage_location = new_storage_location();
     if (!before_.multitenancy.is_same(after_.multitenancy))
-      causes_.push_back(cause_in(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
+      causes_.push_back(
+          cause_for_changed_setting(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
     compare_tenant_ids();
     compare_retentions();
     return std::move(causes_);
@@ -111,12 +114,12 @@ class Comparison {
   // Adds a cause if the setting changes, and returns whether it did so.
   bool add_if_changed(Kind kind, const Setting& before, const Setting& after) {
     if (before.is_same(after)) return false;
-    causes_.push_back(cause_in(kind, before, after));
+    causes_.push_back(cause_for_changed_setting(kind, before, after));
     return true;
   }
 
-  // Compares the backend, such as S3, and then the address within the backend. If both stay, the
-  // store or volume behind that address may still change.
+  // Compares the backend, such as S3, and then the address within the backend. If both are
+  // unchanged, the object store or volume that serves that address may still change.
   void compare_storage() {
     if (is_known_to_be_unset(before_.backend)) return;
     // Traces in the container's own file system vanish with their pod anyway.
@@ -128,8 +131,8 @@ class Comparison {
 
   bool add_if_backend_changed() {
     if (!add_if_changed(Kind::storage, before_.backend, after_.backend)) return false;
-    // Setting a first backend is no loss. So removing the backend must count as a possible loss, or
-    // two writes could move the storage unnoticed.
+    // Setting a first backend is not a loss. So removing the backend must count as a possible loss,
+    // or two writes could move the storage unnoticed.
     if (is_known_to_be_unset(after_.backend)) {
       mark_uncertain(causes_.back(), "no backend is set");
       causes_.back().evidence.add(Evidence::certain_if_strict);
@@ -137,9 +140,9 @@ class Comparison {
     return true;
   }
 
-  // An address is a bucket and further parts such as a prefix, or else a local path. While there is
-  // no bucket, filling in an empty part loses nothing. With a bucket, even a first prefix is a
-  // move.
+  // Adds a cause if the address (a bucket with parts such as a prefix, or a local path) changes,
+  // and returns whether it did so. If no bucket was set, filling in an empty part loses nothing. If
+  // a bucket was set, even adding a prefix moves the storage.
   bool add_if_address_changed() {
     const bool had_no_bucket = is_known_to_be_unset(before_.address.front());
     for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i) {
@@ -149,39 +152,42 @@ class Comparison {
     return false;
   }
 
-  // Returns a text that identifies the new place of storage, with FIELD=VALUE for each changed
-  // setting. A user confirms an intended move with a digest of this text.
+  // Returns a string that identifies the new storage location, with FIELD=VALUE for each changed
+  // setting. A user confirms an intended move with a digest of this string.
   [[nodiscard]] std::string new_storage_location() const {
-    // The text is only hashed, so this word means nothing. Changing it would void confirmations.
+    // The string is only hashed, so this marker is arbitrary. Changing it would invalidate existing
+    // confirmations.
     constexpr const char* same_backend_marker = "in";
     const bool keeps_backend = before_.backend.is_same(after_.backend);
-    std::string place = keeps_backend ? same_backend_marker : after_.backend.text;
-    const auto add_to_place = [&](const Setting* old_setting, const Setting& new_setting) {
+    std::string location = keeps_backend ? same_backend_marker : after_.backend.text;
+    const auto add_to_location = [&](const Setting* old_setting, const Setting& new_setting) {
       if (keeps_backend && old_setting != nullptr && old_setting->is_same(new_setting)) return;
-      place.append(new_setting.field)
+      location.append(new_setting.field)
           .append("=")
           .append(text_without_variables(new_setting))
           .append("\n");
     };
     for (std::size_t i = 0; i < after_.address.size(); ++i)
-      add_to_place(i < before_.address.size() ? &before_.address[i] : nullptr, after_.address[i]);
-    add_to_place(&before_.endpoint, after_.endpoint);
-    return place;
+      add_to_location(i < before_.address.size() ? &before_.address[i] : nullptr,
+                      after_.address[i]);
+    add_to_location(&before_.endpoint, after_.endpoint);
+    return location;
   }
 
-  // Returns whether the endpoint names another host. The repair of an endpoint with which Tempo
-  // could not start does not count.
-  [[nodiscard]] bool names_other_host() const {
+  // Returns whether the endpoint refers to a different host after the change. Fixing an endpoint
+  // with which Tempo could not start does not count.
+  [[nodiscard]] bool changes_endpoint_host() const {
     return !has_unusable_endpoint(before_) && normalized_endpoint(before_, namespace_name_) !=
                                                   normalized_endpoint(after_, namespace_name_);
   }
 
-  // A bundled store is an object store that is installed and removed with Tempo, such as MinIO.
+  // Adds a cause if the endpoint changes, or if the bundled store is removed. A bundled store is an
+  // object store that is installed together with Tempo, such as MinIO.
   void compare_object_store() {
     if (!before_.bundled_store.empty() && after_.bundled_store.empty()) {
       causes_.push_back(
           {.kind = Kind::bundled_store, .before = &before_.backend, .after = &after_.backend});
-    } else if (names_other_host() &&
+    } else if (changes_endpoint_host() &&
                add_if_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
       const bool knows_both_endpoints = causes_.back().is_certain();
       if (knows_both_endpoints)
@@ -201,7 +207,7 @@ class Comparison {
     const bool had_volume = !before_.volume.text.empty();
     if (!had_volume) return;
     if (scale_down_deletes_claims())
-      causes_.push_back(cause_in(Kind::claims, before_.claims, after_.claims));
+      causes_.push_back(cause_for_changed_setting(Kind::claims, before_.claims, after_.claims));
     if (add_if_changed(Kind::volume, before_.volume, after_.volume)) {
       const bool has_new_volume = !after_.volume.text.empty();
       if (has_new_volume)
@@ -222,12 +228,13 @@ class Comparison {
     for (const auto& [name, id] : after_.tenant_ids) reachable_ids.insert(id.text);
     for (const auto& [name, id] : before_.tenant_ids) {
       if (!after_.tenant_ids.contains(name) || reachable_ids.contains(id.text)) continue;
-      causes_.push_back(cause_in(Kind::tenant_id, id, after_.tenant_ids.at(name)));
+      causes_.push_back(cause_for_changed_setting(Kind::tenant_id, id, after_.tenant_ids.at(name)));
       causes_.back().tenant = name;
     }
   }
 
-  // Without multitenancy, all traces belong to one tenant. Source: pkg/util/auth.go of Tempo.
+  // Compares the retentions of all tenants. Without multitenancy, all traces belong to one tenant.
+  // Source: pkg/util/auth.go of Tempo.
   void compare_retentions() {
     if (before_.multitenancy.is_known() && !before_.multitenancy.is_on()) {
       constexpr std::string_view only_tenant = "single-tenant";
@@ -238,11 +245,11 @@ class Comparison {
       constexpr std::string_view all_other_tenants;
       compare_tenant(all_other_tenants, /*old_block=*/nullptr, /*new_block=*/nullptr);
     }
-    compare_unseen_blocks();
-    compare_other_deleting_module();
+    compare_unread_overrides();
+    compare_idle_module_retention();
   }
 
-  // Returns whether a cause points to this very setting already.
+  // Returns whether an existing cause already points to this Setting object.
   [[nodiscard]] bool is_reported(const Setting& after) const {
     return std::ranges::find(causes_, &after, &LossCause::after) != causes_.end();
   }
@@ -250,7 +257,7 @@ class Comparison {
   // Either the compactor or the backend worker deletes old traces, and tempo.yaml can set a
   // retention for each. Without the pod's flags, it is only a guess which module runs and which is
   // idle. This compares the retention that applies if the guess is wrong.
-  void compare_other_deleting_module() {
+  void compare_idle_module_retention() {
     const bool was_module_guessed = before_.may_idle_module_run;
     if (!was_module_guessed) return;
     const Setting& old_retention = *before_.idle_module_retention;
@@ -259,7 +266,7 @@ class Comparison {
     const Setting& new_retention =
         is_module_still_guessed ? *after_.idle_module_retention : retention_of_running_module;
     if (!may_get_shorter(old_retention, new_retention) || is_reported(new_retention)) return;
-    causes_.push_back(cause_in(Kind::retention, old_retention, new_retention));
+    causes_.push_back(cause_for_changed_setting(Kind::retention, old_retention, new_retention));
     mark_uncertain(causes_.back(), "it is not known whether backend workers run");
   }
 
@@ -269,21 +276,23 @@ class Comparison {
     std::span<const TenantBlock> old_blocks = before_.blocks;
     std::span<const TenantBlock> new_blocks = after_.blocks;
     while (!old_blocks.empty() || !new_blocks.empty()) {
-      const std::string_view name = first_name(old_blocks, new_blocks);
-      const TenantBlock* old_block = take_block_of(name, old_blocks);
-      const TenantBlock* new_block = take_block_of(name, new_blocks);
+      const std::string_view name = smallest_tenant_name(old_blocks, new_blocks);
+      const TenantBlock* old_block = pop_tenant_block(name, old_blocks);
+      const TenantBlock* new_block = pop_tenant_block(name, new_blocks);
       if (name != "*") compare_tenant(name, old_block, new_block);
     }
   }
 
-  // A block also seems new if tempo.yaml starts to read the file that has it.
-  [[nodiscard]] bool is_first_block(const TenantBlock* old_block,
-                                    const TenantBlock* new_block) const {
+  // Returns whether the change adds overrides for a tenant that had none. Returns false if the path
+  // of the overrides file changes, because existing overrides would then look new too.
+  [[nodiscard]] bool is_newly_added_block(const TenantBlock* old_block,
+                                          const TenantBlock* new_block) const {
     return old_block == nullptr && new_block != nullptr && new_block->tenant != "single-tenant" &&
            before_.overrides_path.is_same(after_.overrides_path);
   }
 
-  // An empty name stands for all tenants that have no block on either side.
+  // Adds a cause if the tenant's retention may get shorter. An empty name means all tenants that
+  // have no overrides before or after the change.
   void compare_tenant(std::string_view name, const TenantBlock* old_block,
                       const TenantBlock* new_block) {
     const Setting& before = before_.retention_for_block(old_block);
@@ -291,10 +300,13 @@ class Comparison {
     // A name that a gateway replaces with an ID has no traces stored under it.
     if (!may_get_shorter(before, after) || before_.replaced_names.contains(std::string(name)))
       return;
-    LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
-    cause.affects = name.empty() ? LossCause::Affects::others : LossCause::Affects::tenant;
+    LossCause& cause =
+        causes_.emplace_back(cause_for_changed_setting(Kind::retention, before, after));
+    cause.affects = name.empty() ? LossCause::AffectedTenants::without_overrides
+                                 : LossCause::AffectedTenants::tenant;
     cause.tenant = name;
-    // The edit to blame is in the tenant's own block, or else in "*" if the tenant has no block.
+    // The loss is attributed to an edit of the tenant's own block, or else to an edit of "*" if the
+    // tenant has no block.
     const TenantBlock* wildcard = after_.find_tenant_block("*");
     if (!have_same_block_retention(old_block, new_block))
       cause.edited_tenant = name;
@@ -303,31 +315,33 @@ class Comparison {
       cause.edited_tenant = "*";
     cause.removes_overrides =
         !cause.edited_tenant.empty() && after_.find_tenant_block(cause.edited_tenant) == nullptr;
-    cause.adds_overrides = is_first_block(old_block, new_block);
+    cause.adds_overrides = is_newly_added_block(old_block, new_block);
     if (const TenantBlock* applied_block = new_block != nullptr ? new_block : wildcard)
       cause.block_position = applied_block->position;
   }
 
-  // Some blocks may be out of sight, as when the overrides file is in another ConfigMap.
-  void compare_unseen_blocks() {
-    // Each of these settings holds the path of the file with the unseen blocks. Another file may
-    // have any retentions.
+  // Adds the possible losses of tenants whose overrides could not be read, as when the overrides
+  // file is in another ConfigMap.
+  void compare_unread_overrides() {
+    // These settings hold the path of the unread overrides file. If the path changes, the new file
+    // may have any retentions.
     const Setting& old_unseen_file = before_.unknown_tenants;
     const Setting& new_unseen_file = after_.unknown_tenants;
     if (add_if_changed(Kind::unseen_overrides, old_unseen_file, new_unseen_file)) return;
-    const std::string_view why_unseen = new_unseen_file.missing;
-    const bool sees_all_blocks = why_unseen.empty();
+    const std::string_view unread_reason = new_unseen_file.missing;
+    const bool sees_all_blocks = unread_reason.empty();
     if (sees_all_blocks) return;
 
-    // An unseen block may set no retention. A block inherits nothing from "*" or from the defaults,
-    // so the retention of the compactor or backend worker then applies.
+    // An unread tenant's block may set no retention. A block inherits nothing from "*" or from the
+    // defaults, so the retention of the compactor or backend worker then applies.
     const TenantBlock without_retention;
     const Setting& before = before_.retention_for_block(&without_retention);
     const Setting& after = after_.retention_for_block(&without_retention);
     if (!may_get_shorter(before, after) || is_reported(after)) return;
-    LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
-    cause.affects = LossCause::Affects::overrides_without_retention;
-    mark_uncertain(cause, why_unseen);
+    LossCause& cause =
+        causes_.emplace_back(cause_for_changed_setting(Kind::retention, before, after));
+    cause.affects = LossCause::AffectedTenants::overrides_without_retention;
+    mark_uncertain(cause, unread_reason);
   }
 
   const RetentionAndStorage& before_;
@@ -344,8 +358,9 @@ std::set<LossCause::Subject> subjects_of(const std::vector<LossCause>& causes) {
 }
 
 // Returns whether the cause is a cut of the default retention in tempo.yaml.
-bool is_about_tenants_default(const LossCause& cause) {
-  const bool affects_tenants_without_block = cause.affects == LossCause::Affects::others;
+bool is_default_retention_cut(const LossCause& cause) {
+  const bool affects_tenants_without_block =
+      cause.affects == LossCause::AffectedTenants::without_overrides;
   const bool is_caused_by_block = !cause.edited_tenant.empty();
   return affects_tenants_without_block && !is_caused_by_block;
 }
@@ -355,7 +370,7 @@ bool is_about_tenants_default(const LossCause& cause) {
 std::vector<LossCause> find_loss_causes(const RetentionAndStorage& before,
                                         const RetentionAndStorage& after,
                                         std::string_view namespace_name) {
-  return Comparison(before, after, namespace_name).causes();
+  return LossCauseFinder(before, after, namespace_name).find_causes();
 }
 
 // tempo.yaml and the overrides file may be in two ConfigMaps, each the other's neighbour. The
@@ -364,17 +379,17 @@ std::vector<LossCause> find_loss_causes(const RetentionAndStorage& before,
 std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
                                               const std::vector<LossCause>& together,
                                               NeighbourTrust trust) {
-  // First drop the causes about which the neighbour knows better.
+  // First drop the causes that the neighbour's contents supersede.
   const auto subjects_together = subjects_of(together);
   std::erase_if(alone, [&](const LossCause& cause) {
     if (!cause.is_about_retention()) return false;
-    // A doubt about a retention is left to the comparison that saw both files.
+    // An uncertain loss of retention is decided by the comparison that saw both files.
     if (!cause.is_certain()) return true;
     // The webhook does not refuse harmful edits of an unguarded neighbour, so such a neighbour
     // cannot prove a change harmless.
     if (trust == NeighbourTrust::unguarded) return false;
     // If both files together show no loss from a shorter default, no tenant uses that default.
-    return is_about_tenants_default(cause) && !subjects_together.contains(cause.subject());
+    return is_default_retention_cut(cause) && !subjects_together.contains(cause.subject());
   });
 
   // Then add the causes that only the neighbour reveals.

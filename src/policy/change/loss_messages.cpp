@@ -1,10 +1,10 @@
-// This file words the findings about a change that loses stored traces: the message says who loses
-// what, and the hint says how to keep the traces.
+// This file formats the findings about a change that loses stored traces. The message says which
+// traces are lost, and the hint says how to keep them.
 //
 // A cause is one way to lose traces, with the values of a setting `before` and `after` the change.
-// Its `edited_tenant` names the tenant whose overrides are edited, and is empty for other edits.
-// One finding covers a group of similar causes, such as the same cut for ten tenants. So the first
-// cause usually speaks for the group.
+// Its `edited_tenant` is the tenant whose overrides are edited, and is empty for other edits. One
+// finding covers a group of similar causes, such as the same cut for ten tenants, so the first
+// cause usually represents the group.
 #include "policy/change/loss_messages.hpp"
 
 #include <algorithm>
@@ -33,10 +33,10 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A hint should name the key that the user edits, but tempo.yaml is often generated. Throughout
-// this file, `chart_or_kind` names the generator: a Helm chart, or a kind of tempo-operator's
-// resources. A row says from which `key` the generator fills a retention `field` of tempo.yaml.
-// Sources: the values.yaml of Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
+// Maps a retention `field` of a generated tempo.yaml to the `key` from which it is generated, so
+// that a hint can mention the key that the user edits. Throughout this file, `chart_or_kind` is the
+// generator: a Helm chart, or a kind of tempo-operator resource. Sources: the values.yaml of
+// Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
 struct RetentionKey {
   std::string_view chart_or_kind;
   std::string_view field;
@@ -75,15 +75,15 @@ std::string short_digest(std::string_view text) {
   return std::to_string(fnv1a<std::uint32_t>(text) % 1'000'000U);
 }
 
-// Returns a text such as "tenants 'a', 'b', 'c' and 2 more". The causes that name a tenant must
-// come first.
-std::string affected_tenants_text(std::span<const LossCause> causes) {
-  if (causes.front().affects == LossCause::Affects::overrides_without_retention)
+// Returns a phrase such as "tenants 'a', 'b', 'c' and 2 more". The causes that are about a single
+// tenant must come first in `causes`.
+std::string format_affected_tenants(std::span<const LossCause> causes) {
+  if (causes.front().affects == LossCause::AffectedTenants::overrides_without_retention)
     return "tenants whose overrides set no retention";
-  if (causes.front().affects == LossCause::Affects::all_without_retention)
+  if (causes.front().affects == LossCause::AffectedTenants::all_without_retention)
     return "tenants without a retention of their own";
   const auto named_count = static_cast<std::size_t>(
-      std::ranges::count(causes, LossCause::Affects::tenant, &LossCause::affects));
+      std::ranges::count(causes, LossCause::AffectedTenants::tenant, &LossCause::affects));
   std::vector<std::string> names;
   for (const LossCause& cause : causes.first(std::min(named_count, max_tenants_in_loss)))
     names.push_back(in_quotes(cause.tenant));
@@ -94,21 +94,19 @@ std::string affected_tenants_text(std::span<const LossCause> causes) {
   return named_count == causes.size() ? text : text + " and of tenants without overrides";
 }
 
-// A value or a tenant's name is "hidden" if it comes from a ConfigMap that the webhook fetched. The
-// sender of the request may have no right to read that ConfigMap, so no finding may quote it.
-//
-// Lists the affected tenants without the hidden names.
-std::string visible_tenants_text(std::span<const LossCause> causes) {
+// Lists the affected tenants without the hidden names. A name is hidden if it comes from a
+// ConfigMap that the webhook fetched, which the sender of the request may have no right to read.
+std::string format_visible_tenants(std::span<const LossCause> causes) {
   std::vector<LossCause> visible_causes;
   std::ranges::copy_if(causes, std::back_inserter(visible_causes),
                        [](const LossCause& cause) { return !cause.hidden.tenant; });
   if (visible_causes.empty()) return "some tenants";
-  return affected_tenants_text(visible_causes) +
+  return format_affected_tenants(visible_causes) +
          (visible_causes.size() < causes.size() ? " and of others" : "");
 }
 
-// Returns the retention that all causes have on one side of the change, or "" if they differ in it,
-// or it is hidden or unknown.
+// Returns the formatted retention that all causes share on one side of the change. Returns "" if
+// their retentions differ, or if the retention is hidden or unknown.
 std::string common_retention(std::span<const LossCause> causes, const Setting* LossCause::* side,
                              bool LossCause::Hidden::* is_hidden) {
   const Setting& first = *(causes.front().*side);
@@ -118,14 +116,15 @@ std::string common_retention(std::span<const LossCause> causes, const Setting* L
   return is_common && first.is_known() ? format_retention(first) : "";
 }
 
-// Returns " to 14d", or "" if there is neither a retention nor a name for it.
-std::string retention_after(const char* preposition, const std::string& retention,
-                            const std::string& name = {}) {
-  const std::string& text = retention.empty() ? name : retention;
+// Returns a phrase such as " to 14d". Uses `fallback_label`, such as "the default", if `retention`
+// is empty. Returns "" if both are empty.
+std::string format_retention_phrase(const char* preposition, const std::string& retention,
+                                    const std::string& fallback_label = {}) {
+  const std::string& text = retention.empty() ? fallback_label : retention;
   return text.empty() ? "" : preposition + text;
 }
 
-std::string deleted_traces_text(const LossCause& cause, const std::string& new_retention) {
+std::string describe_deleted_traces(const LossCause& cause, const std::string& new_retention) {
   if (new_retention.empty()) return "older traces would be deleted";
   return cause.after->number == 0 ? "all traces would be deleted"
                                   : "traces older than " + new_retention + " would be deleted";
@@ -133,26 +132,28 @@ std::string deleted_traces_text(const LossCause& cause, const std::string& new_r
 
 std::string retention_loss_message(std::span<const LossCause> causes) {
   const LossCause& cause = causes.front();
-  // Which old value a hidden tenant had tells something of its entry.
+  // The old retention of a hidden tenant is omitted, because it would reveal the tenant's
+  // overrides.
   const bool hides_tenant =
       std::ranges::any_of(causes, &LossCause::Hidden::tenant, &LossCause::hidden);
   const std::string before =
       hides_tenant ? "" : common_retention(causes, &LossCause::before, &LossCause::Hidden::before);
   const std::string after = common_retention(causes, &LossCause::after, &LossCause::Hidden::after);
-  const std::string from = retention_after(" from ", before);
-  const std::string to = retention_after(" to ", after);
-  const std::string tenants = visible_tenants_text(causes);
+  const std::string from = format_retention_phrase(" from ", before);
+  const std::string to = format_retention_phrase(" to ", after);
+  const std::string tenants = format_visible_tenants(causes);
   if (!cause.is_certain())
     return "the retention of " + tenants + " would change" + (hides_tenant ? "" : from + to);
-  const std::string deleted = "; " + deleted_traces_text(cause, after);
-  const bool is_one = causes.size() == 1;
-  const std::string cut = is_one ? " would cut its retention" : " would cut their retention";
+  const std::string deleted = "; " + describe_deleted_traces(cause, after);
+  const bool is_single_cause = causes.size() == 1;
+  const std::string cut =
+      is_single_cause ? " would cut its retention" : " would cut their retention";
   if (std::ranges::all_of(causes, &LossCause::shows_removed_entry))
-    return "removing " + tenants + cut + from + retention_after(" to ", after, "the default") +
-           deleted;
+    return "removing " + tenants + cut + from +
+           format_retention_phrase(" to ", after, "the default") + deleted;
   if (std::ranges::all_of(causes, &LossCause::shows_added_entry))
-    return (is_one ? "the new entry for " : "the new entries for ") + tenants + cut +
-           retention_after(" from ", before, "the default") + to + deleted;
+    return (is_single_cause ? "the new entry for " : "the new entries for ") + tenants + cut +
+           format_retention_phrase(" from ", before, "the default") + to + deleted;
   return "the retention of " + tenants + " would fall" + from + to + deleted;
 }
 
@@ -164,18 +165,18 @@ std::string multitenancy_loss_message(const LossCause& cause) {
                                 "would become unreadable";
 }
 
-// Some kinds of causes always get the same message and hint. A row has them for one kind.
-struct FixedWords {
+// The message and hint for a kind of cause whose wording is always the same.
+struct FixedLossMessage {
   LossCause::Kind kind;
   const char* message;
   const char* hint;
-  // A user confirms an intended loss with a suppression whose `newValue` names the result of the
-  // change. This is that value, or null if it depends on the setting.
+  // The `newValue` of a suppression that confirms this loss, or null if that value depends on the
+  // setting.
   const char* new_value = nullptr;
 };
 
 // In the hints, "blocks" are the files in which Tempo stores traces.
-constexpr auto fixed_words = std::to_array<FixedWords>({
+constexpr auto fixed_loss_messages = std::to_array<FixedLossMessage>({
     {.kind = LossCause::Kind::unseen_overrides,
      .message = "the tenants' overrides may change",
      .hint = "check that no tenant gets a shorter retention"},
@@ -198,16 +199,17 @@ constexpr auto fixed_words = std::to_array<FixedWords>({
      .new_value = "no-tempo-yaml"},
 });
 
-const FixedWords* fixed_words_for(const LossCause& cause) {
-  const auto* const row = std::ranges::find(fixed_words, cause.kind, &FixedWords::kind);
-  return row == fixed_words.end() ? nullptr : row;
+const FixedLossMessage* find_fixed_loss_message(const LossCause& cause) {
+  const auto* const row =
+      std::ranges::find(fixed_loss_messages, cause.kind, &FixedLossMessage::kind);
+  return row == fixed_loss_messages.end() ? nullptr : row;
 }
 
 // Returns the message for any cause other than a changed retention.
-std::string other_loss_message(const LossCause& cause) {
+std::string non_retention_loss_message(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   const std::string field(cause.after->field);
-  if (const FixedWords* words = fixed_words_for(cause)) return words->message;
+  if (const FixedLossMessage* fixed = find_fixed_loss_message(cause)) return fixed->message;
   switch (cause.kind) {
     case LossCause::Kind::volume:
       return is_certain ? "the volume that holds the traces would be dropped; they would be "
@@ -227,15 +229,15 @@ std::string other_loss_message(const LossCause& cause) {
   }
 }
 
-// Returns whether the user wrote the setting, and not a chart. tempo.yaml may be merged from
-// several texts, and `layer` is the text with this setting.
-bool has_place_in_users_file(const Setting& setting) {
+// Returns whether the user wrote the setting, rather than a chart. tempo.yaml may be merged from
+// several sources, and `layer` is the source of this setting.
+bool is_set_in_users_file(const Setting& setting) {
   return setting.layer != nullptr &&
          setting.layer->position_in_users_file(setting.position).known();
 }
 
 // Returns whether this program rendered the setting from Helm values, and so has seen the values.
-// Only such a text records in `chart_tempo_version` which version of Tempo its chart installs.
+// Only a layer that was rendered in this way has a `chart_tempo_version`.
 bool is_rendered_from_helm_values(const Setting& setting) {
   return setting.layer != nullptr && setting.layer->chart_tempo_version.has_value();
 }
@@ -243,19 +245,19 @@ bool is_rendered_from_helm_values(const Setting& setting) {
 // Returns the key to recommend for a retention that was not found in the user's files.
 std::string_view key_to_recommend(const RetentionKey& row, const Setting& retention) {
   if (row.fallback_key.empty()) return row.key;
-  // The fallback is the more usual place for a retention, but works only while `key` is unset. Only
-  // the Helm values can show that `key` is unset.
+  // Users more often set a retention in `fallback_key`, but that works only while `key` is unset.
+  // Only the Helm values can show that `key` is unset.
   return is_rendered_from_helm_values(retention) ? row.fallback_key : row.key;
 }
 
 // Returns the hint for a retention that is set outside the tenants' overrides.
-std::string how_to_set_for_all(const LossCause& cause, std::string_view chart_or_kind,
-                               const std::string& value) {
+std::string hint_for_global_retention(const LossCause& cause, std::string_view chart_or_kind,
+                                      const std::string& value) {
   if (!cause.after->flag.empty())
     return "to keep them, set the flag -" + std::string(cause.after->flag) + " to " + value;
-  // If the user wrote the retention, the hint points to that place. It may be under a key such as
-  // tempo.structuredConfig, which overrides the key in retention_keys.
-  if (!chart_or_kind.empty() && has_place_in_users_file(*cause.after))
+  // If the user wrote the retention, the hint refers to that location. It may be under a key such
+  // as tempo.structuredConfig, which overrides the key in `retention_keys`.
+  if (!chart_or_kind.empty() && is_set_in_users_file(*cause.after))
     return "to keep them, change this retention to " + value +
            (chart_or_kind == "TempoStack"
                 ? " (spec.retention.global.traces, unless extraConfig has one)"
@@ -270,8 +272,8 @@ std::string how_to_set_for_all(const LossCause& cause, std::string_view chart_or
   return "to keep them, set " + field + " to " + value;
 }
 
-std::string how_to_keep_retention(const LossCause& cause, std::string_view chart_or_kind) {
-  // The field that keeps the traces in Tempo 2 would stop Tempo 3.
+std::string hint_to_keep_retention(const LossCause& cause, std::string_view chart_or_kind) {
+  // The hint cannot recommend Tempo 2's retention field, because Tempo 3 would not start with it.
   if (cause.is_only_in_tempo_2) return "Tempo 3 keeps them, so set app.kubernetes.io/version";
   if (!cause.before->is_known()) return "check that the retention does not get shorter";
   if (cause.before->number == infinite_retention)
@@ -281,8 +283,8 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view chart
   if (chart_or_kind == "TempoStack" && !cause.edited_tenant.empty())
     return "to keep them, set 'spec.retention.perTenant." + std::string(cause.edited_tenant) +
            ".traces' to " + value + ", beside the tenant's limits";
-  // The change removes the tenant's overrides. The hint asks for its limits too: with only a
-  // retention, the tenant would have no rate limit, and Tempo would refuse all its spans.
+  // The change removes the tenant's overrides. The hint says to keep the limits too: with only a
+  // retention, the tenant's rate limit would be 0, and Tempo would refuse all its spans.
   if (cause.removes_overrides)
     return "to keep them, keep the tenant's overrides, with its limits, and set "
            "'compaction.block_retention' to " +
@@ -290,14 +292,14 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view chart
   if (!cause.edited_tenant.empty())
     return "to keep them, set 'compaction.block_retention' to " + value +
            (cause.edited_tenant == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
-  return how_to_set_for_all(cause, chart_or_kind, value);
+  return hint_for_global_retention(cause, chart_or_kind, value);
 }
 
-std::string how_to_keep(const LossCause& cause, std::string_view chart_or_kind) {
-  if (const FixedWords* words = fixed_words_for(cause)) return words->hint;
+std::string hint_to_keep_traces(const LossCause& cause, std::string_view chart_or_kind) {
+  if (const FixedLossMessage* fixed = find_fixed_loss_message(cause)) return fixed->hint;
   switch (cause.kind) {
     case LossCause::Kind::retention:
-      return how_to_keep_retention(cause, chart_or_kind);
+      return hint_to_keep_retention(cause, chart_or_kind);
     case LossCause::Kind::volume:
       return "keep the volume, or copy its blocks to the new place first";
     case LossCause::Kind::multitenancy:
@@ -318,8 +320,8 @@ std::string how_to_keep(const LossCause& cause, std::string_view chart_or_kind) 
 }
 
 // Returns a hint that shows neither a hidden retention nor the field that sets it.
-std::string how_to_keep_hidden(const LossCause& cause, std::string_view chart_or_kind,
-                               std::string_view namespace_name) {
+std::string hint_for_hidden_retention(const LossCause& cause, std::string_view chart_or_kind,
+                                      std::string_view namespace_name) {
   if (cause.shows_removed_entry()) return "to keep them, keep the tenant's overrides";
   const ShellCommand tenants_command{"tempo-admission", "tenants", "--cluster", "-n",
                                      namespace_name};
@@ -328,8 +330,9 @@ std::string how_to_keep_hidden(const LossCause& cause, std::string_view chart_or
     return "to keep them, set compaction.block_retention in the tenant's overrides to " +
            std::string(cause.shows_added_entry() ? "the default" : "its current retention") +
            where_to_look;
-  return (cause.hidden.after ? "keep the current retention"
-                             : how_to_set_for_all(cause, chart_or_kind, "the current retention")) +
+  return (cause.hidden.after
+              ? "keep the current retention"
+              : hint_for_global_retention(cause, chart_or_kind, "the current retention")) +
          where_to_look;
 }
 
@@ -342,24 +345,23 @@ std::string format_retention(const Setting& retention) {
                                 display_duration_units);
 }
 
-// Returns the nanoseconds of a text such as "14d", "336h" or "unlimited", or else nullopt.
 std::optional<std::int64_t> retention_in(std::string_view text) {
-  constexpr std::int64_t hours_of_day = 24;
+  constexpr std::int64_t hours_per_day = 24;
   if (text == "unlimited") return infinite_retention;
   if (!text.ends_with('d')) return parse_go_duration(text);
   // Go durations have no days, so "14d" is parsed as "14h" and multiplied by 24.
   const auto hours = parse_go_duration(std::string(text.substr(0, text.size() - 1)) + 'h');
-  if (!hours || *hours < 0 || *hours > infinite_retention / hours_of_day) return std::nullopt;
-  return *hours * hours_of_day;
+  if (!hours || *hours < 0 || *hours > infinite_retention / hours_per_day) return std::nullopt;
+  return *hours * hours_per_day;
 }
 
-// Returns the new value of the cause's setting as one word, such as "14d". A suppression with this
-// word as its `newValue` confirms the loss. A string such as a bucket's name may come from a
-// credential, so only its digest is used.
+// Returns the new value of the cause's setting, such as "14d". A suppression with this `newValue`
+// confirms the loss. A string such as a bucket's name may come from a credential, so only its
+// digest is used.
 std::string new_value_of_setting(const LossCause& cause) {
   const Setting& after = *cause.after;
-  if (const FixedWords* words = fixed_words_for(cause); words && words->new_value)
-    return words->new_value;
+  if (const FixedLossMessage* fixed = find_fixed_loss_message(cause); fixed && fixed->new_value)
+    return fixed->new_value;
   if (!after.is_known()) return "unknown";
   if (cause.kind == LossCause::Kind::retention) return format_retention(after);
   if (cause.kind == LossCause::Kind::multitenancy)
@@ -374,7 +376,7 @@ std::string suggested_new_value(const LossCause& cause) {
   const bool storage_moves = !cause.new_storage_location.empty();
   if (!storage_moves) return new_value_of_setting(cause);
   // A digest of the bucket alone would confirm the move too, but with any prefix or endpoint. A
-  // digest of the whole new place is narrower.
+  // digest of the whole new location is narrower.
   return "place-" + short_digest(cause.new_storage_location);
 }
 
@@ -382,12 +384,13 @@ std::string suggested_new_value(const LossCause& cause) {
 Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view chart_or_kind) {
   const LossCause& cause = causes.front();
   const bool is_certain = cause.is_certain();
-  std::string message = cause.kind == LossCause::Kind::retention ? retention_loss_message(causes)
-                                                                 : other_loss_message(cause);
+  std::string message = cause.kind == LossCause::Kind::retention
+                            ? retention_loss_message(causes)
+                            : non_retention_loss_message(cause);
   if (!is_certain) message.append("; traces may be lost: ").append(cause.missing);
   Diagnostic description =
       diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, Position(),
-                 std::move(message), how_to_keep(cause, chart_or_kind));
+                 std::move(message), hint_to_keep_traces(cause, chart_or_kind));
   description.from_policy = true;
   return description;
 }
@@ -398,14 +401,15 @@ Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_v
                                 std::string_view namespace_name) {
   const LossCause& cause = causes.front();
   const bool is_retention = cause.kind == LossCause::Kind::retention;
-  std::string message = is_retention ? retention_loss_message(causes) : other_loss_message(cause);
+  std::string message =
+      is_retention ? retention_loss_message(causes) : non_retention_loss_message(cause);
   if (!cause.is_certain()) message += "; traces may be lost";
   // Only a hint about a retention quotes values, so any other cause gets its general hint.
   Diagnostic description =
       diagnostic(cause.is_certain() ? code::change_loses_traces : code::change_not_known,
                  Position(), std::move(message),
-                 is_retention ? how_to_keep_hidden(cause, chart_or_kind, namespace_name)
-                              : how_to_keep(cause, /*chart_or_kind=*/std::string_view()));
+                 is_retention ? hint_for_hidden_retention(cause, chart_or_kind, namespace_name)
+                              : hint_to_keep_traces(cause, /*chart_or_kind=*/std::string_view()));
   description.from_policy = true;
   return description;
 }

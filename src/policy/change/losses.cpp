@@ -44,25 +44,25 @@ namespace {
 // Beyond this many findings, the remaining causes are gathered in a few mixed groups.
 constexpr std::size_t max_loss_findings = 20;
 
-// A group has the causes that make one finding. In a uniform group they differ only in their
-// tenants. The groups beyond max_loss_findings are mixed.
+// The causes that are reported in one finding. In a uniform group they differ only in their
+// tenants. The groups beyond `max_loss_findings` are mixed.
 struct CauseGroup {
   const Suppression* confirmed_by = nullptr;
   std::vector<LossCause> causes = {};
   bool is_uniform = true;
-  // The index of another group whose words describe this one too. See share_explanations().
+  // The index of another group whose message and hint this group reuses. See share_explanations().
   std::optional<std::size_t> explained_by = {};
   bool explains_another = false;
 };
 
 // A value or a tenant's name is hidden if it comes from a ConfigMap that the webhook has fetched.
 // No finding may quote it, because the sender of the request may have no right to read it.
-bool hides_something(const LossCause& cause) {
+bool has_hidden_parts(const LossCause& cause) {
   return cause.hidden.before || cause.hidden.after || cause.hidden.tenant;
 }
 
 // Returns whether a confirmation would have to quote a hidden new value or a hidden entry's name.
-bool hides_confirmation(const LossCause& cause) {
+bool confirmation_needs_hidden_data(const LossCause& cause) {
   return cause.hidden.after || hides_edited_tenant(cause);
 }
 
@@ -70,11 +70,11 @@ bool edits_an_entry(const LossCause& cause) {
   return !cause.edited_tenant.empty();
 }
 
-// Causes with equal keys share a finding. The key has every fact that shapes the finding's text.
-// Hidden values are left out, because the grouping would reveal which of them are equal.
+// Causes with equal keys share a finding. The key holds every fact that affects the finding's
+// wording. Hidden values are left out, because the grouping would reveal which of them are equal.
 struct CauseGroupKey {
   const Suppression* confirmed_by;
-  std::string_view why_uncertain;
+  std::string_view uncertainty_reason;
   LossCause::Kind kind;
   std::int64_t old_value;  // This is 0 if the value is hidden or the cause is uncertain.
   std::string new_value;   // This is empty if the value is hidden.
@@ -83,9 +83,9 @@ struct CauseGroupKey {
   bool is_confirmed_as_removal;
   // The loss shows only together with the "neighbour", the ConfigMap with Tempo's other file.
   bool is_revealed_by_neighbour;
-  bool hides_confirmation;
+  bool confirmation_needs_hidden_data;
   bool hides_edited_tenant;  // The name of the edited entry is hidden.
-  bool is_undo;              // The write only takes back the ConfigMap's last change.
+  bool is_undo;              // The write only reverts the ConfigMap's last change.
   bool is_of_new_tenant;     // The change adds the tenant, which should have no traces yet.
 
   std::strong_ordering operator<=>(const CauseGroupKey&) const = default;
@@ -99,7 +99,7 @@ LossCause::Kind kind_for_grouping(const LossCause& cause) {
 
 CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmation) {
   return {.confirmed_by = confirmation,
-          .why_uncertain = cause.missing,
+          .uncertainty_reason = cause.missing,
           .kind = kind_for_grouping(cause),
           .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
           .new_value = cause.hidden.after ? "" : suggested_new_value(cause),
@@ -108,15 +108,15 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .is_confirmed_as_removal =
               cause.hidden.after && cause.removes_overrides && !hides_edited_tenant(cause),
           .is_revealed_by_neighbour = cause.is_revealed_by_neighbour(),
-          .hides_confirmation = hides_confirmation(cause),
+          .confirmation_needs_hidden_data = confirmation_needs_hidden_data(cause),
           .hides_edited_tenant = hides_edited_tenant(cause),
           .is_undo = cause.is_undo(),
           .is_of_new_tenant = cause.is_of_new_tenant};
 }
 
 // Sorts the causes into uniform groups, and into mixed groups once max_loss_findings is reached.
-std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Model& model,
-                                  const ChangeContext& context) {
+std::vector<CauseGroup> group_loss_causes(const std::vector<LossCause>& causes, const Model& model,
+                                          const ChangeContext& context) {
   std::vector<CauseGroup> groups;
   // Both maps hold indexes into `groups`. The causes of a mixed group agree only in whether they
   // are confirmed, and in the code of their finding.
@@ -140,35 +140,38 @@ std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Mo
   return groups;
 }
 
-bool is_cut_by_tempo_yaml(const LossCause& cause) {
+bool is_retention_cut_in_config(const LossCause& cause) {
   return cause.kind == LossCause::Kind::retention && cause.is_certain() && !edits_an_entry(cause);
 }
 
-// Returns whether the cause is about a tenant of the neighbour, which loses traces only because it
-// inherits the retention that `default_cut` is about.
-bool inherits_cut(const LossCause& cause, const LossCause& default_cut) {
-  return cause.hidden.tenant && is_cut_by_tempo_yaml(cause) &&
+// Returns whether the cause is about a tenant in the neighbour ConfigMap that loses traces only
+// because it inherits the default retention shortened by `default_cut`.
+bool inherits_default_cut(const LossCause& cause, const LossCause& default_cut) {
+  return cause.hidden.tenant && is_retention_cut_in_config(cause) &&
          cause.is_undo() == default_cut.is_undo() &&
          cause.after->field == default_cut.after->field &&
          cause.after->is_same(*default_cut.after) &&
          (default_cut.hidden.before || cause.before->is_same(*default_cut.before));
 }
 
-bool inherits_loss(const CauseGroup& group, const CauseGroup& of_default) {
-  const LossCause& cut = of_default.causes.front();
-  const bool cuts_default = of_default.causes.size() == 1 && is_cut_by_tempo_yaml(cut) &&
-                            cut.affects == LossCause::Affects::others && !cut.hidden.after;
-  return cuts_default && group.confirmed_by == of_default.confirmed_by &&
-         std::ranges::all_of(group.causes,
-                             [&cut](const LossCause& cause) { return inherits_cut(cause, cut); });
+bool group_inherits_default_cut(const CauseGroup& group, const CauseGroup& default_group) {
+  const LossCause& cut = default_group.causes.front();
+  const bool cuts_default = default_group.causes.size() == 1 && is_retention_cut_in_config(cut) &&
+                            cut.affects == LossCause::AffectedTenants::without_overrides &&
+                            !cut.hidden.after;
+  return cuts_default && group.confirmed_by == default_group.confirmed_by &&
+         std::ranges::all_of(group.causes, [&cut](const LossCause& cause) {
+           return inherits_default_cut(cause, cut);
+         });
 }
 
-// A lower default retention makes two findings if the tenants are in another ConfigMap, because
-// the evidence for them differs. Both get the same words, which an answer then prints only once.
+// Links the groups that should get the same message, so that the response prints it only once.
+// Lowering the default retention yields two findings if the tenants are in another ConfigMap,
+// because the evidence for those tenants differs.
 void share_explanations(std::vector<CauseGroup>& groups) {
   for (CauseGroup& group : groups)
     for (std::size_t index = 0; index < groups.size(); ++index) {
-      if (!inherits_loss(group, groups[index])) continue;
+      if (!group_inherits_default_cut(group, groups[index])) continue;
       group.explained_by = index;
       groups[index].explains_another = true;
     }
@@ -190,7 +193,7 @@ void locate_loss(const LossCause& cause, Loss& loss) {
     loss.file = TextFormat::overrides;
     position = cause.block_position;
   } else {
-    // The setting is in tempo.yaml, which may be merged from several texts ("layers").
+    // The setting is in tempo.yaml, which may be merged from several sources ("layers").
     loss.text = new_setting.layer;
     position = new_setting.position;
   }
@@ -198,13 +201,14 @@ void locate_loss(const LossCause& cause, Loss& loss) {
 
 Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context) {
   std::span<const LossCause> causes = group.causes;
-  // Such a group has one cause, and its message must also cover the other group's tenants.
+  // A group that explains another has one cause, and its message must also cover the other group's
+  // tenants.
   std::optional<LossCause> widened;
   if (group.explains_another) {
-    widened.emplace(causes.front()).affects = LossCause::Affects::all_without_retention;
+    widened.emplace(causes.front()).affects = LossCause::AffectedTenants::all_without_retention;
     causes = std::span(&*widened, 1);
   }
-  return std::ranges::any_of(causes, hides_something)
+  return std::ranges::any_of(causes, has_hidden_parts)
              ? describe_hidden_loss(causes, context.writer, context.namespace_name)
              : describe_loss(causes, context.writer);
 }
@@ -219,32 +223,34 @@ EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& c
   };
   EvidenceSet evidence = std::ranges::max_element(group.causes, {}, strictness)->evidence;
   // A suppression without the field `newValue` silences the finding. With that field, it confirms
-  // one specific change, and the user is still told of the loss.
+  // one specific change, and the loss is still reported to the user.
   const bool confirms_specific_change =
       group.confirmed_by != nullptr && !group.confirmed_by->new_value.empty();
   if (confirms_specific_change) evidence.add(Evidence::confirmed);
   return evidence;
 }
 
-// Returns how the offered confirmation identifies the change: by its values ("30d" to "7d"), or by
-// a digest of all that the request writes. Returns nullopt if neither is possible. There is no
-// digest outside the webhook, nor for a write that must be edited anyway because of other errors.
+// Returns how the suggested confirmation identifies the change: by its values ("30d" to "7d"), or
+// by a digest of the written contents. Returns nullopt if neither is possible. A digest is
+// available only in the webhook, and only for a write that has no other errors to fix.
 std::optional<ConfirmationStyle> choose_confirmation_style(const CauseGroup& group,
                                                            const ChangeContext& context) {
-  const LossCause& first = group.causes.front();
-  const bool can_show_values = group.is_uniform && !hides_confirmation(first);
+  const LossCause& first_cause = group.causes.front();
+  const bool can_show_values = group.is_uniform && !confirmation_needs_hidden_data(first_cause);
   const bool has_digest = !context.digest_of_write.empty();
   // Overrides that could not be read have no values to quote, so a digest is more exact.
-  const bool prefers_digest = !can_show_values || first.kind == LossCause::Kind::unseen_overrides;
+  const bool prefers_digest =
+      !can_show_values || first_cause.kind == LossCause::Kind::unseen_overrides;
   if (has_digest && prefers_digest) return ConfirmationStyle::by_digest;
   if (can_show_values) return ConfirmationStyle::by_values;
   return std::nullopt;
 }
 
-// The hint so far says how to keep the traces. This adds what else the user can do.
+// Extends the hint on how to keep the traces with the user's other options, such as confirming the
+// loss.
 void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& context,
                               Finding& finding) {
-  const LossCause& first = group.causes.front();
+  const LossCause& first_cause = group.causes.front();
   std::string& hint = finding.what.hint;
   if (finding.evidence.has(Evidence::undo)) {
     hint = "this undoes the last change, so it needs no confirmation";
@@ -254,10 +260,10 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
   if (adds_tenants)
     start_hint_with(finding.what,
                     "a new tenant has no traces to lose, but one that has used the defaults does");
-  else if (first.is_revealed_by_neighbour() && !context.neighbour.empty() &&
-           !first.shows_removed_entry())
+  else if (first_cause.is_revealed_by_neighbour() && !context.neighbour.empty() &&
+           !first_cause.shows_removed_entry())
     hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
-  if (first.lasts_until_restart)
+  if (first_cause.lasts_until_restart)
     hint +=
         "; or first roll out the new tempo.yaml alone, because running pods reload only the "
         "tenants";
@@ -268,11 +274,13 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
 
 // The policy can set a minimum retention. Returns whether the finding should remind the user of
 // this minimum, because the new retention may be shorter.
-bool needs_reminder_of(const Limit& limit, const LossCause& cause, const ChangeContext& context) {
+bool needs_minimum_reminder(const Limit& limit, const LossCause& cause,
+                            const ChangeContext& context) {
   if (!limit.min) return false;
   // A reminder would reveal something about a hidden tenant or value.
   if (cause.hidden.tenant || cause.hidden.after) return false;
-  // With these two kinds, unread entries take effect, and they may have any retention.
+  // With these two kinds of cause, overrides that were not read take effect, and they may set any
+  // retention.
   if (cause.kind == LossCause::Kind::unseen_overrides ||
       cause.kind == LossCause::Kind::overrides_path)
     return true;
@@ -284,8 +292,8 @@ bool needs_reminder_of(const Limit& limit, const LossCause& cause, const ChangeC
   if (is_about_one_tenant) return is_under_limit(cause.tenant, limit);
   const bool is_limit_for_all_tenants = limit.tenants.empty();
   if (is_limit_for_all_tenants) return true;
-  // The default retention falls, and the limit names specific tenants. If their entries were read,
-  // a broken limit gets its own finding, and needs no reminder.
+  // The default retention falls, and the limit is for specific tenants. If their entries were read,
+  // a violation gets a separate finding, so no reminder is needed.
   return !context.sees_all_entries;
 }
 
@@ -293,26 +301,27 @@ bool needs_reminder_of(const Limit& limit, const LossCause& cause, const ChangeC
 // before confirming the loss. If the loss may break several minimums, the longest is named.
 void add_minimum_to_message(const CauseGroup& group, const std::vector<Limit>& retention_limits,
                             const ChangeContext& context, Diagnostic& description) {
-  constexpr std::size_t max_named = 3;
+  constexpr std::size_t max_listed_tenants = 3;
   // A larger group is not searched, and is assumed to break every minimum.
-  constexpr std::size_t max_compared = 100;
+  constexpr std::size_t max_compared_causes = 100;
   const Limit* longest = nullptr;
   for (const Limit& limit : retention_limits) {
     const auto needs_reminder = [&](const LossCause& cause) {
-      return needs_reminder_of(limit, cause, context);
+      return needs_minimum_reminder(limit, cause, context);
     };
     if (limit.mode < Mode::warn || !limit.min) continue;
     if (longest != nullptr && !is_stricter(limit, *longest, &Limit::min)) continue;
-    if (group.causes.size() > max_compared || std::ranges::any_of(group.causes, needs_reminder))
+    if (group.causes.size() > max_compared_causes ||
+        std::ranges::any_of(group.causes, needs_reminder))
       longest = &limit;
   }
   if (longest == nullptr || !longest->min) return;
   description.message += "; the policy requires at least " + longest->min->text;
   if (!longest->tenants.empty())
-    description.message += " for " + first_few(longest->tenants, max_named);
+    description.message += " for " + first_few(longest->tenants, max_listed_tenants);
 }
 
-void list_tenants(const CauseGroup& group, Loss& loss) {
+void record_losing_tenants(const CauseGroup& group, Loss& loss) {
   for (const LossCause& cause : group.causes) {
     if (cause.kind != LossCause::Kind::retention) continue;
     loss.tenants.emplace_back(cause.tenant.empty() ? "*" : cause.tenant);
@@ -321,32 +330,33 @@ void list_tenants(const CauseGroup& group, Loss& loss) {
   }
 }
 
-Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
-  const LossCause& first = group.causes.front();
+Loss build_group_loss(const CauseGroup& group, const Model& model, const ChangeContext& context) {
+  const LossCause& first_cause = group.causes.front();
   // If one of Tempo's files is in a Kubernetes Secret, a finding about retention shows no tenant
   // and no duration. It offers no confirmation either, because a confirmation would quote both.
-  const bool is_secret_retention = context.has_secret && first.kind == LossCause::Kind::retention;
+  const bool is_secret_retention =
+      context.has_secret && first_cause.kind == LossCause::Kind::retention;
   const FindingCollector collector(model, /*now=*/std::nullopt,
                                    /*namespace_name=*/std::string_view(), context.write);
   Loss loss{.finding = {.rule = {},
                         .mode = model.loss_mode,
                         .key = {},
-                        .what = is_secret_retention ? describe_secret_retention(first)
+                        .what = is_secret_retention ? describe_secret_retention(first_cause)
                                                     : describe_group(group, context),
                         .evidence = evidence_of_group(group, collector)},
             .handling = {.confirmation = group.confirmed_by}};
   loss.is_of_new_tenant = std::ranges::all_of(group.causes, &LossCause::is_of_new_tenant);
-  loss.finding.expired_confirmations = count_expired_confirmations(first, model, context);
-  locate_loss(first, loss);
+  loss.finding.expired_confirmations = count_expired_confirmations(first_cause, model, context);
+  locate_loss(first_cause, loss);
   if (is_secret_retention) return loss;
   add_alternatives_to_hint(group, context, loss.finding);
-  list_tenants(group, loss);
+  record_losing_tenants(group, loss);
   return loss;
 }
 
 // One unreadable input can make both retention and storage uncertain. This keeps the causes about
 // retention, and drops each other uncertain cause whose reason is reported already.
-void drop_repeated_unknowns(std::vector<LossCause>& causes) {
+void drop_repeated_uncertain_causes(std::vector<LossCause>& causes) {
   std::vector<std::string_view> reported_reasons;
   for (const LossCause& cause : causes)
     if (cause.kind == LossCause::Kind::retention && !cause.is_certain() &&
@@ -365,15 +375,15 @@ void drop_repeated_unknowns(std::vector<LossCause>& causes) {
 std::vector<Loss> build_loss_findings(const Model& model, const ChangeContext& context,
                                       std::vector<LossCause> causes) {
   std::vector<Loss> losses;
-  drop_repeated_unknowns(causes);
+  drop_repeated_uncertain_causes(causes);
   const auto known_namespace =
       context.namespace_name.empty() ? std::nullopt : std::optional(context.namespace_name);
   const std::vector<Limit> retention_limits =
       limits_at(known_namespace, context.now, model.retention);
-  std::vector<CauseGroup> groups = in_groups(causes, model, context);
+  std::vector<CauseGroup> groups = group_loss_causes(causes, model, context);
   share_explanations(groups);
   for (const CauseGroup& group : groups) {
-    losses.push_back(loss_of(group, model, context));
+    losses.push_back(build_group_loss(group, model, context));
     if (!context.has_secret)
       add_minimum_to_message(group, retention_limits, context, losses.back().finding.what);
   }
@@ -389,8 +399,6 @@ std::vector<Loss> build_loss_findings(const Model& model, const ChangeContext& c
   return losses;
 }
 
-// This is called if Tempo cannot load the new file. No traces are lost yet, so a warning should
-// speak only of a possible loss.
 void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model) {
   const bool policy_refuses_losses =
       FindingCollector(model, /*now=*/std::nullopt).is_error(code::change_loses_traces);

@@ -16,11 +16,11 @@
 
 namespace tempo_admission::policy {
 
-// A ChangeContext says where and when a change is made. It decides which confirmations apply, and
-// how findings are worded.
+// Describes where and when a change is made. This decides which confirmations apply, and how
+// findings are worded.
 struct ChangeContext {
   std::string_view namespace_name;  // If this is empty, a confirmation for any namespace counts.
-  // This names the Helm chart or the kind of custom resource that generates Tempo's files.
+  // The Helm chart or the kind of custom resource that generates Tempo's files.
   std::string_view writer;
   std::optional<std::chrono::sys_seconds> now;  // Confirmations expire by this clock.
   // One of Tempo's files is in a Kubernetes Secret, so findings show no tenant or duration.
@@ -28,22 +28,25 @@ struct ChangeContext {
   // A confirmation normally quotes the changed values. If the values must not be shown, it quotes
   // this hash of the written files instead. The hash may be empty.
   std::string digest_of_write = {};
-  // Tempo's two files, tempo.yaml and the per-tenant overrides, may be in two ConfigMaps. The
-  // request writes one ConfigMap, and this names the other.
+  // The name of the ConfigMap with Tempo's other file, if tempo.yaml and the overrides file are in
+  // two ConfigMaps.
   std::string_view neighbour = {};
-  Write write = Write::stored;       // This tells a real write from a dry run.
-  std::string_view config_map = {};  // This names the updated ConfigMap, if there is one.
-  std::string_view release = {};     // This is the object's Helm release, if it is known.
+  Write write = Write::stored;       // Distinguishes a real write from a dry run.
+  std::string_view config_map = {};  // The name of the updated ConfigMap, if there is one.
+  std::string_view release = {};     // The object's Helm release, if it is known.
   // The overrides file was read, so it is known which tenants have an entry in that file.
   bool sees_all_entries = true;
-  // This is set if the request writes the overrides file without tempo.yaml.
+  // Computes the digests that confirm the removal of tenants. It is null unless the request writes
+  // the overrides file without tempo.yaml.
   RemovalDigests* removals = nullptr;
-  bool has_fetched_entries = false;  // The stored object is the original of a preflight copy.
+  // True if the old tenant entries were fetched from the cluster, because the request creates a
+  // preflight copy of a ConfigMap.
+  bool has_fetched_entries = false;
 };
 
-// Groups similar causes, and returns one Loss for each group. A Loss is a finding with its place in
-// a file. Certain losses come before uncertain losses. The caller must fill in each finding's rule
-// name and ConfigMap key.
+// Groups similar causes, and returns one Loss for each group. A Loss is a finding with its position
+// in a file. Certain losses come before uncertain losses. The caller must fill in each finding's
+// rule name and ConfigMap key.
 [[nodiscard]] std::vector<Loss> build_loss_findings(const Model& model,
                                                     const ChangeContext& context,
                                                     std::vector<LossCause> causes);

@@ -15,7 +15,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A credential's text is redacted, so the digest cannot be used to guess it.
+// Returns a digest of the tenant's name and fields. Credentials are already redacted in the parsed
+// entry, so the digest cannot be used to guess them.
 std::string digest_of_entry(const tempo::Tenant& entry) {
   std::set<std::string> lines;
   for (const auto* fields : {&entry.fields, &entry.placeholders})
@@ -24,25 +25,26 @@ std::string digest_of_entry(const tempo::Tenant& entry) {
       if (!value.is_map)
         lines.insert(path + '=' + (number != nullptr ? std::to_string(*number) : value.text));
     }
-  std::string text = entry.name;
-  for (const std::string& line : lines) text += '\n' + std::to_string(line.size()) + ':' + line;
-  return crypto::sha256_hex(text);
+  std::string hashed_text = entry.name;
+  for (const std::string& line : lines)
+    hashed_text += '\n' + std::to_string(line.size()) + ':' + line;
+  return crypto::sha256_hex(hashed_text);
 }
 
 }  // namespace
 
 const std::string& RemovalDigests::confirmation_value(const std::vector<std::string>& tenants) {
   constexpr std::size_t digits = 12;
-  std::string& word = words_[tenants];
-  if (!word.empty()) return word;
+  std::string& cached_value = cached_values_[tenants];
+  if (!cached_value.empty()) return cached_value;
   const std::set<std::string_view> names(tenants.begin(), tenants.end());
   std::set<std::string> digests;
   for (const tempo::Tenant& entry : before_.tenants)
     if (names.contains(entry.name)) digests.insert(digest_of_entry(entry));
   for (const tempo::Tenant& entry : after_.tenants)
     if (entry.name == "*") digests.insert("new " + digest_of_entry(entry));
-  word = "removal-" + crypto::sha256_hex(joined(digests)).substr(0, digits);
-  return word;
+  cached_value = "removal-" + crypto::sha256_hex(joined(digests)).substr(0, digits);
+  return cached_value;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,6 @@
-// The confirmation of a tenant's removal cannot quote the retention that the tenant inherits from a
-// fetched tempo.yaml. It has a digest instead, which other tenants' edits do not change.
+// A removed tenant may inherit its retention from a fetched tempo.yaml, which must not be quoted.
+// So the confirmation of a removal contains a digest instead. Edits of other tenants do not change
+// that digest.
 #pragma once
 
 #include <map>
@@ -10,20 +11,21 @@
 
 namespace tempo_admission::policy {
 
-// Borrows the overrides file before and after the write.
+// Computes the digests that confirm the removal of tenants. Borrows the parsed overrides file from
+// before and after the write.
 class RemovalDigests {
  public:
   RemovalDigests(const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after)
       : before_(before), after_(after) {}
 
-  // Returns a word such as "removal-0123456789ab". It covers the stored entries of these tenants
-  // and the new entry "*", however they are written, and nothing of tempo.yaml.
+  // Returns a string such as "removal-0123456789ab". The digest covers the stored entries of these
+  // tenants and the new entry "*". It depends neither on their formatting nor on tempo.yaml.
   [[nodiscard]] const std::string& confirmation_value(const std::vector<std::string>& tenants);
 
  private:
   const tempo::OverridesJudgement& before_;
   const tempo::OverridesJudgement& after_;
-  std::map<std::vector<std::string>, std::string> words_;
+  std::map<std::vector<std::string>, std::string> cached_values_;
 };
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,5 @@
-// This file collects the settings that decide whether a Tempo's stored traces stay readable: how
-// long they are kept, where, and under which tenant. Callers compare the result before and after a
+// This file collects the settings that decide whether Tempo's stored traces stay readable: how long
+// they are kept, where, and under which tenant. Callers compare the result before and after a
 // change, to notice a new bucket, for example.
 //
 // The input is Tempo's files and its Setup, which has the flags and volumes of its containers. Each
@@ -21,7 +21,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A row names the fields of tempo.yaml that say where one backend stores traces. The prefix counts,
+// The fields of tempo.yaml that determine where one backend stores traces. The prefix matters,
 // because traces are at PREFIX/TENANT/BLOCK in the bucket. Source: tempodb/backend/raw.go.
 struct BackendFields {
   std::string_view name;
@@ -43,26 +43,27 @@ constexpr auto backend_fields = std::to_array<BackendFields>({
 });
 
 // Returns the deepest mount that contains the path, or null if no mount does.
-const FileSystem* mount_containing(const Setting& path, const Setup& setup) {
+const FileSystem* find_mount_containing(const Setting& path, const Setup& setup) {
   const FileSystem* deepest_mount = nullptr;
   for (const TempoContainer& container : setup.containers)
     for (const FileSystem& mount : container.file_systems) {
-      const bool is_above = (path.text + '/').starts_with(mount.path + '/');
-      if (is_above && (deepest_mount == nullptr || mount.path.size() > deepest_mount->path.size()))
+      const bool contains_path = (path.text + '/').starts_with(mount.path + '/');
+      if (contains_path &&
+          (deepest_mount == nullptr || mount.path.size() > deepest_mount->path.size()))
         deepest_mount = &mount;
     }
   return deepest_mount;
 }
 
 // Records the volume that holds the path of the backend "local".
-void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage& state) {
+void record_local_volume(const Setting& path, const Setup& setup, RetentionAndStorage& state) {
   if (setup.containers.empty()) state.volume.missing = "the volumes of Tempo are not known";
-  const FileSystem* mount = mount_containing(path, setup);
+  const FileSystem* mount = find_mount_containing(path, setup);
   if (mount == nullptr) return;
   state.volume.text = mount->volume;
-  // A StatefulSet's claim template makes one PersistentVolumeClaim per replica, and `claims` counts
-  // them. Any other volume counts as one. With `whenScaled: Delete`, scaling down deletes the spare
-  // claims, which belonged to the removed pods, and the traces on them.
+  // A StatefulSet's claim template creates one PersistentVolumeClaim per replica, and `claims`
+  // counts them. Any other volume counts as one. With `whenScaled: Delete`, scaling down deletes
+  // the claims of the removed pods, and the traces on them.
   const bool has_claim_per_replica = mount->claims.has_value();
   state.claims.number = mount->claims.value_or(1);
   state.deletes_claims_on_scale_down = mount->deletes_claims_on_scale_down && has_claim_per_replica;
@@ -71,17 +72,18 @@ void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage&
 
 // Records the backend's address and endpoint. If the backend has no known name, as when a variable
 // chooses it, this records the address fields of all backends.
-void add_address(const tempo::EffectiveConfig& config, RetentionAndStorage& state) {
-  const bool is_named =
+void record_storage_address(const tempo::EffectiveConfig& config, RetentionAndStorage& state) {
+  const bool is_known_backend =
       std::ranges::count(backend_fields, state.backend.text, &BackendFields::name) > 0;
   for (const BackendFields& backend : backend_fields) {
-    if (is_named && state.backend.text != backend.name) continue;
+    if (is_known_backend && state.backend.text != backend.name) continue;
     for (const std::string_view field : backend.address) {
       if (field.empty()) continue;
       Setting& part = state.address.emplace_back(config.value(field));
       while (part.text.ends_with('/')) part.text.pop_back();
     }
-    if (is_named && !backend.endpoint.empty()) state.endpoint = config.value(backend.endpoint);
+    if (is_known_backend && !backend.endpoint.empty())
+      state.endpoint = config.value(backend.endpoint);
   }
 }
 
@@ -97,22 +99,22 @@ tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup&
   return tempo::EffectiveConfig(std::move(files));
 }
 
-// The constants are upper bounds.
+// The cost constants in this function are upper bounds, in CPU instructions.
 std::uint64_t estimate_retention_instructions(const tempo::OverridesJudgement* tenants,
                                               const Setup& setup) {
-  constexpr std::uint64_t for_tempo_yaml = 2'000'000;
+  constexpr std::uint64_t config_cost = 2'000'000;
   constexpr std::uint64_t per_tenant = 6000;
   constexpr std::uint64_t per_field = 100;
   constexpr std::uint64_t per_container = 30'000;
   constexpr std::uint64_t per_argument_or_variable = 300;
-  if (tenants == nullptr) return for_tempo_yaml;
+  if (tenants == nullptr) return config_cost;
   // A placeholder is a field with a ${VARIABLE}, which is looked up in every container.
   std::uint64_t per_placeholder = per_field;
   for (const TempoContainer& container : setup.containers) {
     const auto searched_count = container.arguments.size() + container.environment.size();
     per_placeholder += per_container + (searched_count * per_argument_or_variable);
   }
-  std::uint64_t sum = for_tempo_yaml;
+  std::uint64_t sum = config_cost;
   for (const tempo::Tenant& tenant : tenants->tenants)
     sum += per_tenant + (tenant.fields.size() * per_field) +
            (tenant.placeholders.size() * per_placeholder);
@@ -134,10 +136,10 @@ RetentionAndStorage collect_retention_and_storage(tempo::ConfigSources files, co
     return state;
   }
   state.backend = config.value("storage.trace.backend");
-  add_address(config, state);
+  record_storage_address(config, state);
   if (state.backend.text == "local") {
     const Setting& path = state.address.front();
-    add_volume_at(path, setup, state);
+    record_local_volume(path, setup, state);
     const bool is_all_known = setup.gaps.empty() && path.is_known() && state.volume.is_known();
     state.has_no_volume = is_all_known && state.volume.text.empty();
   }

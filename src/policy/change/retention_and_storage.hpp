@@ -21,8 +21,9 @@ using tempo::infinite_retention;
 using tempo::Setting;
 using tempo::TenantBlock;
 
-// The base class has each tenant's retention. A Setting holds a value (as `text` or `number`), or
-// the reason why the value is unknown.
+// The settings that decide whether stored traces stay readable. The base class has each tenant's
+// retention. A Setting holds a value (as `text` or `number`), or the reason why the value is
+// unknown.
 struct RetentionAndStorage : tempo::Retentions {
   Setting backend = {};               // This is "s3", "gcs", "azure" or "local".
   std::vector<Setting> address = {};  // This has the bucket and prefix, or the local path.
@@ -31,7 +32,7 @@ struct RetentionAndStorage : tempo::Retentions {
 
   // The members of this group are for the backend "local".
   bool has_no_volume = false;  // It is certain that no volume holds the path.
-  Setting volume = {};         // This names the volume that holds the path, if one is known.
+  Setting volume = {};         // The name of the volume that holds the path, if one is known.
   std::optional<Setting> storage_class = {};  // This is the class of that volume, if it is known.
   Setting claims = {};  // This counts the PersistentVolumeClaims, if each pod has its own.
   bool deletes_claims_on_scale_down =
@@ -44,7 +45,7 @@ struct RetentionAndStorage : tempo::Retentions {
   // The gateway of tempo-operator replaces a tenant's name, such as "shop", with an ID. Tempo then
   // stores the traces under the ID. This maps names to IDs.
   std::map<std::string, Setting> tenant_ids = {};
-  // The gateway replaces these names, so Tempo stores no traces under them.
+  // The tenant names that the gateway replaces with IDs. Tempo stores no traces under these names.
   std::set<std::string> replaced_names = {};
 };
 
@@ -59,7 +60,8 @@ struct RetentionAndStorage : tempo::Retentions {
 [[nodiscard]] std::uint64_t estimate_retention_instructions(
     const tempo::OverridesJudgement* tenants, const Setup& setup);
 
-// Collects the settings of one Tempo. The parsed files and the setup must outlive the result.
+// Collects the settings of one Tempo installation. The parsed files and the setup must outlive the
+// result.
 [[nodiscard]] RetentionAndStorage collect_retention_and_storage(tempo::ConfigSources files,
                                                                 const Setup& setup);
 
